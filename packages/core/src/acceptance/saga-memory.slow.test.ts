@@ -46,7 +46,7 @@ function emptyTables(db: MemoryDatabase): void {
   });
 }
 
-describe("memory", () => {
+describe("the engine's heap usage", () => {
   it("does not grow over 10,000 saga runs, a third of which fail and are compensated [SAG-27]", {
     timeout: TEST_TIMEOUT_MS,
   }, async () => {

@@ -38,7 +38,7 @@ async function run(errors: Error[], { saga = PAUSING, step = {} } = {}) {
 }
 
 describe("a saga that pauses on programming errors", () => {
-  it("compensates nothing, ignores the step's timeout, and charges once after the replay", async () => {
+  it("neither compensates nor times out while paused, and completes with a single charge once its dead letter is replayed", async () => {
     const bench = await run([bug()]);
     expect([await bench.reasons(), await bench.state()]).toEqual([["paused"], { steps: "charge" }]);
 
@@ -66,7 +66,7 @@ describe("a saga that pauses on programming errors", () => {
     expect([await paused.state(), paused.world.charges.size]).toEqual(["completed", 1]);
   });
 
-  it("reports the first attempt's unknown outcome if the service refuses the replayed call", async () => {
+  it("dead-letters the step as unknown_outcome if the replayed call is refused, because the first attempt may have taken effect", async () => {
     const bench = await run([bug(), new NonRetryableError("declined")]);
     await bench.replay();
     expect([await bench.reasons(), bench.world.reserved]).toEqual([["unknown_outcome"], false]);
@@ -91,7 +91,7 @@ describe("a saga that pauses on programming errors", () => {
     expect([await bench.state(), bench.world.reserved]).toEqual(["failed", false]);
   });
 
-  it("accepts a predicate as pauseOn, and also pauses if the predicate throws", async () => {
+  it("pauses when a custom pauseOn predicate returns true or throws", async () => {
     const saga = {
       pauseOn: (error: unknown) => (error as { response: Response }).response.status === 401,
     };
@@ -101,7 +101,7 @@ describe("a saga that pauses on programming errors", () => {
     expect(await (await run([new Error()], { saga })).reasons()).toEqual(["paused"]);
   });
 
-  it("needs pauseOn to be set, has the same chart as without it, and rejects an unknown value", async () => {
+  it("pauses only if pauseOn is set to a valid value, and the option does not change the generated chart", async () => {
     expect(await (await run([bug()], { saga: {} })).state()).toEqual("failed");
     const chart = (options: object) =>
       sagaBuilder("order", options).step("a", { invoke: "a" }).build();

@@ -99,7 +99,7 @@ describe("a request step", () => {
     expectTypeOf<Output["charge"]>().toEqualTypeOf<{ readonly chargeId: string }>();
   });
 
-  it("fails on the failure reply, without compensation", async () => {
+  it("fails when a failure reply arrives, and sends no compensation command", async () => {
     const { bench, commands, reply, state, error } = await start();
     await reply("declined", { code: "NO_FUNDS", message: "insufficient funds" });
     await reply("declined");
@@ -127,7 +127,7 @@ describe("a request step", () => {
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
   });
 
-  it("counts a compensation that expects no reply as done once its command is published", async () => {
+  it("treats its compensation as complete once the command is published, if no reply type is declared for it", async () => {
     const { commands, reply, state } = await start(
       saga({ compensate: { command: "refund" } }).machine(),
     );
@@ -136,7 +136,7 @@ describe("a request step", () => {
   });
 
   it.each(["is refused", "times out"])(
-    "resends a compensation that %s on resume, with the same request id",
+    "resends its compensation command with the same request id when the saga is resumed after the compensation %s",
     async (how) => {
       const { bench, commands, reply, state } = await start();
       await reply("charged", CH_1);
@@ -167,8 +167,8 @@ describe("a request step", () => {
   });
 });
 
-describe("a reply", () => {
-  it("is not mistaken for the reply to the next request with the same types", async () => {
+describe("a reply to a request step", () => {
+  it("does not answer a later request that uses the same command and reply types", async () => {
     const twice = sagaBuilder("order").request("deposit", CHARGE).request("rest", CHARGE).machine();
     const { bench, reply, state } = await start(twice as never);
     await reply("charged", CH_1);
@@ -190,14 +190,17 @@ describe("a reply", () => {
       "a request of another instance",
     ],
     ["refunded", {}, "does not answer the command"],
-  ])("of type %s with the changes %o is a dead letter", async (type, changes, problem) => {
-    const { bench, reply, state } = await start();
-    await reply(type, CH_1, 0, changes);
-    expect(await bench.reported()).toEqual([expect.stringContaining(problem)]);
-    expect(await state()).toBe("steps.charge.waiting");
-  });
+  ])(
+    "is dead-lettered if it does not match the pending request (type %s, overridden fields %o)",
+    async (type, changes, problem) => {
+      const { bench, reply, state } = await start();
+      await reply(type, CH_1, 0, changes);
+      expect(await bench.reported()).toEqual([expect.stringContaining(problem)]);
+      expect(await state()).toBe("steps.charge.waiting");
+    },
+  );
 
-  it("is ignored by another saga that uses the same service", async () => {
+  it("affects only the saga that sent the request, even if another saga uses the same service", async () => {
     const { bench, reply, state } = await start(undefined, undefined, [
       saga({}, "renewal").machine(),
     ]);
@@ -205,7 +208,7 @@ describe("a reply", () => {
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
   });
 
-  it("to an earlier request does not answer the new request that was sent after a rewind", async () => {
+  it("does not answer the new request sent after a rewind if it belongs to the original request", async () => {
     const { bench, commands, reply, state } = await start();
     await reply("declined");
     await bench.act({ kind: "rewind", revision: 1 });
@@ -216,7 +219,7 @@ describe("a reply", () => {
 });
 
 describe("a request that times out", () => {
-  it("is a dead letter; a replay sends the compensation, and the compensation's reply resolves the dead letter", async () => {
+  it("is dead-lettered, and the dead letter is resolved once a replay's compensation command is confirmed", async () => {
     const { bench, commands, reply } = await start();
     await bench.advance(TIMEOUT_MS);
     const open = [expect.stringMatching(/^unknown_outcome: .*payments did not reply to 'charge'/)];
@@ -239,7 +242,7 @@ describe("a request that times out", () => {
     expect(await bench.reported()).toEqual([]);
   });
 
-  it("gives the result of a late success to the compensation", async () => {
+  it("passes the data of a late success reply to its compensation", async () => {
     const { bench, commands, reply, state } = await start();
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
@@ -255,18 +258,21 @@ describe("a request that times out", () => {
   it.each([
     ["gives it to the compensation", CH_1, [CH_1]],
     ["refuses the replay if it is masked", { ...CH_1, password: "hunter2" }, []],
-  ])("handles a late result when no seal key is available: %s", async (_title, result, refunds) => {
-    const { bench, commands, reply } = await start();
-    await bench.advance(TIMEOUT_MS);
-    await reply("charged", result);
-    const { letters } = bench.database;
-    for (const row of letters.rows()) letters.put(letterKey(row), { ...row, sealed: undefined });
-    const report = await bench.replay();
-    expect(commands.slice(1).map(({ data }) => data)).toEqual(refunds);
-    expect(JSON.stringify(report).includes("has masked fields")).toBe(refunds.length === 0);
-  });
+  ])(
+    "handles a late result when there is no encryption key to preserve the original payload: %s",
+    async (_title, result, refunds) => {
+      const { bench, commands, reply } = await start();
+      await bench.advance(TIMEOUT_MS);
+      await reply("charged", result);
+      const { letters } = bench.database;
+      for (const row of letters.rows()) letters.put(letterKey(row), { ...row, sealed: undefined });
+      const report = await bench.replay();
+      expect(commands.slice(1).map(({ data }) => data)).toEqual(refunds);
+      expect(JSON.stringify(report).includes("has masked fields")).toBe(refunds.length === 0);
+    },
+  );
 
-  it("has its dead letter resolved by a late failure reply, unless a success reply arrives too", async () => {
+  it("has its dead letter resolved by a late failure reply, but is dead-lettered again if a success reply follows", async () => {
     const { bench, reply } = await start();
     await bench.advance(TIMEOUT_MS);
     await reply("declined");
@@ -276,7 +282,7 @@ describe("a request that times out", () => {
     expect(await bench.reported()).toEqual([expect.stringContaining("succeeded after")]);
   });
 
-  it("is compensated at once with compensateOnFailure, and again under a new id after a late success", async () => {
+  it("is compensated immediately with compensateOnFailure, and again with a new request id if a success reply arrives late", async () => {
     const { bench, commands, reply } = await start(saga({ compensateOnFailure: true }).machine());
     await bench.advance(TIMEOUT_MS);
     await reply("refunded");
@@ -310,12 +316,15 @@ describe("a failed compensation", () => {
         compensate: refuse,
       }),
     ],
-  ])("of %s is the dead letter's last error after a failed forEach", async (_what, builder) => {
-    const { bench } = await start(
-      (builder as ReturnType<typeof sagaBuilder>).forEach("ship", failing).machine() as never,
-    );
-    expect(await bench.reported()).toEqual([expect.stringContaining("release refused")]);
-  });
+  ])(
+    "of %s is reported as the dead letter's last error when a failed forEach step triggered it",
+    async (_what, builder) => {
+      const { bench } = await start(
+        (builder as ReturnType<typeof sagaBuilder>).forEach("ship", failing).machine() as never,
+      );
+      expect(await bench.reported()).toEqual([expect.stringContaining("release refused")]);
+    },
+  );
 
   /**
    * Set up a saga with two compensations that use the same event types. The first compensation to run has timed out.
@@ -330,7 +339,7 @@ describe("a failed compensation", () => {
     return started;
   }
 
-  it("has its late confirmation reported, and a resume continues with the next compensation", async () => {
+  it("is reported as done if its confirmation arrives after the timeout, and resuming the saga then continues with the next compensation", async () => {
     const { bench, commands, reply, state, error } = await timedOut();
     await reply("refunded");
     await reply("notRefunded");
@@ -351,7 +360,7 @@ describe("a failed compensation", () => {
     expect(await error()).toMatchObject({ step: "ship" });
   });
 
-  it("is not confirmed by a repeated reply to another compensation", async () => {
+  it("is not marked as done by a duplicate confirmation of a different compensation", async () => {
     const { bench, commands, reply, state } = await timedOut();
     await reply("refunded");
     await bench.act({ kind: "resume" });
@@ -374,7 +383,7 @@ describe("a cancellation during a request", () => {
     return started;
   }
 
-  it("waits for the reply, and compensates a success", async () => {
+  it("waits for the reply, and compensates the request if it succeeded", async () => {
     const { bench, commands, reply } = await cancelled();
     expect(commands).toHaveLength(1);
     await reply("charged", CH_1);
@@ -393,7 +402,7 @@ describe("a cancellation during a request", () => {
   });
 });
 
-describe("declaring a request", () => {
+describe("declaring a request step", () => {
   it.each([
     [{ timeoutMs: undefined }, "needs success, the type of its reply, and timeoutMs"],
     [{ failure: "charged" }, "needs different types"],
@@ -403,7 +412,7 @@ describe("declaring a request", () => {
       { compensate: { command: "refund", failure: "notRefunded" } },
       "needs success to wait for a reply",
     ],
-  ])("rejects %o", (options, message) => {
+  ])("rejects the invalid options %o", (options, message) => {
     expect(() => saga(options)).toThrow(message);
   });
 
@@ -457,7 +466,7 @@ describe("declaring a request", () => {
       ]);
   });
 
-  it("rejects a waitFor on one of the request's reply types", () => {
+  it("makes a later waitFor step invalid if it waits for one of the request's reply types", () => {
     expect(() => saga().waitFor("again", { event: "charged" })).toThrow(
       "is the reply to a request",
     );
@@ -476,7 +485,7 @@ describe("declaring a request", () => {
     ]);
   });
 
-  it("rejects a compensation that has no reply and no consumer", () => {
+  it("makes defineProject fail if nothing consumes a compensation command that expects no reply", () => {
     const machines = [saga({ compensate: { command: "refund" } }).machine()];
     expect(() => defineProject({ name: "shop", machines })).toThrow(
       "delivers the command 'refund'",

@@ -33,7 +33,7 @@ describe("a sleep step", () => {
   }
   const inDays = (days: number) => (nowMs: number) => new Date(nowMs + days * DAY_MS).toISOString();
 
-  it("ends at a date months ahead", async () => {
+  it("waits until a date that is months ahead", async () => {
     const { bench, lines } = await subscribe(inDays(200));
     await bench.advance(200 * DAY_MS - 1);
     expect(lines).toEqual(["trial"]);
@@ -43,7 +43,7 @@ describe("a sleep step", () => {
   });
 
   it.each([inDays(-1), "2001-02-03", "2001-02-03 04:05:06.789123+02", 0])(
-    "continues at once after a past date: %s",
+    "ends immediately if its date is in the past: %s",
     async (date) => {
       const { lines } = await subscribe(typeof date === "function" ? date : () => date);
       expect(lines).toEqual(["trial", "charge"]);
@@ -177,12 +177,12 @@ describe("a step's `when` condition", () => {
     expect(await bench.client.result("order", "o-1")).toEqual({ charge: "charged" });
   });
 
-  it("reserves the state name `<step>If`, so a step with that name is rejected", () => {
+  it("reserves the name `<step>If`, so another step with that name is rejected", () => {
     const saga = sagaBuilder("order").step("pay", { invoke: "pay", when: () => true });
     expect(() => saga.step("payIf", { invoke: "pay" })).toThrow("duplicate step 'payIf'");
   });
 
-  it("makes only the results of conditional steps optional in the output type", () => {
+  it("makes that step's result optional in the saga's output type, while other results stay required", () => {
     const saga = sagaBuilder<Input, { type: "PAID"; amount: number }>("order")
       .step("a", { invoke: async () => 1 })
       .step("b", {

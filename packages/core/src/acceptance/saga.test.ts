@@ -76,7 +76,7 @@ describe("a saga run by the engine", () => {
     },
   );
 
-  it("ends in failed although an on_failure action throws [SAG-17]", async () => {
+  it("ends in the failed state even if an onFailure action throws [SAG-17]", async () => {
     const bench = sagaBench(
       fulfil().onFailure("notifyOps"),
       { ship: failing("no courier"), notifyOps: failing("mail is down") },
@@ -165,7 +165,7 @@ describe("a saga run by the engine", () => {
     });
   });
 
-  it("passes services the command's payload and the subject, not the whole command [SAG-23] [TRB-27]", async () => {
+  it("passes the start command's payload and subject to its services, rather than the whole command [SAG-23] [TRB-27]", async () => {
     const bench = sagaBench(fulfil());
     const engine = createMemoryEngine(bench.project);
     await engine.handle(startOf("fulfil", "order-42", { sku: "a-1", quantity: 2 }));
@@ -225,7 +225,7 @@ describe("a saga run by the engine", () => {
     expect((await next.findInstance("fulfil", "o-1"))?.states).toEqual(["failed"]);
   });
 
-  it("calls every service once, however many workers share the work [SAG-26][TRB-28][LIM-10]", async () => {
+  it("calls every service once, no matter how many workers share the work [SAG-26] [TRB-28] [LIM-10]", async () => {
     const bench = sagaBench(fulfil());
     const first = createMemoryEngine(bench.project, { workerId: "w-0" });
     const { clock, database } = first;
@@ -271,7 +271,7 @@ describe("a saga run by the engine", () => {
     expect((await engine.findInstance("fulfil", "o-1"))?.states).toEqual(["steps.reserve"]);
   });
 
-  it("keeps its original chart when the builder changes, while new instances use the new chart [SAG-29] [LIM-13]", async () => {
+  it("keeps its original chart after the saga definition changes, while new instances use the new chart [SAG-29] [LIM-13]", async () => {
     const clock = simulatedClock();
     const old = sagaBench(fulfil(), { reserveStock: () => clock.sleep(1_000).then(() => "held") });
     const longer = fulfil().step("survey", { invoke: "askForOpinion" });

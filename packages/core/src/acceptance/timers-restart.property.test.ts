@@ -48,7 +48,7 @@ const wait = fc.record({
 });
 
 describe("timers, under any sequence of worker restarts", () => {
-  it("fire exactly when due, or at the takeover after a crash; never early and never twice", async () => {
+  it("fire exactly once and never early: on time, or when another worker takes over after a crash", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(wait, { minLength: 1, maxLength: 12 }), async (waits) => {
         const time = manualClock();

@@ -81,17 +81,20 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
     it.each([
       ["step", ["hold"]],
       ["parallel", ["fee", "hold"]],
-    ] as const)("compensates at once while a %s waits for a limit", async (kind, reversed) => {
-      const bench = await setUp(kind, perHour(1));
-      await bench.start("first", "completed");
-      await bench.start("second", "': 'pay' is waiting for a rate or concurrency limit");
-      expect(await bench.statusOf("second")).not.toContain("timer");
-      await bench.cancel("second");
+    ] as const)(
+      "compensates immediately if the call of a %s is still waiting for a rate limit",
+      async (kind, reversed) => {
+        const bench = await setUp(kind, perHour(1));
+        await bench.start("first", "completed");
+        await bench.start("second", "': 'pay' is waiting for a rate or concurrency limit");
+        expect(await bench.statusOf("second")).not.toContain("timer");
+        await bench.cancel("second");
 
-      expect(bench.bank.reversed()).toEqual(reversed);
-      expect(bench.bank.requests.filter((one) => one === "pay pay")).toHaveLength(1);
-      expect([await bench.countPermits(), await bench.listLetterReasons()]).toEqual([1, []]);
-    });
+        expect(bench.bank.reversed()).toEqual(reversed);
+        expect(bench.bank.requests.filter((one) => one === "pay pay")).toHaveLength(1);
+        expect([await bench.countPermits(), await bench.listLetterReasons()]).toEqual([1, []]);
+      },
+    );
 
     it.each([
       ["a step's retry waits for a limit", perHour(1), { retry: retryAfter(1) }, "waiting"],
@@ -120,7 +123,7 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
       ["compensates it", [], ["hold", "pay"]],
       ["does not retry it", ["pay"], ["hold"]],
     ])(
-      "waits for a call that has already passed its limit, and %s",
+      "waits for a rate-limited call that has already started, and %s",
       async (_title, failing, reversed) => {
         const bench = await setUp("step", { ...perHour(1), retry: retryAfter(HOUR_MS) });
         let mayAnswer = false;
@@ -142,11 +145,11 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
     );
   });
 
-  describe("a forEach whose items wait for a limit", () => {
+  describe("a forEach step whose items are waiting for a rate limit", () => {
     const WAITING =
       "bill 'only' is still in 'steps.pay': 'pay' has not finished (1 of 6 items succeeded); 'pay' is waiting for a rate or concurrency limit";
 
-    it("reports the wait once in its status, and compensates immediately when it is cancelled", async () => {
+    it("mentions the limit only once in the saga's status message, and compensates immediately when the saga is cancelled", async () => {
       const bench = await setUp("forEach", perHour(1));
       await bench.start("only", WAITING);
       expect(await bench.statusOf("only")).toBe(WAITING);

@@ -32,8 +32,8 @@ const project = defineProject({
 
 const event = (type: string) => createEnvelope({ type, source: "/test", subject: "n-1" });
 
-describe("a transition on a partial wildcard", () => {
-  it("matches every event with its prefix, and no other", async () => {
+describe("a transition on a wildcard event such as order.*", () => {
+  it("is taken for every event with that prefix, and for no other event", async () => {
     const engine = createMemoryEngine(project);
     const states = async () => (await engine.findInstance("notes", "n-1"))?.states;
     expect(await engine.handle(event("order.placed"), "in")).toBe("processed");
@@ -43,7 +43,7 @@ describe("a transition on a partial wildcard", () => {
     expect(await states()).toEqual(["full"]);
   });
 
-  it("also matches an operator's event with its prefix, and the report for any other event lists the accepted events", async () => {
+  it("is also taken for a matching event sent by an operator, who is shown the accepted events if the event does not match", async () => {
     const engine = createMemoryEngine(project);
     await engine.handle(event("order.placed"), "in");
     const send = (type: string) =>

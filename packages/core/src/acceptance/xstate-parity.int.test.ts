@@ -14,7 +14,7 @@ const SAMPLES = [
   "one object in two places of an input and a result",
 ];
 
-it("a machine has the same outcome as under XState on a worker with PostgreSQL", async () => {
+it("an XState machine reaches the same state on a PostgreSQL worker as under plain XState", async () => {
   const machines = SAMPLES.map((name, at) =>
     fromXState(XSTATE_SAMPLES[name]?.machine ?? expect.unreachable(name), { id: `m${at}` }),
   );

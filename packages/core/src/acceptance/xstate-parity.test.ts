@@ -51,10 +51,10 @@ async function settle(engine?: MemoryEngine): Promise<void> {
 describe.each([
   ["in one worker", false],
   ["across a restart", true],
-])(
-  "a machine has the same outcome as under XState, or the difference is reported, %s",
-  (_title, isRestarted) => {
-    it.each(Object.entries(XSTATE_SAMPLES))("when the sample is: %s", async (_name, sample) => {
+])("an XState machine run by Sagascope %s", (_title, isRestarted) => {
+  it.each(Object.entries(XSTATE_SAMPLES))(
+    "behaves as under plain XState, or the difference is reported: %s",
+    async (_name, sample) => {
       const { machine, options, warning, differs } = sample;
       const warnings: string[] = [];
       vi.spyOn(console, "warn").mockImplementation((line) => warnings.push(line));
@@ -85,11 +85,11 @@ describe.each([
       if (deadLetter === undefined) {
         expect((await engine.client.get(machine, SUBJECT))?.value === "right").toBe(!isExcused);
       }
-    });
-  },
-);
+    },
+  );
+});
 
-it("an action that mutates the context finishes as it does in XState", async () => {
+it("a machine whose action mutates the context reaches the same state as under plain XState", async () => {
   const { machine } =
     XSTATE_SAMPLES["an action writes to the context inside its own try"] ?? expect.unreachable();
   const engine = startWorker(machine);
@@ -99,7 +99,7 @@ it("an action that mutates the context finishes as it does in XState", async () 
 });
 
 describe("events that a promise actor sends to its parent", () => {
-  it("are each handled once when only some arrive before the promise's result, and the history replays consistently", async () => {
+  it("are each handled exactly once when some arrive during the call and the rest arrive with its result", async () => {
     let finish = (): void => undefined;
     const src = fromPromise(async ({ self }) => {
       self._parent?.send({ type: "STEP", n: 1 });
@@ -169,7 +169,7 @@ describe("actor ids", () => {
     expect(new Set(ids).size).toBe(6);
   });
 
-  it("keep their old values for an instance whose snapshot was stored without an id", () => {
+  it("fall back to the legacy XState ids if the instance's stored snapshot has no id", () => {
     const { chart, logic } = fromXState(machine);
     const compiled = compileChart(parseChart(chart), logic);
     const { snapshot } = startInstance(compiled);

@@ -36,7 +36,7 @@ describe("planAlerts", () => {
     ]);
   });
 
-  it("ignores other signals, and other machines if the rule names one", () => {
+  it("ignores readings of other signals, and readings of other machines if the rule is limited to one machine", () => {
     const other: AlertReading = { ...reading(9), signal: "overdue" };
     expect(planAlerts([rule({ machineId: "order" })], [reading(9), other], [])).toEqual([]);
   });
@@ -48,7 +48,7 @@ describe("planAlerts", () => {
     ]);
   });
 
-  it("recovers an alert only after it has stayed below the threshold for RECOVER_AFTER_MS", () => {
+  it("marks an alert as recovered only after its value has stayed below the threshold for RECOVER_AFTER_MS", () => {
     const at = (silentMs: number | undefined) => planAlerts([rule()], [], [open({ silentMs })]);
     expect(at(undefined)).toEqual([{ kind: "silence", id: "a-1" }]);
     expect(at(RECOVER_AFTER_MS - 1)).toEqual([]);
@@ -63,7 +63,7 @@ describe("planAlerts", () => {
   it.each([
     ["switched off", [rule({ enabled: false })]],
     ["deleted", []],
-  ])("immediately recovers the alerts of a rule that was %s", (_what, rules) => {
+  ])("immediately marks alerts as recovered if their rule was %s", (_what, rules) => {
     expect(planAlerts(rules, [reading(9)], [open()])).toEqual([
       { kind: "recover", id: "a-1", rule: undefined },
     ]);

@@ -9,13 +9,13 @@ const DATABASE_MS = 5_000;
 
 describe("an alert", () => {
   it.each(ALERT_SIGNALS)(
-    "for %s is raised and sent within the promised 30 s, even if the leader dies [OPS-01]",
+    "for %s is raised and sent within the documented 30 s, even if the evaluating worker dies [OPS-01]",
     (signal) => {
       expect(raisedWithinMs(signal) + DATABASE_MS).toBeLessThan(PROMISED_MS);
     },
   );
 
-  it("is raised within the promised time for every signal, with one evaluation interval to spare", () => {
+  it("is raised within the documented 30 s for every signal, even if one evaluation is missed", () => {
     const slowest = Math.max(...ALERT_SIGNALS.map(raisedWithinMs));
     expect(slowest + EVALUATE_MS).toBeLessThan(PROMISED_MS);
   });

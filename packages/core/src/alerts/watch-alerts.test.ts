@@ -56,7 +56,7 @@ describe("an alert evaluation", () => {
     expect(settled).toEqual(["quick", "slow"]);
   });
 
-  it("retries a notification whose channel cannot be decrypted, and records why", async () => {
+  it("schedules a retry and records the reason if a notification channel's secrets cannot be decrypted", async () => {
     const { store, due } = fakeStore();
     const settleNotice = vi.fn(store.settleNotice);
     const problem = "its secrets cannot be decrypted";

@@ -98,7 +98,7 @@ describe("asyncapiDocument", () => {
   });
 
   it(
-    "lets commands and publications share an address [API-06]",
+    "allows the inbound and outbound channels to use the same topic [API-06]",
     async () => {
       const { chart } = CASES[0] ?? { chart: {} };
       const document = asyncapiDocument(parseChart(chart), {
@@ -126,7 +126,7 @@ describe("asyncapiDocument", () => {
   );
 
   it(
-    "fails validation once it is corrupted, which shows that the validator works",
+    "produces a document that the validator rejects after it is deliberately corrupted",
     async () => {
       const document = asyncapiDocument(parseChart(CASES[0]?.chart));
 
@@ -138,7 +138,7 @@ describe("asyncapiDocument", () => {
   );
 
   it(
-    "stays valid with routes: one channel per topic, the routes' types, and no address for unrouted events",
+    "generates one channel per routed topic, and a channel without an address for events that have no route",
     async () => {
       const document = asyncapiDocument(parseChart(ROUTED), {
         routes: [

@@ -83,7 +83,7 @@ describe("asyncapiSystemDocument", () => {
     expect(document.info).toMatchObject({ title: "shop system", version: "1.0.0" });
   });
 
-  it("shows the HTTP endpoint and each subscriber's title and description, and omits hidden machines [API-11]", () => {
+  it("includes the HTTP endpoint and each machine's title and description, but omits machines marked as hidden [API-11]", () => {
     const document = systemDocumentOf(defineProject(SHOP));
     expect(document.servers).toMatchObject({ http: { pathname: "/api/events/" } });
     expect(at(document, "operations/order_receive_commands")).toMatchObject({
@@ -136,7 +136,7 @@ describe("asyncapiSystemDocument", () => {
     expect(at(document, "channels/commands")).not.toHaveProperty("bindings");
   });
 
-  it("names the intake's consumer group on Kafka", () => {
+  it("includes the Kafka consumer group of an intake in the receiving operation's bindings", () => {
     expect(
       at(
         systemDocumentOf({ ...on("kafka-secure"), intakes }),

@@ -66,7 +66,7 @@ const publication = fc.oneof(
   name,
 );
 
-describe("documents of random charts", () => {
+describe("AsyncAPI documents generated from random charts", () => {
   it(`validate against the official schemas, for ${CHARTS} charts with arbitrary names, routes and schemas [API-07]`, async () => {
     const check = Object.fromEntries(
       await Promise.all(

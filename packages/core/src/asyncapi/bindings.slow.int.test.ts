@@ -66,7 +66,7 @@ async function documented(broker: Broker, protocol: string) {
 
 function withServer(server: string, isMissing: boolean, test: () => Promise<void>) {
   it.skipIf(isMissing)(
-    `a plain ${server} client works with the names in the document${skipReason(isMissing, server)}`,
+    `a plain ${server} client can exchange events using only the names in the AsyncAPI document${skipReason(isMissing, server)}`,
     test,
   );
 }

@@ -194,7 +194,7 @@ describe("compareDocuments", () => {
       { withBindings: true },
       "topic commands has different broker bindings",
     ],
-  ])("classifies %s as unclear", (_name, change, line) => {
+  ])("classifies the compatibility of %s as unclear", (_name, change, line) => {
     const before = payment(pay(money({ note: { type: "string", maxLength: 80, pattern: "^a" } })));
     const from = line.includes("pattern") ? before : payment();
     const found = compareDocuments(from, payment(change));

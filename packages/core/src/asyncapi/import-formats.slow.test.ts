@@ -49,7 +49,7 @@ function readSplit(parts?: string) {
 }
 
 describe("importing AsyncAPI", { timeout: 120_000 }, () => {
-  it("converts 2.x, keeping addresses, message names and older bindings", async () => {
+  it("converts a 2.x document to version 3, keeping its addresses, message names and legacy bindings", async () => {
     const { document } = await readForeignDocument(versionTwo("integer"));
     expect(outlineOf(document).messages).toMatchObject([
       { topic: "mail/{box}", type: "sent", direction: "sends" },
@@ -91,7 +91,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
     await expect(readForeignDocument(text)).rejects.toThrow(message);
   });
 
-  it("includes local files, with recursive schemas", async () => {
+  it("resolves references to local files, including recursive schemas", async () => {
     const { document, notFetched } = await readSplit(PARTS);
     const { servers, messages } = outlineOf(document);
     expect(notFetched).toEqual([]);
@@ -114,7 +114,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
     expect((await readSplit()).notFetched).toHaveLength(3);
   });
 
-  it("follows no file references when the text's own file is not given", async () => {
+  it("does not follow file references if the document is passed as text without a file path", async () => {
     expect(await readForeignDocument(`${head()}x-a: {$ref: package.json}`)).toMatchObject({
       files: [],
       notFetched: [{ ref: "package.json" }],

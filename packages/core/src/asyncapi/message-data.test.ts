@@ -17,7 +17,7 @@ const dataOf = (schemas: Readonly<Record<string, JsonObject>>) => {
 };
 
 describe("messageData", () => {
-  it("reports the origin of the data's schema", () => {
+  it("reports whether a message's data schema is declared, derived from field names or unconstrained", () => {
     expect(dataOf({}).map(({ origin }) => origin)).toEqual(["any", "named"]);
     expect(dataOf({ went: { type: "object" } }).map(({ origin }) => origin)).toEqual([
       "any",

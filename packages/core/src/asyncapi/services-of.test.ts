@@ -16,7 +16,7 @@ describe("servicesOf", () => {
     ]);
   });
 
-  it("lets the choreography link an imported service to the machine that consumes its events", () => {
+  it("returns services that choreographyOf can link to the machines that consume their events", () => {
     const chart = parseChart({ id: "order", initial: "a", states: { a: { on: { MAILED: "a" } } } });
     const { links, unsaid } = choreographyOf({
       machines: [{ chart, topic: "orders" }],

@@ -64,7 +64,7 @@ describe("withTraffic", () => {
     );
   });
 
-  it("adds masked examples that match the schema, and still validates", async () => {
+  it("adds redacted example messages that match the schema, and the document remains valid", async () => {
     const examples = at(described, "components/messages/consume.pay/examples") as JsonObject[];
     expect(examples.map(({ payload }) => (payload as JsonObject).data)).toEqual([
       { total: 5, password: 0, note: "hi" },

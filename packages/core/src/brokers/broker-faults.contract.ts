@@ -73,7 +73,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
     });
   });
 
-  it("keeps a subject's order when its buffered messages go stale during an outage [ORD-03]", async () => {
+  it("keeps each subject's order when the leases of buffered messages expire during an outage [ORD-03]", async () => {
     const { options, pause } = pausable();
     const [broker, topic] = [connect(options), newTopic()];
     await broker.createTopics([topic]);
@@ -98,7 +98,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
   endedConsumerCase(connect);
   killedConsumerCase(connect, () => open().elsewhere());
 
-  it("reports a disconnect once despite repeated failures, and then the reconnect [BRK-32] [BRK-26]", async () => {
+  it("calls onDisconnect once per outage despite repeated failures, and onReconnect when the outage ends [BRK-32] [BRK-26]", async () => {
     const { away } = open();
     const events: string[] = [];
     const broker = connect({
@@ -181,7 +181,7 @@ function restartCases(connect: () => Broker, open: () => BrokerFaults): void {
     await runUnderFault(connect, restart);
   });
 
-  it("keeps confirmed messages in order across a kill and restart, as `survivesRestart` declares", async () => {
+  it("keeps confirmed messages in order when the server is killed and restarted, if the broker declares `survivesRestart`", async () => {
     const broker = connect();
     const topic = newTopic();
     await broker.createTopics([topic]);

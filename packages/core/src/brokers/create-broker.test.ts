@@ -95,7 +95,7 @@ const ids = (deliveries: readonly { readonly envelope: { readonly id: string } }
   deliveries.map(({ envelope }) => envelope.id);
 
 describe("createBroker", () => {
-  it("releases a message buffered for over half its lease, with its subject's later messages [BRK-28]", async () => {
+  it("returns a message to the broker, along with later messages of its subject, once it has been buffered for over half its lease [BRK-28]", async () => {
     const { broker, events, bring, pass } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"]);
@@ -107,7 +107,7 @@ describe("createBroker", () => {
     expect(broker.held("t")).toBe(0);
   });
 
-  it("releases a subject's stale messages together with those that a fetch in flight adds, and starts no fetch meanwhile [BRK-28]", async () => {
+  it("waits for a running fetch before it returns a subject's stale messages to the broker, so that newly fetched ones are returned too [BRK-28]", async () => {
     let land: () => void = () => undefined;
     const fetch = new Promise<void>((resolve) => {
       land = resolve;
@@ -127,7 +127,7 @@ describe("createBroker", () => {
     expect(ids(await next)).toEqual(["a-1"]);
   });
 
-  it("releases a message whose lease renewal completed only after the lease had expired [BRK-28]", async () => {
+  it("returns a message to the broker if its lease expired before the renewal completed [BRK-28]", async () => {
     const { broker, events, bring, pass, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"]);
@@ -147,7 +147,7 @@ describe("createBroker", () => {
     expect(ids(await subscription.take(10))).toEqual(["a-1"]);
   });
 
-  it("rejects the ack of a message lost with its connection, and accepts the redelivery [BRK-09]", async () => {
+  it("fails the ack of a message whose connection was lost, but accepts the ack of its redelivery [BRK-09]", async () => {
     const { broker, events, bring, inflow } = setup();
     const subscription = broker.subscribe("t");
     const arrivals = bring(["a-1", "a"], ["a-2", "a"]);
@@ -162,14 +162,14 @@ describe("createBroker", () => {
     expect(events).toContain("ack a-1");
   });
 
-  it("releases messages that arrive during close before it closes the source [BRK-26]", async () => {
+  it("returns messages that arrive during close() to the broker before disconnecting [BRK-26]", async () => {
     const { broker, events } = setup({ bringsWhilePausing: true });
     broker.subscribe("t");
     await broker.close();
     expect(events).toEqual(["release late-1", "closed", "disconnected"]);
   });
 
-  it("releases buffered messages on close, and in-flight ones after the drain timeout [BRK-26]", async () => {
+  it("returns buffered messages to the broker on close, and in-flight messages only after `drainMs` has passed [BRK-26]", async () => {
     const { broker, events, bring, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"], ["b-1", "b"]);
@@ -209,7 +209,7 @@ describe("createBroker", () => {
     expect(lines.join()).not.toContain("hunter2");
   });
 
-  it("logs a rejection once to the subscriber's logger, and is unhealthy until the operation succeeds [BRK-32]", () => {
+  it("logs an operation that the broker keeps refusing only once, and reports unhealthy until the operation succeeds [BRK-32]", () => {
     const lines: Record<string, unknown>[] = [];
     const logger = jsonLogger((line) => lines.push(JSON.parse(line)));
     const { broker, events, inflow } = setup();
@@ -230,7 +230,7 @@ describe("createBroker", () => {
     expect([broker.health(), lines.length]).toEqual([{ healthy: true, inFlight: 0 }, 3]);
   });
 
-  it("stays unhealthy while one fetch loop is rejected, even if other calls succeed, until that subscription closes", async () => {
+  it("reports unhealthy while the broker refuses one subscription's fetches, even if other calls succeed, until that subscription closes", async () => {
     const { broker, inflow } = setup();
     const subscription = broker.subscribe("t");
     inflow()?.apart().failed(new BrokerRefusedError("test", "no such shard"));

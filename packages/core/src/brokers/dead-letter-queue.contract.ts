@@ -42,7 +42,7 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
     });
 
   describe.concurrent(`dead-letter queue contract: ${name}`, () => {
-    test("reads every body with its origin, and replays it byte for byte", async (bench) => {
+    test("reads each failed message with the queue or topic it came from, and replays its body byte for byte", async (bench) => {
       const { service, queue } = bench;
       for (const body of service.bodies) await bench.fail(body);
       const failed = await take(await bench.open(), service.bodies.length);
@@ -72,7 +72,7 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
       expect(again?.isFirstDelivery).not.toBe(true);
     });
 
-    test("recognises a replayed message that fails again, as a new failure", async (bench) => {
+    test("links a replayed message that fails again to the original, but gives the new failure its own id", async (bench) => {
       await bench.fail(bench.service.bodies[0]);
       const reader = await bench.open();
       const [first] = (await take(reader, 1)) as [FailedMessage];
@@ -83,7 +83,7 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
       expect(second?.key ?? second?.message.headers[MARKER_HEADER]).toBe(first.key ?? "marker");
     });
 
-    test("keeps a message that fails again as one dead letter, and handles it exactly once after the fix", async (bench) => {
+    test("keeps one dead letter for a message that fails repeatedly, and delivers the message exactly once when replayed after a fix", async (bench) => {
       const { service, queue } = bench;
       const [body] = service.bodies;
       await bench.fail(body);

@@ -11,7 +11,7 @@ function message(rawHeaders: RawHeaders, body = ""): RawMessage {
 const rabbit = (headers: object, body?: string, queue = "dlq") =>
   rabbitFailure(message(Object.entries(headers), body), queue, "/");
 
-it("takes the origin from the x-death entry of the queue that rejected the message, not from a delay queue before or after it", () => {
+it("rabbitFailure takes the origin queue from the x-death entry for the rejection, ignoring entries for delay queues", () => {
   const rejected = {
     queue: "billing",
     reason: "rejected",
@@ -37,7 +37,7 @@ it("takes the origin from the x-death entry of the queue that rejected the messa
 });
 
 it.each([[undefined], ["text"], [[]], [[null]], [[{ queue: {} }]]])(
-  "finds no origin in an x-death header of %j",
+  "rabbitFailure finds no origin queue if the x-death header is %j",
   (deaths) => {
     expect(rabbit({ "x-death": deaths })).toMatchObject({
       origin: undefined,
@@ -46,7 +46,7 @@ it.each([[undefined], ["text"], [[]], [[null]], [[{ queue: {} }]]])(
   },
 );
 
-it("reads MassTransit's fault headers and envelope, within the same virtual host", () => {
+it("rabbitFailure reads MassTransit's fault details, and accepts the origin queue only if it is in the same virtual host", () => {
   const fault = {
     "MT-Fault-InputAddress": "rabbitmq://elsewhere/submit-order?bind=true",
     "MT-Fault-ExceptionType": "System.TimeoutException",
@@ -66,7 +66,7 @@ it("reads MassTransit's fault headers and envelope, within the same virtual host
   expect(rabbit({ "MT-Reason": "dead-letter" }, "", "submit_skipped").origin).toBe("submit");
 });
 
-it("reads NServiceBus's headers and timestamps", () => {
+it("rabbitFailure reads the origin queue, error and failure time from NServiceBus headers", () => {
   expect(
     rabbit({
       "NServiceBus.FailedQ": "Sales",
@@ -84,7 +84,7 @@ it("reads NServiceBus's headers and timestamps", () => {
   });
 });
 
-it("reads Spring Kafka's first origin, last error and binary numbers", () => {
+it("kafkaFailure takes the first origin topic and the last error from repeated Spring Kafka headers, and decodes binary numbers", () => {
   const headers: RawHeaders = [
     ["kafka_original-topic", Buffer.from("orders")],
     ["kafka_original-partition", Buffer.from([0, 0, 1, 2])],
@@ -103,7 +103,7 @@ it("reads Spring Kafka's first origin, last error and binary numbers", () => {
   });
 });
 
-it("reads the error of a key that Spring Kafka could not deserialize, and the time of failure", () => {
+it("kafkaFailure reads the error and failure time when Spring Kafka could not deserialize a record's key", () => {
   const failed = message([
     ["kafka_dlt-original-topic", "orders"],
     ["kafka_dlt-key-exception-fqcn", "DeserializationException"],
@@ -115,7 +115,7 @@ it("reads the error of a key that Spring Kafka could not deserialize, and the ti
   });
 });
 
-it("reads the root cause that Spring Cloud Stream's Kafka binder wrapped", () => {
+it("kafkaFailure extracts the root cause from an exception wrapped by Spring Cloud Stream", () => {
   const wrapper = "org.springframework.kafka.listener.ListenerExecutionFailedException";
   const headers: RawHeaders = [
     ["x-original-topic", Buffer.from("orders")],
@@ -136,7 +136,7 @@ it("reads the root cause that Spring Cloud Stream's Kafka binder wrapped", () =>
   });
 });
 
-it("reads Kafka Connect's context headers", () => {
+it("kafkaFailure reads the origin topic, partition and error from Kafka Connect headers", () => {
   const context = { topic: "orders", partition: "1024", "exception.class.name": "DataException" };
   const headers = Object.entries(context).map(
     ([name, value]) => [`__connect.errors.${name}`, Buffer.from(value)] as const,

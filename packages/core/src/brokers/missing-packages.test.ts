@@ -35,7 +35,7 @@ const SCRIPT = `import { register } from "node:module";
   });
   for (const url of urls) brokerOfUrl(url).subscribe("t", { logger });`;
 
-it("each broker logs its missing package on startup, with the install command", async () => {
+it("every broker adapter logs the npm install command at startup if its client package is missing", async () => {
   const args = ["--import", "tsx", "--input-type=module", "-e", SCRIPT];
   const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 50_000 });
   const logged = stdout

@@ -7,7 +7,7 @@ import { createPullSource } from "./pull-source.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("a source with a full buffer keeps one timer, however many change notifications arrive", async () => {
+it("a pull source with a full buffer keeps only one timer, no matter how many change notifications arrive", async () => {
   const changes = createBroadcast();
   const source = createPullSource(
     { ...IDLE_INFLOW, room: () => 0, changed: () => changes.next() },
@@ -23,7 +23,7 @@ it("a source with a full buffer keeps one timer, however many change notificatio
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it("reports every pull error, and keeps retrying", async () => {
+it("a pull source reports every failed pull, and keeps retrying", async () => {
   const errors: unknown[] = [];
   const refusal = new BrokerRefusedError("test", "NOPERM");
   const source = createPullSource(

@@ -42,7 +42,7 @@ export function simulationContract(
   openBackend: () => Promise<Backend>,
 ): void {
   it(
-    "the reported outcomes match the ledgers of the bank, warehouse and courier",
+    "the outcomes that the engine reports match what the fake bank, warehouse and courier recorded",
     async () => {
       const occurred = new Set<string>();
       await fc.assert(

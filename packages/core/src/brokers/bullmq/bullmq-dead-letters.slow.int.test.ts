@@ -7,7 +7,7 @@ import { redisCommands } from "../redis-streams/redis-commands.ts";
 import { bullMqDeadLetters } from "./bullmq-dead-letters.ts";
 
 describe.skipIf(!(await hasProgram("redis-server")))(
-  "a BullMQ source with a restricted Redis user",
+  "a BullMQ dead-letter source with a restricted Redis user",
   () => {
     let server: OwnServer;
     beforeAll(async () => {
@@ -63,7 +63,7 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       },
     );
 
-    it("counts a worker that names its connection as Python workers do", async (context) => {
+    it("counts a Python BullMQ worker as a consumer, recognising it by its Redis connection name", async (context) => {
       const { queue, source, admin } = await start(context, "~* +@all");
       const failed = await (await source.open()).read(context.signal);
       const counts = () =>
@@ -78,7 +78,7 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       expect(await counts()).toEqual([1]);
     });
 
-    it("replays with the documented permissions, and findStates throws once the queue is deleted", async (context) => {
+    it("can replay jobs with only the documented permissions, and fails to look up job states once the queue is deleted", async (context) => {
       const rules = "~bull:QUEUE:* +@read +@write +@scripting +@connection +info";
       const { queue, source } = await start(context, rules);
       expect(await source.checkPermissions?.([])).toEqual([]);

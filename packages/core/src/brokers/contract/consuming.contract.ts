@@ -4,7 +4,7 @@ import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-be
 
 /** Cases for starting, idling and closing a subscription. */
 export function consumingCases(bench: ContractBench): void {
-  it("drains the backlog and ends when `idleMs` is 0 [BRK-12]", async () => {
+  it("ends a subscription after delivering the existing backlog if `idleMs` is 0 [BRK-12]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
@@ -13,7 +13,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(all.map(numberOf).sort()).toEqual([1, 2, 3]);
   });
 
-  it("counts idle time from the last delivery [BRK-12]", async () => {
+  it("measures a subscription's `idleMs` timeout from the last delivery [BRK-12]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     const idleMs = 4_000; // longer than a busy machine needs to deliver an available message
@@ -29,7 +29,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(performance.now() - startedMs).toBeGreaterThanOrEqual(idleMs);
   });
 
-  it("waits indefinitely by default, until it is closed [BRK-12]", async () => {
+  it("keeps an idle subscription waiting until it is closed if `idleMs` is not set [BRK-12]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     const subscription = broker.subscribe(topic);
@@ -38,7 +38,7 @@ export function consumingCases(bench: ContractBench): void {
     expect(await taken).toEqual([]);
   });
 
-  it("keeps dispatched deliveries in flight after the loop ends, and lets them be settled [BRK-13]", async () => {
+  it("still allows a received message to be acked after the consumer exits its subscription loop [BRK-13]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));
@@ -111,7 +111,7 @@ export function consumingCases(bench: ContractBench): void {
     }
   });
 
-  it("delays a nacked message and still delivers other subjects; a broker without `delaysAlone` gives a reason [BRK-26] [RTY-04]", async () => {
+  it("delays the redelivery of a message nacked with `delayMs`, and still delivers messages of other subjects [BRK-26] [RTY-04]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("slow", 0));

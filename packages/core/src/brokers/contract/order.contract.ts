@@ -24,7 +24,7 @@ export function orderCases(bench: ContractBench): void {
     expect(new Set(all.map(numberOf)).size).toBe(20);
   });
 
-  it("dispatches a subject's next message only after the previous one is settled [BRK-14]", async () => {
+  it("delivers a subject's next message only after the previous one is acked or nacked [BRK-14]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     for (const n of [1, 2, 3]) await broker.publish(topic, envelopeOf("order-1", n));
@@ -36,7 +36,7 @@ export function orderCases(bench: ContractBench): void {
     expect((await next).map(numberOf)).toEqual([1]);
   });
 
-  it("keeps a subject's order after a pause that outlasts the leases of its buffered messages [ORD-03]", async () => {
+  it("keeps a subject's order when the consumer stalls until the leases of its buffered messages expire [ORD-03]", async () => {
     const { options, pause } = pausable();
     const broker = bench.connect(options);
     const topic = await bench.topic();

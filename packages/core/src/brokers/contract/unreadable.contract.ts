@@ -51,7 +51,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect(tries).toBe(2);
   });
 
-  it("leaves an undecodable message with the broker until a consumer with `onUndecodable` receives its body and headers [BRK-29]", async () => {
+  it("leaves an undecodable message on the broker until a consumer that has an `onUndecodable` handler receives it [BRK-29]", async () => {
     const [unable, topic] = [bench.connect(), await bench.topic()];
     await bench.putRaw(topic, Buffer.from("<order/>"), { tenant: "acme" });
     void unable.subscribe(topic).take(1);
@@ -71,7 +71,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect(kept?.rawHeaders.map(([name]) => name)).toContain("tenant");
   });
 
-  it("reads a structured event that is labelled as JSON or repeats its type in a header", async () => {
+  it("decodes a structured-mode CloudEvent even if its content type is plain JSON or it has a ce_type header", async () => {
     const topic = await bench.topic();
     const bodyOf = (n: number) => Buffer.from(encodeEnvelope(envelopeOf("order-1", n)));
     await bench.putRaw(topic, bodyOf(1), { "content-type": "application/json" });
@@ -79,7 +79,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect((await consume(bench.connect(), topic, 2)).map(numberOf)).toEqual([1, 2]);
   });
 
-  it("reads a third party's binary-mode event from its headers", async () => {
+  it("decodes a third party's binary-mode CloudEvent from its headers", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await bench.putRaw(topic, Buffer.from('{"n":5}'), {

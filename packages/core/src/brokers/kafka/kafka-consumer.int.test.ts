@@ -39,7 +39,7 @@ function holdEmptyAssignments(hold: (deliver: () => void) => void): KafkaPackage
 describe.skipIf(isMissing)(
   `a Kafka consumer${skipReason(isMissing, "the Kafka stand-in: npm run kafka")}`,
   () => {
-    it("finishes closing when an empty assignment arrives during the close", async () => {
+    it("finishes closing even if a rebalance assigns it no partitions while it is closing", async () => {
       const server = await startMockKafka();
       onTestFinished(() => server.kill());
       const url = `kafka://127.0.0.1:${server.port}`;

@@ -46,7 +46,7 @@ describe.skipIf(isMissing)(
   `a Kafka dead-letter topic${skipReason(isMissing, "the Kafka stand-in: npm run kafka")}`,
   { timeout: 60_000 },
   () => {
-    it("counts the records that its group has not imported", async () => {
+    it("counts the records that the importing consumer group has not yet imported", async () => {
       const { fail, queue } = await setup();
       expect(await queue.inspect()).toEqual({ messages: 1 });
       const reader = await queue.open();
@@ -83,14 +83,14 @@ describe.skipIf(isMissing)(
       expect((await kafka.next()).value?.equals(LARGE)).toBe(true);
     });
 
-    it("rejects a record above its own maxBytes in the dry run", async () => {
+    it("rejects a record larger than the configured maxBytes when planning its replay", async () => {
       const { queue } = await setup({ maxBytes: 1_000 });
       await expect(queue.planReplay(stored(LARGE), "orders", "m")).rejects.toThrow(
         "the record has 1500017 bytes, and this source sends at most 66536",
       );
     });
 
-    it("reports that the topic rejected a large record, and keeps replaying others", async () => {
+    it("reports when the destination topic rejects a record as too large, and can still replay other records", async () => {
       const queue = await openGated({ produceMaxBytes: 1_048_588 });
       const replay = async (body: Buffer) =>
         (await queue.planReplay(stored(body), "orders", "m")).send();
@@ -104,19 +104,22 @@ describe.skipIf(isMissing)(
     it.each([
       ["", null],
       ["edited", Buffer.from("edited")],
-    ])("replays a tombstone with the body '%s'", async (body, value) => {
-      const { kafka, queue } = await setup();
-      const tombstone = stored(Buffer.from(body), { isTombstone: true });
-      await (await queue.planReplay(tombstone, "orders", "marker")).send();
-      expect((await kafka.next()).value).toEqual(value);
-    });
+    ])(
+      "replays a tombstone as a null value unless its body was edited (body: '%s')",
+      async (body, value) => {
+        const { kafka, queue } = await setup();
+        const tombstone = stored(Buffer.from(body), { isTombstone: true });
+        await (await queue.planReplay(tombstone, "orders", "marker")).send();
+        expect((await kafka.next()).value).toEqual(value);
+      },
+    );
 
     it.each([
       [[READ, WRITE, DESCRIBE], []],
       [[READ, DESCRIBE], ["cannot replay: the account lacks Write on topic 'orders'"]],
       [[WRITE, DESCRIBE], ["cannot import: the account lacks Read on topic 'dlt'"]],
     ])(
-      "reports missing permissions when the account has the topic operations %j: %j",
+      "checks topic permissions: the allowed operation codes %j yield the problems %j",
       async (topicOperations, problems) => {
         const queue = await openGated({ topicOperations });
         expect(await queue.checkPermissions?.(["orders"])).toEqual(problems);
@@ -134,7 +137,7 @@ describe.skipIf(isMissing)(
       },
     );
 
-    it("checks permissions without creating a destination", async () => {
+    it("does not create a missing destination topic while checking permissions", async () => {
       const { queue } = await setup();
       for (let times = 0; times < 2; times += 1)
         expect(await queue.checkPermissions?.(["orders", "none"])).toEqual([

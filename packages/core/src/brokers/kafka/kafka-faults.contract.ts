@@ -63,7 +63,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     ...faultsOf(proxy),
   }));
 
-  it("commits only up to the first unsettled message, and redelivers the rest in order per subject [BRK-30]", async () => {
+  it("commits offsets only up to the first unacked message, and redelivers the rest in order per subject [BRK-30]", async () => {
     const topic = newTopic();
     const [publisher, dying] = [connect(), connect()];
     await publisher.createTopics([topic]);

@@ -9,7 +9,7 @@ function identify(prefix: string, fields: object): string | undefined {
 }
 
 it.each(["kafka_dlt-original-", "kafka_original-", "x-original-", "__connect.errors."])(
-  "identifies a record by the position in its %s headers, regardless of which consumer group failed",
+  "identifyKafkaRecord derives a record's id from the topic, partition and offset in its %s headers, ignoring the consumer group",
   (prefix) => {
     const position = { topic: "orders", partition: Buffer.alloc(4), offset: Buffer.from([0, 255]) };
     const billing = identify(prefix, { ...position, "consumer-group": "billing" });

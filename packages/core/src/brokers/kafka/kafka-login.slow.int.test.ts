@@ -119,18 +119,23 @@ describe.skipIf(isMissing)(
       ["throws", "Unexpected end", () => JSON.parse("")],
       ["passes an error", "no token", (done) => done("no token")],
       ["hangs", "no token within 800 ms", () => new Promise(() => {})],
-    ])("rejects calls while the token callback %s, and recovers", async (_, text, fail) => {
-      const { port } = closedAfterTest(await startKafkaGate());
-      let isFixed = false;
-      const refresh = (_config: unknown, done: (error: unknown) => void) =>
-        isFixed ? Promise.resolve(TOKEN) : fail(done);
-      const { queue, ping } = open(`kafka://127.0.0.1:${port}`, { connection: oauth(refresh) });
-      expect((await failure(text, queue.inspect)).message).toContain("OAuth token refresh failed");
-      isFixed = true;
-      await success(ping);
-    });
+    ])(
+      "fails while the OAuth token callback %s, and succeeds once the callback works",
+      async (_, text, fail) => {
+        const { port } = closedAfterTest(await startKafkaGate());
+        let isFixed = false;
+        const refresh = (_config: unknown, done: (error: unknown) => void) =>
+          isFixed ? Promise.resolve(TOKEN) : fail(done);
+        const { queue, ping } = open(`kafka://127.0.0.1:${port}`, { connection: oauth(refresh) });
+        expect((await failure(text, queue.inspect)).message).toContain(
+          "OAuth token refresh failed",
+        );
+        isFixed = true;
+        await success(ping);
+      },
+    );
 
-    it("succeeds with an OAuth token, which can create a topic and count its records", async () => {
+    it("succeeds with an OAuth token, for both publishing to a new topic and counting its records", async () => {
       const { port } = closedAfterTest(await startKafkaGate());
       const connection = oauth(async () => TOKEN);
       const { broker, queue } = open(`kafka://127.0.0.1:${port}`, {
@@ -141,7 +146,7 @@ describe.skipIf(isMissing)(
       expect(await queue.inspect()).toEqual({ messages: 1 });
     });
 
-    it("survives a token that arrives after the client was closed", async () => {
+    it("does not throw if an OAuth token arrives after the client was closed", async () => {
       const { port } = closedAfterTest(await startKafkaGate());
       const waiting: ((error: unknown, token: unknown) => void)[] = [];
       const refresh = (_config: unknown, done: (typeof waiting)[number]) => void waiting.push(done);

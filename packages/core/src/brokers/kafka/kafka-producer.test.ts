@@ -62,7 +62,7 @@ const brokerOn = (client: KafkaPackage, more = {}) =>
 afterEach(() => vi.useRealTimers());
 
 describe("Kafka ping", () => {
-  it("names no topic, since a metadata request may auto-create it", async () => {
+  it("requests metadata without naming a topic, so that no topic is auto-created", async () => {
     const { client, asked, created } = fakeKafka();
     await brokerOn(client).ping?.();
     expect([asked, created]).toEqual([
@@ -81,7 +81,7 @@ describe("Kafka ping", () => {
 });
 
 describe("Kafka publish", () => {
-  it("uses the subject as the key and the text as the value [BRK-30]", async () => {
+  it("uses the envelope's subject as the record key and its JSON text as the record value [BRK-30]", async () => {
     const { client, produced } = fakeKafka();
     await brokerOn(client, { prefix: "acme", createsTopics: false }).publish("orders", TEXT);
     const [topic, partition, value, key, , , headers] = produced[0] ?? [];
@@ -89,7 +89,7 @@ describe("Kafka publish", () => {
     expect(headers).toEqual([{ "content-type": "application/cloudevents+json; charset=utf-8" }]);
   });
 
-  it("throws the delivery report's error as an outage or a rejection [BRK-10]", async () => {
+  it("throws BROKER_UNAVAILABLE or BROKER_REFUSED depending on the error code in the delivery report [BRK-10]", async () => {
     for (const [code, expected] of [
       [-192, "BROKER_UNAVAILABLE"],
       [10, "BROKER_REFUSED"],
@@ -100,7 +100,7 @@ describe("Kafka publish", () => {
     }
   });
 
-  it("names the missing client package", async () => {
+  it("fails with the name of the Kafka client package if that package is not installed", async () => {
     const broker = kafkaBroker({ url: "kafka://nowhere.invalid" });
     await expect(broker.publish("orders", TEXT)).rejects.toThrow("@confluentinc/kafka-javascript");
   });

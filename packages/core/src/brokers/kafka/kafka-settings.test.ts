@@ -54,7 +54,7 @@ describe("Kafka client settings", () => {
     expect(settings["enable.auto.commit"]).toBe(false);
   });
 
-  it("take all properties that are not fixed from `connection`", () => {
+  it("pass through every `connection` property that Sagascope does not enforce", () => {
     const own = {
       "auto.offset.reset": "latest",
       "session.timeout.ms": 45_000,
@@ -69,7 +69,7 @@ describe("Kafka client settings", () => {
     expect(ignoredProperties(own)).toEqual([]);
   });
 
-  it("report each ignored property, unless its value matches the fixed one", () => {
+  it("warn about each `connection` property that conflicts with a value that Sagascope enforces", () => {
     expect(
       ignoredProperties({ acks: -1, "delivery.timeout.ms": 1, "enable.auto.commit": true }),
     ).toEqual([

@@ -60,8 +60,8 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
 /** Wait for a condition. It normally holds within milliseconds; the long timeout is for busy machines. */
 const until = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
-describe("a Kafka source", () => {
-  it("commits the contiguous settled offsets, and never past an unsettled one [BRK-30]", async () => {
+describe("a Kafka message source", () => {
+  it("commits offsets only up to the first message that is still being processed [BRK-30]", async () => {
     const { source, consumers, pushed, committed, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
@@ -79,7 +79,7 @@ describe("a Kafka source", () => {
     await source.close();
   });
 
-  it("gives up a revoked partition once in-flight messages are committed, dropping buffered ones", async () => {
+  it("gives up a revoked partition only after its in-flight messages are committed, and drops its buffered messages", async () => {
     const { source, consumers, pushed, committed, lost, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;
@@ -115,7 +115,7 @@ describe("a Kafka source", () => {
     await source.close();
   });
 
-  it("rejoins after losing its assignment, and ignores events from the old consumer", async () => {
+  it("rejoins the group with a new consumer after losing its partitions, and ignores events from the old consumer", async () => {
     const { source, consumers, pushed, lost } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [old] = consumers;
@@ -134,7 +134,7 @@ describe("a Kafka source", () => {
     await source.close();
   });
 
-  it("pauses a partition that is `aheadMax` past an unsettled message, and resumes once it is settled", async () => {
+  it("pauses a partition once `aheadMax` messages have been fetched since its oldest unacked message, and resumes when that message is acked", async () => {
     const { source, consumers, pushed, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [consumer] = consumers;

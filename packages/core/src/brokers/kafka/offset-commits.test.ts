@@ -23,7 +23,7 @@ function slowBroker() {
 
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
-describe("offset commits [BRK-30]", () => {
+describe("Kafka offset commits [BRK-30]", () => {
   it("send one request at a time, and batch each partition's latest offset into the next request", async () => {
     const { commits, sent, answer } = slowBroker();
     const done: string[] = [];
@@ -61,7 +61,7 @@ describe("offset commits [BRK-30]", () => {
     expect(sent).toEqual([[[0, 5]], [[0, 6]]]);
   });
 
-  it("skip a partition that was given up, without blocking its callers", async () => {
+  it("drop the pending offset of a partition that the consumer no longer owns, and still resolve its callers", async () => {
     const { commits, sent, answer } = slowBroker();
     void commits.commit(0, 5);
     await settle();

@@ -7,14 +7,14 @@ const offsets = fc
   .uniqueArray(fc.nat(500), { minLength: 1, maxLength: 60 })
   .map((some) => some.sort((one, other) => one - other));
 
-describe("partition progress [BRK-30]", () => {
+describe("tracking a Kafka partition's progress [BRK-30]", () => {
   it("commits nothing before a message is received", () => {
     const progress = createPartitionProgress();
     progress.reached(40);
     expect([progress.committable(), progress.next(), progress.ahead()]).toEqual([undefined, 40, 0]);
   });
 
-  it("commits only the contiguous settled prefix", () => {
+  it("allows a commit only up to the first message that is still being processed", () => {
     const progress = createPartitionProgress();
     for (const offset of [10, 11, 12, 13]) progress.received(offset);
     progress.settled(11);
@@ -26,7 +26,7 @@ describe("partition progress [BRK-30]", () => {
     expect([progress.committable(), progress.ahead(), progress.next()]).toEqual([14, 0, 14]);
   });
 
-  it("never commits past an unsettled offset or moves backwards, and ends after the last offset, in any settlement order", () => {
+  it("never commits past an unfinished message or moves backwards, whatever order the messages finish in", () => {
     fc.assert(
       fc.property(
         offsets.chain((all) =>
@@ -78,7 +78,7 @@ describe("partition progress [BRK-30]", () => {
     );
   });
 
-  it("ignores settling an offset that is unknown or already settled", () => {
+  it("ignores an acknowledgement for an offset that is unknown or already acknowledged", () => {
     const progress = createPartitionProgress();
     progress.received(3);
     progress.settled(99);

@@ -8,15 +8,15 @@ const state = (partition: number, ahead: number, isLeaving = false) => ({
 });
 const limits = { isFull: false, aheadMax: 100 };
 
-describe("pausing partitions", () => {
-  it("pauses only a partition that is `aheadMax` past its first unsettled message", () => {
+describe("planPauses for Kafka partitions", () => {
+  it("pauses a partition only once `aheadMax` messages have been fetched since its oldest unacked message", () => {
     expect(planPauses([state(0, 99), state(1, 100)], new Set(), limits)).toEqual({
       pause: [1],
       resume: [],
     });
   });
 
-  it("resumes below half of `aheadMax`, so that it does not toggle with every message", () => {
+  it("resumes a partition only when its backlog drops below half of `aheadMax`, to avoid toggling on every message", () => {
     expect(planPauses([state(1, 60)], new Set([1]), limits)).toEqual({ pause: [], resume: [] });
     expect(planPauses([state(1, 49)], new Set([1]), limits)).toEqual({ pause: [], resume: [1] });
   });

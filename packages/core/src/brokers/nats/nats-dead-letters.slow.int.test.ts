@@ -14,7 +14,7 @@ const USERS = `authorization { users = [
   { user: limited, password: secret, permissions: { publish: { deny: ["$JS.API.STREAM.MSG.GET.*", "*.orders"] } } }
 ] }`;
 
-describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
+describe.skipIf(!(await hasProgram("nats-server")))("a NATS dead-letter source", () => {
   let server: OwnServer;
   beforeAll(async () => {
     server = await startOwnServer("nats-server", ({ port, folder }) => {
@@ -85,7 +85,7 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
     },
   );
 
-  it("distinguishes equal messages and advisories whose sequence numbers repeat", async (context) => {
+  it("gives different ids to two identical failed messages that have the same sequence number because the streams were recreated", async (context) => {
     const { manager, queue, stream, advisories, createStream, createAdvisories, fail, take } =
       await start(context);
     await fail("same");
@@ -99,7 +99,7 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
     expect(queue.identify?.(second.message)).not.toBe(queue.identify?.(first.message));
   });
 
-  it("counts the advisories that are not imported yet, without creating a consumer", async (context) => {
+  it("counts the JetStream failure advisories that are not yet imported, without creating a consumer", async (context) => {
     const { manager, queue, advisories, fail, take } = await start(context);
     await fail("first");
     expect(await queue.inspect()).toEqual({ messages: 1 });
@@ -128,7 +128,7 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
     },
   );
 
-  it("reads the permissions that the server reports for the user", async (context) => {
+  it("reports a missing publish permission based on the user permissions that the server returns", async (context) => {
     const { connection, queue, subject } = await start(context, "limited");
     // Fake the server's answer on NATS 2.9; from 2.10 on, the server answers this request itself.
     if (connection.info?.version.startsWith("2.9.")) {

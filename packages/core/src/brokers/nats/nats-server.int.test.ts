@@ -12,7 +12,7 @@ import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 const isMissing = !(await hasProgram("nats-server"));
 
 describe.skipIf(isMissing)(
-  `NATS with a token and limits${skipReason(isMissing, "nats-server")}`,
+  `a NATS broker on a server with token authentication and size limits${skipReason(isMissing, "nats-server")}`,
   () => {
     let server: OwnServer;
     let client: NatsConnection;
@@ -41,7 +41,7 @@ describe.skipIf(isMissing)(
       ).rejects.toMatchObject({ code: "BROKER_DENIED" });
     });
 
-    it("reports a stream that overlaps a topic's subjects, and finds a stream that captures subjects named like the topic", async () => {
+    it("detects existing streams whose subjects overlap a topic's subjects or resemble the topic's name", async () => {
       await manager.streams.add({ name: "WIDE", subjects: ["taken.>", "invoices.*"] });
       await expect(open({ prefix: "taken" }).checkTopic?.("orders")).rejects.toMatchObject({
         code: "INVALID_CONFIG",
@@ -55,7 +55,7 @@ describe.skipIf(isMissing)(
       expect(await broker.findNamesake?.("free")).toBeUndefined();
     });
 
-    it("checks the named stream of an output whose subject no stream lists", async () => {
+    it("accepts an output subject that no stream lists only if the output names an existing stream", async () => {
       await manager.streams.add({ name: "MAPPED", subjects: ["mapped.*.*"] });
       const check = (stream?: string) =>
         open().output?.({ subject: "mapped.{subject}", stream }).check();
@@ -64,7 +64,7 @@ describe.skipIf(isMissing)(
       await expect(check("MISSING")).rejects.toThrow("stream 'MISSING'");
     });
 
-    it("attributes a server or stream size limit error to the message", async () => {
+    it("treats exceeding the server's or the stream's size limit as a fault of the message, and stays healthy", async () => {
       const broker = open();
       const refused = { fault: "message" };
       await expect(broker.publish("big", largeEnvelope("a", 65_536))).rejects.toMatchObject(
@@ -75,7 +75,7 @@ describe.skipIf(isMissing)(
       expect(broker.health().healthy).toBe(true);
     });
 
-    it("treats a full stream as an infrastructure fault, not the message's", async () => {
+    it("treats a full stream as an infrastructure fault rather than a fault of the message", async () => {
       const broker = open();
       await broker.publish("full", envelopeOf("a", 1));
       await manager.streams.update("sagascope_full", { max_msgs: 1 });
@@ -85,7 +85,7 @@ describe.skipIf(isMissing)(
       expect(broker.health().problem).toContain("maximum messages");
     });
 
-    it("recreates a deleted stream, and accepts a changed lease", async () => {
+    it("recreates a deleted stream on publish, and applies a changed leaseMs to the stream's consumers", async () => {
       const broker = open();
       await broker.publish("gone", envelopeOf("a", 1));
       await manager.streams.delete("sagascope_gone");

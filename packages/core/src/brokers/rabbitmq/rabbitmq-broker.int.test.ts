@@ -63,7 +63,7 @@ describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ
   contractWith(1);
   describe("with prefetch", () => contractWith(4));
 
-  it("reads attributes of native AMQP types, and keeps the typed headers of other messages", async () => {
+  it("decodes event attributes from typed AMQP headers, and preserves the typed headers of undecodable messages", async () => {
     const [prefix, topic] = ["sagascope-test", newTopic()];
     const queue = `${prefix}.${topic}.0`;
     const client = await connect(TEST_RABBITMQ_URL);

@@ -58,160 +58,164 @@ function stored(headers: object): RawMessage {
   return { body: BODY, rawHeaders, headers: textHeaders(rawHeaders), properties: {} };
 }
 
-describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ source", () => {
-  it("puts a message back into only the dead-letter queue, with its routing key", async (context) => {
-    const { rabbit, key, dlx, dlq, source, fail, take } = await service(context);
-    const archive = await rabbit.queue("archive", {}, [dlx, "#"]);
-    const namesake = await rabbit.queue("placed");
-    const queue = source();
-    await fail();
-    const { message } = await take(queue);
-    for (const one of [message, { ...message, properties: {} }]) {
-      await (await queue.planPutBack?.(one, "marker"))?.send();
-      const { fields, properties } = await rabbit.next(dlq);
-      context.expect(fields.routingKey).toBe(key);
-      context.expect(properties.headers?.["x-death"]).toHaveLength(1);
-    }
-    context.expect([await rabbit.depth(archive), await rabbit.depth(namesake)]).toEqual([1, 0]);
-  });
+describe
+  .skipIf(await isServerMissing(TEST_RABBITMQ_URL))
+  .concurrent("a RabbitMQ dead-letter source", () => {
+    it("puts a message back into the dead-letter queue with its original routing key, without copying it to other bound queues", async (context) => {
+      const { rabbit, key, dlx, dlq, source, fail, take } = await service(context);
+      const archive = await rabbit.queue("archive", {}, [dlx, "#"]);
+      const namesake = await rabbit.queue("placed");
+      const queue = source();
+      await fail();
+      const { message } = await take(queue);
+      for (const one of [message, { ...message, properties: {} }]) {
+        await (await queue.planPutBack?.(one, "marker"))?.send();
+        const { fields, properties } = await rabbit.next(dlq);
+        context.expect(fields.routingKey).toBe(key);
+        context.expect(properties.headers?.["x-death"]).toHaveLength(1);
+      }
+      context.expect([await rabbit.depth(archive), await rabbit.depth(namesake)]).toEqual([1, 0]);
+    });
 
-  it("keeps an empty routing key, and the CC key by which the dead-letter queue is bound", async (context) => {
-    const { rabbit, key, events, work, source, take } = await service(context);
-    const queue = source();
-    rabbit.channel.publish(events, "", BODY, { CC: key });
-    rabbit.channel.reject(await rabbit.next(work), false);
-    await (await queue.planReplay((await take(queue)).message, work, "marker")).send();
-    const replayed = await rabbit.next(work);
-    context.expect(replayed.fields.routingKey).toBe("");
-    rabbit.channel.reject(replayed, false);
-    context.expect((await take(queue)).origin).toBe(work);
-  });
+    it("preserves an empty routing key and the CC header on replay, so that a second failure still reaches the dead-letter queue", async (context) => {
+      const { rabbit, key, events, work, source, take } = await service(context);
+      const queue = source();
+      rabbit.channel.publish(events, "", BODY, { CC: key });
+      rabbit.channel.reject(await rabbit.next(work), false);
+      await (await queue.planReplay((await take(queue)).message, work, "marker")).send();
+      const replayed = await rabbit.next(work);
+      context.expect(replayed.fields.routingKey).toBe("");
+      rabbit.channel.reject(replayed, false);
+      context.expect((await take(queue)).origin).toBe(work);
+    });
 
-  it("lets a consumer retry a replayed message through the exchange that delivered it, which exists until the consumer's queue is deleted", async (context) => {
-    const { rabbit, key, work, source, fail, take } = await service(context);
-    const queue = source();
-    await fail();
-    await (await queue.planReplay((await take(queue)).message, work, "marker")).send();
-    const { fields } = await rabbit.next(work);
-    rabbit.channel.publish(fields.exchange, fields.routingKey, BODY);
-    context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
-    await rabbit.channel.deleteQueue(work);
-    await eventually(
-      "the exchange to be deleted",
-      async () => !(await rabbit.exists("exchange", fields.exchange)),
-    );
-  });
-
-  it("keeps the routing key if an operator removes the header that records it", async (context) => {
-    const { rabbit, key, work, source, fail, take } = await service(context);
-    const queue = source();
-    await fail();
-    const { message: original } = await take(queue);
-    const bare = { ...original, headers: {}, rawHeaders: [] };
-    await (await queue.planReplay(bare, work, "marker", { original })).send();
-    context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
-  });
-
-  it("fails a replay whose queue is deleted after planning, and leaves no replay exchange behind", async (context) => {
-    const { rabbit, work, source, fail, take } = await service(context);
-    const queue = source();
-    await fail();
-    const plan = await queue.planReplay((await take(queue)).message, work, "marker");
-    await rabbit.channel.deleteQueue(work);
-    await context.expect(plan.send()).rejects.toThrow(`queue '${work}' does not exist`);
-    context.expect(await rabbit.exists("exchange", replayExchange(work))).toBe(false);
-  });
-
-  it("rejects a delay queue that release 0.2.0 stored as the origin", async (context) => {
-    const { rabbit, source } = await service(context);
-    const delay = await rabbit.queue("delay");
-    const records = [
-      { "x-death": [{ queue: delay, reason: "expired" }] },
-      { "x-first-death-queue": delay, "x-first-death-reason": "expired" },
-    ];
-    for (const headers of records)
-      await context
-        .expect(source().planReplay(stored(headers), delay, "marker"))
-        .rejects.toThrow("may be a delay queue");
-  });
-
-  it("replays a Spring message that names no queue through its exchange, with a warning", async (context) => {
-    const { expect } = context;
-    const { rabbit, key, events, work, source } = await service(context);
-    const queue = source();
-    const spring = { "x-exception-message": "closed", "x-original-exchange": events };
-    const message = stored({ ...spring, "x-original-routingKey": key });
-    expect(await queue.findOrigin?.(message)).toBe(`exchange:${events}`);
-    const plan = await queue.planReplay(message, `exchange:${events}`, "marker");
-    expect(plan.warnings).toEqual([expect.stringContaining(`every queue bound to exchange`)]);
-    await plan.send();
-    expect((await rabbit.next(work)).properties.headers).toEqual({ "sagascope-replay": "marker" });
-    const unrouted = stored({ ...spring, "x-original-routingKey": "other" });
-    const refused = await queue.planReplay(unrouted, `exchange:${events}`, "marker");
-    await expect(refused.send()).rejects.toThrow("no queue is bound");
-  });
-
-  it("resets a Celery task's retries, lets the task retry through the exchange that delivered it, and rejects an expired task", async (context) => {
-    const { expect } = context;
-    const { rabbit, key, work, source, fail, take } = await service(context);
-    const queue = source();
-    await fail({ headers: CELERY });
-    const failed = await take(queue);
-    expect(failed).toMatchObject({ type: "shop.charge", messageId: "t-1", attempts: 3 });
-    expect(failed.id).toEqual(expect.any(String));
-    await (await queue.planReplay(failed.message, work, "marker")).send();
-    const { fields, properties } = await rabbit.next(work);
-    expect(properties.headers).toMatchObject({ ...CELERY, retries: 0 });
-    rabbit.channel.publish(fields.exchange, fields.routingKey, BODY);
-    expect((await rabbit.next(work)).fields.routingKey).toBe(key);
-    const expired = stored({ ...CELERY, expires: "2020-01-01T00:00:00+00:00" });
-    await expect(queue.planReplay(expired, work, "marker")).rejects.toThrow("would discard");
-    await rabbit.channel.deleteQueue(work);
-    await eventually(
-      "the exchange to be deleted",
-      async () => !(await rabbit.exists("exchange", fields.exchange)),
-    );
-  });
-
-  it("reports the number of the dead-letter queue's consumers", async (context) => {
-    const { rabbit, dlq, source } = await service(context);
-    await rabbit.consume(dlq, () => undefined);
-    context.expect(await source().inspect()).toEqual({ messages: 0, consumers: 1 });
-  });
-
-  it.for(["topic", "fanout", "headers", "direct"])(
-    "copies only new failures from a %s exchange, and leaves the originals",
-    async (type, context) => {
-      const { expect } = context;
-      const { rabbit, key, dlx, work, dlq, copyQueue, source, fail, take } = await service(
-        context,
-        type,
+    it("keeps the replay exchange until the destination queue is deleted, so that a consumer can republish through it to retry", async (context) => {
+      const { rabbit, key, work, source, fail, take } = await service(context);
+      const queue = source();
+      await fail();
+      await (await queue.planReplay((await take(queue)).message, work, "marker")).send();
+      const { fields } = await rabbit.next(work);
+      rabbit.channel.publish(fields.exchange, fields.routingKey, BODY);
+      context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
+      await rabbit.channel.deleteQueue(work);
+      await eventually(
+        "the exchange to be deleted",
+        async () => !(await rabbit.exists("exchange", fields.exchange)),
       );
-      if (type === "direct")
-        await expect(source({ copy: { exchange: dlx } }).inspect()).rejects.toThrow(
-          `copy.routingKeys is required, because '${dlx}' is a direct exchange`,
-        );
-      const routingKeys = type === "direct" ? [key] : undefined;
-      const queue = source({ copy: { exchange: dlx, routingKeys } });
-      await fail({ messageId: "old" });
-      await eventually("the old failure", async () => (await rabbit.depth(dlq)) === 1);
-      expect(await queue.inspect()).toEqual({ messages: 0, originals: 1, consumers: 0 });
-      expect(await queue.checkPermissions?.([work])).toEqual([]);
-      expect(await rabbit.exists("queue", copyQueue)).toBe(false);
-      await (await queue.open()).close();
-      await fail({ messageId: "new" });
-      const { message, messageId } = await take(queue);
-      expect(messageId).toBe("new");
-      expect([queue.leavesMessages, queue.planPutBack]).toEqual([true, undefined]);
-      const { warnings } = await queue.planReplay(message, work, "marker");
-      expect(warnings).toEqual([expect.stringContaining(`the original stays in queue '${dlq}'`)]);
-      await eventually("both originals", async () => (await rabbit.depth(dlq)) === 2);
-      expect((await rabbit.next(dlq)).fields.redelivered).toBe(false);
-    },
-  );
-});
+    });
 
-describe.skipIf(await isRabbitMissing())("a RabbitMQ source's account", () => {
+    it("keeps the routing key if an operator removes the header that records it", async (context) => {
+      const { rabbit, key, work, source, fail, take } = await service(context);
+      const queue = source();
+      await fail();
+      const { message: original } = await take(queue);
+      const bare = { ...original, headers: {}, rawHeaders: [] };
+      await (await queue.planReplay(bare, work, "marker", { original })).send();
+      context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
+    });
+
+    it("fails a replay whose queue is deleted after planning, and leaves no replay exchange behind", async (context) => {
+      const { rabbit, work, source, fail, take } = await service(context);
+      const queue = source();
+      await fail();
+      const plan = await queue.planReplay((await take(queue)).message, work, "marker");
+      await rabbit.channel.deleteQueue(work);
+      await context.expect(plan.send()).rejects.toThrow(`queue '${work}' does not exist`);
+      context.expect(await rabbit.exists("exchange", replayExchange(work))).toBe(false);
+    });
+
+    it("refuses to replay to a delay queue that Sagascope 0.2.0 recorded as the message's origin", async (context) => {
+      const { rabbit, source } = await service(context);
+      const delay = await rabbit.queue("delay");
+      const records = [
+        { "x-death": [{ queue: delay, reason: "expired" }] },
+        { "x-first-death-queue": delay, "x-first-death-reason": "expired" },
+      ];
+      for (const headers of records)
+        await context
+          .expect(source().planReplay(stored(headers), delay, "marker"))
+          .rejects.toThrow("may be a delay queue");
+    });
+
+    it("replays a Spring message through its original exchange, with a warning, if its headers name no origin queue", async (context) => {
+      const { expect } = context;
+      const { rabbit, key, events, work, source } = await service(context);
+      const queue = source();
+      const spring = { "x-exception-message": "closed", "x-original-exchange": events };
+      const message = stored({ ...spring, "x-original-routingKey": key });
+      expect(await queue.findOrigin?.(message)).toBe(`exchange:${events}`);
+      const plan = await queue.planReplay(message, `exchange:${events}`, "marker");
+      expect(plan.warnings).toEqual([expect.stringContaining(`every queue bound to exchange`)]);
+      await plan.send();
+      expect((await rabbit.next(work)).properties.headers).toEqual({
+        "sagascope-replay": "marker",
+      });
+      const unrouted = stored({ ...spring, "x-original-routingKey": "other" });
+      const refused = await queue.planReplay(unrouted, `exchange:${events}`, "marker");
+      await expect(refused.send()).rejects.toThrow("no queue is bound");
+    });
+
+    it("resets a Celery task's retry count on replay, and refuses to replay an expired task", async (context) => {
+      const { expect } = context;
+      const { rabbit, key, work, source, fail, take } = await service(context);
+      const queue = source();
+      await fail({ headers: CELERY });
+      const failed = await take(queue);
+      expect(failed).toMatchObject({ type: "shop.charge", messageId: "t-1", attempts: 3 });
+      expect(failed.id).toEqual(expect.any(String));
+      await (await queue.planReplay(failed.message, work, "marker")).send();
+      const { fields, properties } = await rabbit.next(work);
+      expect(properties.headers).toMatchObject({ ...CELERY, retries: 0 });
+      rabbit.channel.publish(fields.exchange, fields.routingKey, BODY);
+      expect((await rabbit.next(work)).fields.routingKey).toBe(key);
+      const expired = stored({ ...CELERY, expires: "2020-01-01T00:00:00+00:00" });
+      await expect(queue.planReplay(expired, work, "marker")).rejects.toThrow("would discard");
+      await rabbit.channel.deleteQueue(work);
+      await eventually(
+        "the exchange to be deleted",
+        async () => !(await rabbit.exists("exchange", fields.exchange)),
+      );
+    });
+
+    it("reports the number of the dead-letter queue's consumers", async (context) => {
+      const { rabbit, dlq, source } = await service(context);
+      await rabbit.consume(dlq, () => undefined);
+      context.expect(await source().inspect()).toEqual({ messages: 0, consumers: 1 });
+    });
+
+    it.for(["topic", "fanout", "headers", "direct"])(
+      "in copy mode imports only new failures from a %s exchange, and leaves the originals in the dead-letter queue",
+      async (type, context) => {
+        const { expect } = context;
+        const { rabbit, key, dlx, work, dlq, copyQueue, source, fail, take } = await service(
+          context,
+          type,
+        );
+        if (type === "direct")
+          await expect(source({ copy: { exchange: dlx } }).inspect()).rejects.toThrow(
+            `copy.routingKeys is required, because '${dlx}' is a direct exchange`,
+          );
+        const routingKeys = type === "direct" ? [key] : undefined;
+        const queue = source({ copy: { exchange: dlx, routingKeys } });
+        await fail({ messageId: "old" });
+        await eventually("the old failure", async () => (await rabbit.depth(dlq)) === 1);
+        expect(await queue.inspect()).toEqual({ messages: 0, originals: 1, consumers: 0 });
+        expect(await queue.checkPermissions?.([work])).toEqual([]);
+        expect(await rabbit.exists("queue", copyQueue)).toBe(false);
+        await (await queue.open()).close();
+        await fail({ messageId: "new" });
+        const { message, messageId } = await take(queue);
+        expect(messageId).toBe("new");
+        expect([queue.leavesMessages, queue.planPutBack]).toEqual([true, undefined]);
+        const { warnings } = await queue.planReplay(message, work, "marker");
+        expect(warnings).toEqual([expect.stringContaining(`the original stays in queue '${dlq}'`)]);
+        await eventually("both originals", async () => (await rabbit.depth(dlq)) === 2);
+        expect((await rabbit.next(dlq)).fields.redelivered).toBe(false);
+      },
+    );
+  });
+
+describe.skipIf(await isRabbitMissing())("the account of a RabbitMQ dead-letter source", () => {
   /** The configure, write and read permission patterns of each account. */
   const ACCOUNTS = {
     reader: ["^$", "^$", "dlq$"],
@@ -258,7 +262,7 @@ describe.skipIf(await isRabbitMissing())("a RabbitMQ source's account", () => {
     expect((await rabbit.next(dlq)).fields.redelivered).toBe(false);
   });
 
-  it("replays with the permissions that it has, and warns if the routing key cannot be kept", async (context) => {
+  it("can replay with limited permissions, with a warning if they do not allow the routing key to be preserved", async (context) => {
     const { expect } = context;
     const { rabbit, key, work, source, fail, take } = await service(
       context,

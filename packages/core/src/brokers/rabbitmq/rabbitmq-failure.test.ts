@@ -30,7 +30,7 @@ it.each([
   ["orders", "", "exchange:orders"],
   [replayExchange("a.b"), "order.placed", "a.b"],
 ])(
-  "reads the cause of a Spring exception, and derives the origin from exchange '%s' and routing key '%s'",
+  "rabbitFailure reads a Spring exception's root cause, and derives the origin from exchange '%s' and routing key '%s'",
   (exchange, key, origin) => {
     const headers = { ...spring(exchange, key), ...death("delay", "expired", "", "delay") };
     expect(rabbitFailure(message(headers), "errors", "/")).toMatchObject({
@@ -48,14 +48,14 @@ it.each([
   ["orders.billing.dlq", "orders.shipping", undefined],
   ["errors.dlq", "errors", undefined],
 ])(
-  "in dead-letter queue %s, the routing key %s suggests the Spring Cloud Stream queue %s",
+  "rabbitFailure, given dead-letter queue %s and routing key %s, suggests %s as the Spring Cloud Stream origin queue",
   (dlq, key, queue) => {
     const failure = rabbitFailure(message(spring("orders", "placed"), key), dlq, "/");
     expect(failure.possibleOrigin?.queue).toBe(queue);
   },
 );
 
-it("reads Rascal's error, unless another queue has rejected the message since", () => {
+it("rabbitFailure reads the error recorded by the Rascal library, unless another queue rejected the message later", () => {
   const rascal = {
     originalQueue: "mail",
     error: { message: "mailbox is full", code: "EFULL" },
@@ -85,7 +85,7 @@ it.each([
   expect(originalRoutingKey(message(headers), queue)).toBe(key);
 });
 
-it("a replay keeps an application's headers that only resemble a framework's", () => {
+it("replayedMessage keeps application headers that merely resemble a framework's retry or error headers", () => {
   const own = { retries: 2, "retry-count": 2, "x-original-exchange": "events", rascal: "yes" };
   expect(Object.fromEntries(replayedMessage(message(own), "marker").rawHeaders)).toEqual({
     ...own,
@@ -98,7 +98,10 @@ it.each([
   [{ exchange: "" }, "copy.exchange cannot be the default exchange"],
   [{ exchange: "dlx", routingKeys: [] }, "copy.routingKeys must be a list"],
   [{ exchange: "dlx", routingKeys: "orders" }, "copy.routingKeys must be a list"],
-])("the adapter rejects the copy setting %j without connecting", (copy, problem) => {
-  const adapter = rabbitMqDeadLetters({ url: "amqp://127.0.0.1:1", queue: "dlq" });
-  expect(() => adapter("sagascope.ops.billing", { copy: copy as CopySetting })).toThrow(problem);
-});
+])(
+  "rabbitMqDeadLetters rejects the invalid copy setting %j without connecting",
+  (copy, problem) => {
+    const adapter = rabbitMqDeadLetters({ url: "amqp://127.0.0.1:1", queue: "dlq" });
+    expect(() => adapter("sagascope.ops.billing", { copy: copy as CopySetting })).toThrow(problem);
+  },
+);

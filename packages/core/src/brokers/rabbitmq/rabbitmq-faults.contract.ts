@@ -54,7 +54,7 @@ export function rabbitMqFaults(): void {
   };
   afterEach(() => Promise.all(brokers.splice(0).map((broker) => broker.close({ drainMs: 0 }))));
 
-  it("attributes max_message_size to the oversized message, not to a concurrent publish", async () => {
+  it("fails only the oversized message as a message fault when it exceeds max_message_size, not another message published at the same time", async () => {
     const [broker, topic] = [open(), newTopic()];
     const envelopes = [largeEnvelope("a", OWN_RABBIT_BYTES_MAX), envelopeOf("b", 1)];
     const [large, small] = await Promise.all(
@@ -64,7 +64,7 @@ export function rabbitMqFaults(): void {
     expect(small).not.toBe("message");
   });
 
-  it("rejects a different shard count, and recreates a deleted queue without blaming the message", async () => {
+  it("rejects a changed shard count for a topic, and recreates a deleted queue after one publish fails as an infrastructure fault", async () => {
     const [broker, topic] = [open(), newTopic()];
     await broker.createTopics([topic]);
     for (const shards of [1, 3])
