@@ -1,7 +1,7 @@
 import { expect, test } from "../fixtures/test.ts";
 
 test.describe("the choreography map", () => {
-  test("draws machines and their events from charts and traffic, and links to their details", async ({
+  test("shows which machines exchange which events, and links to the details of each", async ({
     page,
     shell,
     choreography,

@@ -33,7 +33,7 @@ test.describe("the conversation of an order", () => {
     await expect(conversation.dockTitle).toHaveText("order.placed");
   });
 
-  test("keeps the selected envelope across three views, controlled by keyboard and stored in the URL", async ({
+  test("keeps the selected envelope when the keyboard switches between the graph, sequence and time views", async ({
     page,
     instance,
     conversation,
@@ -98,7 +98,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     await database.recordConversation(LARGE, ENVELOPES);
   });
 
-  test("is counted in full but drawn with a few hundred boxes, in every view and grouping", async ({
+  test("shows the full envelope count but draws fewer than 300 boxes, in every view and grouping", async ({
     page,
     conversation,
   }) => {
@@ -116,7 +116,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     }
   });
 
-  test("loads its structure once, in less than 100 bytes per envelope", async ({
+  test("fetches its graph data only once, using less than 100 bytes per envelope", async ({
     page,
     conversation,
   }) => {
@@ -134,7 +134,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     expect(await sizes[0]).toBeLessThan(100 * ENVELOPES);
   });
 
-  test("expands a group on request, and reveals a grouped envelope that a link names", async ({
+  test("expands a collapsed group of envelopes when it is clicked, or when the URL points to an envelope inside it", async ({
     page,
     conversation,
   }) => {

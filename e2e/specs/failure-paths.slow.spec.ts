@@ -1,6 +1,6 @@
 import { expect, test } from "../fixtures/test.ts";
 
-test("the machine page lists the failure paths that the worker found, and draws the selected one", async ({
+test("the machine page lists the ways in which a saga can fail, and highlights the selected one on the chart", async ({
   page,
 }) => {
   await page.goto("/machines/fulfil");

@@ -7,7 +7,7 @@ const ROOT_CAUSE =
   /order is waiting for payment\.captured\. payment cannot publish it: capturePayment failed 4 times \(card answered 503.*\)\./;
 
 test.describe("finding an order", () => {
-  test("search finds the order and shows the root cause, and its dead letter is replayed in three clicks", async ({
+  test("search leads to a stuck order's root cause, and its dead letter can be replayed in three clicks", async ({
     page,
     shell,
     subject,
@@ -70,7 +70,7 @@ test.describe("finding an order", () => {
     await expect(subject.diagnosis).toContainText("order completed.");
   });
 
-  test("keyboard search finds the order, and its chart follows its progress live", async ({
+  test("keyboard search finds an order, whose chart then updates live as the order progresses", async ({
     page,
     shell,
     subject,
@@ -104,7 +104,7 @@ test.describe("finding an order", () => {
     await expectAgreement(instance, commandLine, machine);
   });
 
-  test("the keyboard steps through the order's history, and a link opens the same step in another tab", async ({
+  test("keyboard shortcuts step through an order's history, and the URL opens the same step in another tab", async ({
     page,
     instance,
     till,
@@ -139,7 +139,7 @@ test.describe("finding an order", () => {
     await expect(page).not.toHaveURL(/rev=/);
   });
 
-  test("an already open page shows a new order, and updates on each event without a reload", async ({
+  test("an instance page opened before its order exists shows the order and each later event without a reload", async ({
     instance,
     till,
     world,

@@ -69,7 +69,11 @@ async function send(
 
 const segment = encodeURIComponent;
 
-test("every page shows the markup in an event as text", async ({ page, till, database }) => {
+test("every page shows HTML and scripts in an event as plain text, without executing them", async ({
+  page,
+  till,
+  database,
+}) => {
   const { expectText } = watchForInjection(page);
   for (const [at, markup] of sized([MARKUP.join("")], MARKUP).entries()) {
     const subject = `markup-${at}${markup}`;
@@ -124,7 +128,7 @@ test("every page shows the markup in an event as text", async ({ page, till, dat
 
 // This test checks only the instances; `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such
 // requests.
-test("the server survives hostile requests, and the instances that they start are shown as plain text", async ({
+test("the server survives malformed and malicious event requests, and shows the resulting instances without executing their content", async ({
   page,
   testStack,
   database,

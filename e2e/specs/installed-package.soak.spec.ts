@@ -40,7 +40,9 @@ test.describe("other ways to install the product", () => {
   });
   test.afterAll(() => packed.remove());
 
-  test("the tutorial works from a git URL of the last commit", async ({ browser }) => {
+  test("the tutorial works when the package is installed from a git URL of the latest commit", async ({
+    browser,
+  }) => {
     const url = `git+${pathToFileURL(ROOT)}`;
     await followTutorial(await emptyFolder(), browser, (script) => script.replace(/\S+\.tgz/, url));
   });
@@ -72,7 +74,7 @@ test.describe("other ways to install the product", () => {
     });
   }
 
-  test("the Dockerfile's steps produce a folder that runs the compose file without root", async ({
+  test("the Dockerfile's build steps produce a folder from which the compose file's services run as a non-root user", async ({
     browser,
   }) => {
     const folder = await folderWithTarball();

@@ -4,7 +4,7 @@ import { createFolder, type Folder, freePort, type Running } from "../installed/
 import { checkBrokenEdits } from "../installed/reloading.ts";
 import { followTutorial, packInto } from "../installed/tutorial.ts";
 
-test.describe("the packed product, installed outside the checkout without install scripts", () => {
+test.describe("the npm package, installed outside the repository without install scripts", () => {
   test.describe.configure({ mode: "serial", timeout: 600_000 });
   let folder: Folder;
   let dev: Running;
@@ -16,11 +16,11 @@ test.describe("the packed product, installed outside the checkout without instal
   test.afterAll(() => folder.remove());
 
   test("runs the tutorial, from an empty folder to a replayed dead letter", async ({ browser }) => {
-    await test.step("pack", () => packInto(folder));
+    await test.step("build the tarball with 'npm pack'", () => packInto(folder));
     dev = await followTutorial(folder, browser);
   });
 
-  test("contains no local path or native code, and installs no broker client or test runner", async () => {
+  test("contains no paths from the build machine and no native code, and installs no broker client or test runner", async () => {
     const paths = ["apps", "packages", "node_modules"]
       .map((name) => `-e "${ROOT}/${name}"`)
       .join(" ");
@@ -31,6 +31,6 @@ test.describe("the packed product, installed outside the checkout without instal
     );
   });
 
-  test("reports a broken edit and keeps the last good version running", () =>
+  test("reports a broken edit to the project under 'sagascope dev', and keeps the last working version running", () =>
     checkBrokenEdits(folder, dev));
 });

@@ -10,7 +10,7 @@ import { checkXStateMachine } from "../installed/xstate.ts";
 
 const lacksPython = isPythonMissing();
 
-test.describe("a project that has installed the packed product", () => {
+test.describe("a project that has installed the npm package", () => {
   test.describe.configure({ mode: "serial", timeout: 600_000 });
   let folder: Folder;
   let dev: Running;
@@ -26,7 +26,7 @@ test.describe("a project that has installed the packed product", () => {
   });
   test.afterAll(() => folder.remove());
 
-  test("works from ESM and CommonJS, and passes a strict tsc", async () => {
+  test("can import every entry point from ESM and CommonJS, and passes a strict tsc", async () => {
     const subpaths = ["", "/brokers", "/outbox", "/postgres", "/testing", "/core"];
     await checkEntryPoints(
       folder,
@@ -34,7 +34,7 @@ test.describe("a project that has installed the packed product", () => {
     );
   });
 
-  test("runs an XState machine through the HTTP API, and the console shows its child machine and its held status", ({
+  test("runs an XState machine through the HTTP API, and the console shows its child machine and when it is on hold", ({
     browser,
   }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
 
@@ -43,10 +43,10 @@ test.describe("a project that has installed the packed product", () => {
     await checkBillingExample(folder);
   });
 
-  test("runs the project in its folder, with its .env and tsconfig paths", () =>
+  test("is run with its own .env file and tsconfig paths", () =>
     checkProjectEnvironment(folder, dev));
 
-  test("runs the production compose file's migration, console and two workers", async ({
+  test("runs the migration, the console and two workers as defined in the production compose file", async ({
     browser,
   }) => {
     await folder.run("node_modules/.bin/sagascope init --docker");

@@ -11,8 +11,8 @@ const UNDELIVERABLE_ADDRESS = {
 };
 const PNG_START = "89504e470d0a1a0a";
 
-test.describe("an instance and its history", () => {
-  test("shows past steps by keyboard, slider and link, with the timers of each step", async ({
+test.describe("the instance and comparison pages", () => {
+  test("show an instance's past steps and their timers, selected by keyboard, slider or URL", async ({
     page,
     instance,
     till,
@@ -34,7 +34,7 @@ test.describe("an instance and its history", () => {
     await expect(page.getByText("Step 4711 is not recorded.")).toBeVisible();
   });
 
-  test("runs an action by keyboard only: dry run, path preview, reason, then the real run", async ({
+  test("let an operator dry-run an action, enter a reason and run it using only the keyboard", async ({
     page,
     instance,
     till,
@@ -63,11 +63,7 @@ test.describe("an instance and its history", () => {
     await expect(page).not.toHaveURL(/act=/);
   });
 
-  test("exports the chart as self-contained SVG and PNG files", async ({
-    page,
-    instance,
-    till,
-  }) => {
+  test("export the chart as self-contained SVG and PNG files", async ({ page, instance, till }) => {
     await till.startSaga("order-702");
     await instance.open("fulfil", "order-702");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
@@ -97,7 +93,7 @@ test.describe("an instance and its history", () => {
     expect(png.file.length).toBeGreaterThan(10_000);
   });
 
-  test("focuses the action dialog's first field, never its Close button", async ({
+  test("focus the action dialog's first field, never its Close button", async ({
     page,
     instance,
     till,
@@ -118,7 +114,7 @@ test.describe("an instance and its history", () => {
     await expect(instance.actions.reason).toBeFocused();
   });
 
-  test("compares two instances, showing where they diverge and the steps that only one took", async ({
+  test("compare two instances, showing where they diverge and the steps that only one took", async ({
     page,
     instance,
     compare,
@@ -149,7 +145,7 @@ test.describe("an instance and its history", () => {
     );
   });
 
-  test("keeps a keyboard zoom level when the window is resized", async ({
+  test("keep the chart's zoom level, set by keyboard, when the window is resized", async ({
     page,
     instance,
     till,
@@ -168,7 +164,7 @@ test.describe("an instance and its history", () => {
     expect(await instance.zoom()).toBe(zoomed);
   });
 
-  test("compares chart versions, and reports no differences when there is only one", async ({
+  test("report no differences between chart versions when the machine has only one version", async ({
     compare,
   }) => {
     await compare.openVersions("fulfil");
@@ -177,7 +173,7 @@ test.describe("an instance and its history", () => {
     await expect(compare.differences).toContainText("No visible differences.");
   });
 
-  test("highlights the differences between two chart versions on both drawings", async ({
+  test("highlight the differences between two chart versions on both charts", async ({
     page,
     compare,
     database,

@@ -10,7 +10,7 @@ test.describe("the instances list", () => {
     for (const order of ORDERS) await till.placeOrder(order, order); // fixed event ids, so that repeats are deduplicated
   });
 
-  test("filters with counts, opens a row, and restores the list position on Back", async ({
+  test("shows counts in its filters, and restores the scroll position after opening a row and going Back", async ({
     page,
     instances,
     instance,
@@ -61,7 +61,7 @@ test.describe("the instances list", () => {
     await expect(compare.title).toHaveText("order-7000 and order-7001");
   });
 
-  test("chooses columns, saves them with the filters as a named view, and shares it", async ({
+  test("saves the chosen columns and filters as a named view that can be shared", async ({
     page,
     instances,
     audit,
@@ -112,7 +112,7 @@ test.describe("the instances list", () => {
     expect(rows.map(({ subject }) => subject).sort()).toEqual(ORDERS);
   });
 
-  test("searches, opens the chart, pins the instance and finds it again, by keyboard only", async ({
+  test("lets a user search for an instance, pin it and find it among the pinned items using only the keyboard", async ({
     page,
     shell,
     subject,
@@ -143,7 +143,7 @@ test.describe("the instances list", () => {
     await expect(kept("Pinned")).toHaveCount(0);
   });
 
-  test("defers live updates while paused, and names the data that changed", async ({
+  test("does not update while live updates are paused, and shows which kinds of data have changed", async ({
     page,
     shell,
     instances,

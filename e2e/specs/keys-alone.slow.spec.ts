@@ -11,7 +11,7 @@ const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
 /** These tests use no mouse, and move the focus only with the keyboard. */
 test.describe("keyboard-only use", () => {
-  test("finds dead letters, replays one, edits and replays another, and replays the rest in a job", async ({
+  test("replays dead letters one at a time, with an edit, and in a bulk job", async ({
     page,
     keys,
     letters,
@@ -172,7 +172,7 @@ test.describe("keyboard-only use", () => {
     await expect(page).toHaveURL(/q=order-5830&machine=order/);
   });
 
-  test("creates a channel, a rule and a token, and deletes the rule", async ({
+  test("creates an alert channel, an alert rule and an API token, and deletes the rule", async ({
     page,
     keys,
     operations,

@@ -38,7 +38,7 @@ async function expectLegible(page: Page, path: string): Promise<void> {
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("every chart of the shop opens unclipped and legible, and the subject page shows the blocking machine", async ({
+test("every chart of the example shop is legible and fully visible, and the subject page shows the machine that blocks a stuck order", async ({
   page,
   instance,
   subject,

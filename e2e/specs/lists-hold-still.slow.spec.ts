@@ -14,7 +14,7 @@ test("a list's rows do not move under the pointer, and a bulk action targets onl
   const dialog = page.getByRole("dialog", { name: "Bulk action" });
   const openDialog = () => page.getByRole("button", { name: "Bulk action…" }).click();
 
-  await test.step("a new row is announced instead of shifting the others", async () => {
+  await test.step("a new row appears as a '1 new' button instead of shifting the other rows", async () => {
     await instances.link(`${SUBJECT_PREFIX}1`).hover();
     const before = await instances.link(`${SUBJECT_PREFIX}1`).boundingBox();
     await till.placeOrder(`${SUBJECT_PREFIX}3`);

@@ -54,17 +54,20 @@ const PAGES: readonly PageStates[] = [
 ];
 
 for (const { name, path, empty, viewer } of PAGES) {
-  test.describe(`states of ${name}`, () => {
+  test.describe(`the ${name} page`, () => {
     test.describe.configure({ timeout: 300_000 }); // each test loads several pages, possibly on a slow machine
 
-    test("shows its empty state", async ({ page, database }) => {
+    test("shows an empty-state message when there is no data", async ({ page, database }) => {
       await database.withEmptyTables(empty.tables ?? [], async () => {
         await page.goto(empty.path ?? path);
         await expect(page.getByText(empty.says).first()).toBeVisible();
       });
     });
 
-    test("shows a viewer only the permitted content and actions", async ({ page, database }) => {
+    test("shows a user with the viewer role only the permitted content and actions", async ({
+      page,
+      database,
+    }) => {
       await database.withRole("viewer", async () => {
         await page.goto(path);
         await expect(page.getByRole("main").getByText(viewer.sees).first()).toBeVisible();

@@ -38,7 +38,7 @@ async function act(
 test.describe("operator actions by keyboard only", () => {
   test.afterAll(({ database }) => database.closeLetters(SUBJECT_PREFIX));
 
-  test("resumes a dead-lettered call, skips another with a manual result, and cancels an order", async ({
+  test("an operator can resume a dead-lettered call, skip one by entering its result, and cancel an order", async ({
     page,
     keys,
     instance,
@@ -81,7 +81,7 @@ test.describe("operator actions by keyboard only", () => {
     await expect(instance.state("capturing")).toHaveAttribute("data-mark", "visited");
   });
 
-  test("rewinds a saga, which then repeats its last step", async ({
+  test("an operator can rewind a saga, which then repeats its last step", async ({
     page,
     keys,
     instance,

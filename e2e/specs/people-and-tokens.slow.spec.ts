@@ -55,7 +55,7 @@ test.describe("users", () => {
     await hers.context().close();
   });
 
-  test("with a role limited to one machine see and act on only that machine", async ({
+  test("can see and act on only one machine if their role is limited to it", async ({
     page,
     browser,
     baseURL,
@@ -98,7 +98,7 @@ test.describe("users", () => {
   });
 });
 
-test("a token is shown once, works only within its scope, and stops working when revoked", async ({
+test("an API token is shown only once, works only within its scope, and stops working when revoked", async ({
   page,
   playwright,
   baseURL,
@@ -123,7 +123,7 @@ test("a token is shown once, works only within its scope, and stops working when
   await api.dispose();
 });
 
-test("the account page lists the user's sessions and ends the other ones", async ({
+test("the account page lists the user's sessions and can sign out all but the current one", async ({
   page,
   browser,
   baseURL,

@@ -50,7 +50,7 @@ test("the queues page switches between hour, day and week ranges, and does not d
   await expect(pipes.backlog).toContainText(/No sample was recorded in \d+ of the 23 hours/);
 });
 
-test("the queues page lists a schedule, and pauses and runs it with a reason that the audit log shows", async ({
+test("the queues page can pause a schedule or run it now, and the audit log shows the reason given", async ({
   pipes,
   page,
   database,

@@ -33,7 +33,7 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
   await expect(bulk.dryRunReport).toContainText("3 of 5 dead letters would succeed.");
   const offer = page.getByRole("button", { name: "Replay those that would succeed" });
 
-  await test.step("the dry run's own page makes the same offer", async () => {
+  await test.step("the dry run's job page also offers to replay those that would succeed", async () => {
     await bulk.dryRunReport.getByRole("link", { name: "These 2 dead letters" }).click();
     await expect(page).toHaveURL(/replay-jobs/);
     await expect(offer).toBeVisible();
@@ -53,7 +53,7 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
   expect([...(await database.letterSubjects(unrouted, SUBJECT_PREFIX))].sort()).toEqual(invalid);
 });
 
-test("the instances that a deploy would affect open as a list, for a bulk action", async ({
+test("a saved deploy preview opens as a list of the affected instances, ready for a bulk action", async ({
   page,
   instances,
   till,

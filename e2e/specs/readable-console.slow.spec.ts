@@ -22,7 +22,7 @@ const CUT_OFF = `[...document.querySelectorAll("main :is(a, button, textarea, in
 const expectReadable = (page: Page) =>
   expect.poll(() => page.evaluate<number>(SMALLEST_LABEL)).toBeGreaterThanOrEqual(11);
 
-test("graphs open at a readable size, and a failed replay can be followed on a phone", async ({
+test("graph labels are at least 11 px by default, and the pages for replaying a dead letter fit a phone screen", async ({
   page,
   shell,
   instance,
@@ -63,7 +63,7 @@ test("graphs open at a readable size, and a failed replay can be followed on a p
       }
     });
 
-    await test.step("the overview links to a held instance, whose page does not claim that it will continue", () =>
+    await test.step("the overview links to an instance that is on hold, and its page does not say that it will continue", () =>
       database.withHeldVersion("payment", "its logic is missing", async () => {
         await page.goto("/");
         const needs = page.getByRole("region", { name: "Needs attention" });
@@ -116,7 +116,7 @@ test("graphs open at a readable size, and a failed replay can be followed on a p
 test.describe("with the browser in the Berlin time zone", () => {
   test.use({ timezoneId: "Europe/Berlin" });
 
-  test("times, including those in filters, switch to UTC by keyboard, and the choice persists", async ({
+  test("switching the console to UTC by keyboard converts times, including those in filters, and persists after a reload", async ({
     page,
     letters,
   }) => {
@@ -138,7 +138,7 @@ test.describe("with the browser in the Berlin time zone", () => {
   });
 });
 
-test("the console is not shown as live while it cannot load data", async ({
+test("the console's status indicator shows 'Not live' while data cannot be loaded", async ({
   page,
   shell,
   database,

@@ -34,7 +34,7 @@ test.describe("replaying a dead letter", () => {
     });
     const id = new URL(page.url()).pathname.split("/").at(-1) ?? "";
 
-    await test.step("the dry run shows both possible outcomes and changes nothing", async () => {
+    await test.step("the dry run shows what happens if the retry succeeds or fails, and changes nothing", async () => {
       await expect(letter.verdict).toContainText("Would be retried");
       await expect(letter.branches.filter({ hasText: "if it succeeds" }).first()).toContainText(
         "captured",

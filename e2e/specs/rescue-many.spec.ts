@@ -10,7 +10,7 @@ const REASON = "the card company has worked through its outage";
 const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
 test.describe("bulk replay of dead letters", () => {
-  test("replays each dead letter of a cause once in a single job, after a dry run and with a reason", async ({
+  test("replays the selected dead letters once each in a single job, after a dry run and with a reason", async ({
     page,
     letters,
     bulk,
@@ -26,7 +26,7 @@ test.describe("bulk replay of dead letters", () => {
     for (const order of [...ORDERS, EXCLUDED])
       await expect(letters.link(order)).toBeVisible(UNTIL_DEAD_LETTERED);
 
-    await test.step("all but one of a cause's dead letters are selected", async () => {
+    await test.step("the operator selects all dead letters of one cause and excludes one of them", async () => {
       await letters.cause("Card answered").click();
       await expect(page).toHaveURL(/cause=/);
       await expect(letters.links).toHaveCount(ORDERS.length + 1);
@@ -37,7 +37,7 @@ test.describe("bulk replay of dead letters", () => {
       expect((await bulk.listed("Included").allTextContents()).sort()).toEqual(ORDERS);
     });
 
-    await test.step("a dry run of exactly that selection predicts the outcome and changes nothing", async () => {
+    await test.step("a dry run of the selected dead letters predicts the outcome and changes nothing", async () => {
       await expect(bulk.dialog).toHaveAccessibleName("Replay 4 dead letters");
       await expect(bulk.dryRunReport).toContainText("4 dead letters checked; nothing was changed");
       await expect(bulk.dryRunReport).toContainText("would call a service again");
@@ -50,7 +50,7 @@ test.describe("bulk replay of dead letters", () => {
     });
 
     await world.change({ card: { down: false } });
-    await test.step("the job replays one canary, then the rest, and finishes", async () => {
+    await test.step("the job replays one dead letter as a canary, then the rest, and finishes", async () => {
       await bulk.first.fill("1");
       await bulk.reason.fill(REASON);
       await bulk.confirm(/^Replay 4 dead letters$/).click();

@@ -26,7 +26,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
   test.describe.configure({ timeout: 300_000 }); // long enough for a busy machine
   test.afterEach(async ({ database }) => database.closeLetters(SUBJECT_PREFIX)); // in the database, because resolving the dead letters one by one would take longer than the test
 
-  test("an operator finds the cause, does a dry run and a canary, and replays each dead letter once, despite live traffic and a second operator starting the same job", async ({
+  test("replays each dead letter exactly once, while new orders arrive and a second operator starts the same job", async ({
     page,
     browser,
     baseURL,

@@ -4,7 +4,7 @@ import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 /** Enough orders for their failures to show as a spike among the sagas of other specs. */
 const ORDERS = Array.from({ length: 20 }, (_, n) => `outage-${n + 1}`);
 
-test("an operator finds the sagas that failed in an outage from the Overview page, reads why they failed, and restarts them", async ({
+test("an operator follows the Overview page to the sagas that failed during an outage, sees the cause, and restarts them", async ({
   page,
   instance,
   instances,

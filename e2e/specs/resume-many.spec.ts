@@ -3,7 +3,7 @@ import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 
 const ORDERS = ["resume-1", "resume-2", "resume-3"];
 
-test("an operator resumes the listed instances in bulk after a dry run, with a canary and a reason", async ({
+test("an operator resumes the listed instances in bulk, after running a dry run and entering a canary size and a reason", async ({
   page,
   instances,
   till,

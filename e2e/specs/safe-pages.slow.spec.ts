@@ -7,7 +7,7 @@ const STATIC = path.join(ROOT, "apps/web/.next/static");
 /** Matches code that reads or declares a setting, but not a setting's name in a user-facing sentence. */
 const SETTING_IN_CODE = /[.[{,"'`]SAGASCOPE_[A-Z_]+|SAGASCOPE_[A-Z_]+["'`]?\s*[:=\]]/;
 
-test("responses carry a content security policy that allows only our scripts and forbids framing", async ({
+test("pages have a content security policy that allows only the console's own scripts and forbids framing", async ({
   page,
 }) => {
   const [one, other] = [await page.goto("/instances"), await page.goto("/instances")];

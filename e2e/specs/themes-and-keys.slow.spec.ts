@@ -9,7 +9,7 @@ test.describe("themes and keyboard shortcuts", () => {
     await till.placeOrder(ORDER, ORDER); // a fixed event id, so that running this before each test creates only one order
   });
 
-  test("lists the available shortcuts, and navigates the console by keyboard", async ({
+  test("pressing ? lists the shortcuts, and the shortcuts navigate between pages", async ({
     page,
     shell,
   }) => {
@@ -43,7 +43,7 @@ test.describe("themes and keyboard shortcuts", () => {
     await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // any subject matches, because the newest one depends on the other specs
   });
 
-  test("applies a stored theme from the first frame, even if the page's scripts do not load", async ({
+  test("a stored theme applies from the first frame, even if the page's scripts do not load", async ({
     page,
   }) => {
     await page.addInitScript(`

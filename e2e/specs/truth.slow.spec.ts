@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures/test.ts";
 /** Long enough for a worker without heartbeats to be considered dead, and for the page to poll again. */
 const SILENCE = { timeout: 45_000 };
 
-test.describe("the console reports failures accurately", () => {
+test.describe("the console during a failure", () => {
   test("reports that no worker is alive, still accepts events, and shows them processed once a worker runs again", async ({
     shell,
     instances,

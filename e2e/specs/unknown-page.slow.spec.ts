@@ -1,6 +1,6 @@
 import { expect, test } from "../fixtures/test.ts";
 
-test.describe("unknown URLs", () => {
+test.describe("the console, given an unknown URL", () => {
   test("responds to an unknown page with 404 and a not-found message", async ({ page, shell }) => {
     const response = await page.goto("/orders");
     expect(response?.status()).toBe(404);
@@ -32,7 +32,7 @@ test.describe("unknown URLs", () => {
     await expect(shell.errors).toHaveCount(0);
   });
 
-  test("accepts special characters in a name in the URL, and fits a very long name on a narrow page", async ({
+  test("displays an unknown subject with special characters correctly, and does not overflow a narrow window with a very long one", async ({
     page,
     instance,
     shell,

@@ -15,7 +15,7 @@ import { ROOT } from "../fixtures/test-stack.ts";
 const EXAMPLE = path.join(ROOT, "examples/dead-letter-queue");
 
 // This spec adds a second project to the shared console, so its file name must sort after the other specs.
-test("the console imports the example's RabbitMQ dead-letter queue, and an operator edits one order and replays another", async ({
+test("the console imports the example's RabbitMQ dead-letter queue, and an operator edits one imported message and replays another", async ({
   page,
   testStack,
   letters,

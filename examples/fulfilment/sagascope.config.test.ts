@@ -12,7 +12,7 @@ describe("the shop project", () => {
     expect([...MACHINES.keys()]).toEqual(["fulfil", "order", "payment", "warehouse"]);
   });
 
-  it("passes verification of all failure paths, with only the two known warnings", () => {
+  it("passes 'sagascope verify' with only two expected warnings", () => {
     const findings = assertVerified(project).flatMap((machine) => machine.findings);
     const warnings = findings.filter(({ severity }) => severity === "warning");
 
@@ -53,7 +53,7 @@ describe("the shop project", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("has no onError for a payment capture, so that an outage becomes a dead letter", () => {
+  it("defines no onError handler for capturePayment, so that a card outage produces a dead letter", () => {
     const capturing = MACHINES.get("payment")?.chart.states?.capturing;
     expect(capturing?.invoke?.[0]).toMatchObject({ src: "capturePayment" });
     expect(capturing?.invoke?.[0]?.onError ?? []).toEqual([]);

@@ -24,7 +24,7 @@ describe("seededRandom", () => {
     expect(all.filter((draw) => draw < 0.25).length).toBeLessThan(300);
   });
 
-  it("makes pickFrom and intBetween return every possible value, and no others", () => {
+  it("lets pickFrom return every list item and intBetween every integer in its range, and nothing else", () => {
     const random = seededRandom("picks");
     const picked = Array.from({ length: 100 }, () => pickFrom(random, ["a", "b", "c"]));
     expect(new Set(picked)).toEqual(new Set(["a", "b", "c"]));

@@ -40,7 +40,7 @@ describe("callWorld", () => {
     await expect(callWorld("card/captures", { ...CALL, signal }, {})).rejects.toBe(signal.reason);
   });
 
-  it("distinguishes an outage from a refusal", async () => {
+  it("throws on HTTP 503, but returns an HTTP 409 refusal as a reply", async () => {
     vi.stubGlobal("fetch", async () => Response.json({ reason: "sold out" }, { status: 409 }));
     const reply = await callWorld("warehouse/reservations", CALL, {});
     expect(() => acceptedBody(reply)).toThrow("sold out");

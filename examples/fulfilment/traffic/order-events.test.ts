@@ -5,8 +5,8 @@ import { SCENARIO_PERCENT, scenarioOf } from "./scenarios.ts";
 
 const NUMBERS = Array.from({ length: 5_000 }, (_, index) => 40 + index);
 
-describe("the events of an order", () => {
-  it("are the same for the same seed and number, ids included", () => {
+describe("the events that the demo's traffic generator creates for an order", () => {
+  it("are identical, including their ids, for the same seed and order number", () => {
     for (const number of NUMBERS.slice(0, 200)) {
       expect(orderEvents(1, number)).toEqual(orderEvents(1, number));
     }
@@ -43,8 +43,8 @@ describe("the events of an order", () => {
   });
 });
 
-describe("scenarios", () => {
-  it("add up to 100 percent, and occur at about their declared frequencies", () => {
+describe("the demo's traffic scenarios", () => {
+  it("have shares that add up to 100 percent, and occur about as often as declared", () => {
     const percents = Object.values(SCENARIO_PERCENT);
     expect(percents.reduce((sum, percent) => sum + percent, 0)).toBe(100);
     for (const [scenario, percent] of Object.entries(SCENARIO_PERCENT)) {
@@ -54,7 +54,7 @@ describe("scenarios", () => {
     }
   });
 
-  it("are the same for the first three orders under every seed, with order 42 stuck", () => {
+  it("are fixed for orders 40 to 42 regardless of the seed, so that order 42 always gets stuck", () => {
     for (const seed of [1, 2, 3]) {
       expect([40, 41, 42].map((number) => scenarioOf(seed, number))).toEqual([
         "order-happy",

@@ -15,13 +15,13 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const draw = (next: () => number | undefined, count: number) => Array.from({ length: count }, next);
 
-describe("order numbers", () => {
+describe("the traffic generator's order numbers", () => {
   it("start at 40, or at the given first number", () => {
     expect(draw(numberSource({ orders: 3 }), 3)).toEqual([40, 41, 42]);
     expect(draw(numberSource({ orders: 3, first: 900 }), 3)).toEqual([900, 901, 902]);
   });
 
-  it("are unique across generator runs that share a file", () => {
+  it("are unique across generators that share a counter file", () => {
     const endless = numberSource({ orders: Number.POSITIVE_INFINITY, file });
     const limited = numberSource({ orders: 50, file });
     const numbers = [
@@ -34,14 +34,14 @@ describe("order numbers", () => {
     expect(new Set(numbers).size).toBe(90);
   });
 
-  it("are unavailable while another generator run holds the lock file", () => {
+  it("cannot be taken while another generator holds the lock file", () => {
     writeFileSync(`${file}.lock`, "");
     expect(takeNumbers(file, 1)).toBeUndefined();
     rmSync(`${file}.lock`);
     expect(takeNumbers(file, 1)).toBe(40);
   });
 
-  it("start at 40 again if the file is corrupt", () => {
+  it("start at 40 again if the counter file is corrupt", () => {
     writeFileSync(file, "nonsense");
     expect(takeNumbers(file, 1)).toBe(40);
   });

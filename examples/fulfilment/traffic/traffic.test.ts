@@ -58,7 +58,7 @@ describe("the traffic generator", () => {
     expect(posts.map(({ length }) => length)).toEqual([3, 100, 100, 50]);
   });
 
-  it("ends once all orders are stored", async () => {
+  it("finishes once the endpoint has accepted the configured number of orders", async () => {
     const { traffic, tickAfter } = trafficWith({ orders: 5 });
     await tickAfter(0);
     expect(traffic.isDone()).toBe(false);
@@ -93,7 +93,7 @@ describe("the traffic generator", () => {
     expect(posts.length).toBe(2);
   });
 
-  it("sends an order's second event only after the first is stored and its delay has passed", async () => {
+  it("sends an order's second event only after the first is accepted and the second's delay has passed", async () => {
     const down: PostOutcome = { outcome: "unavailable", retryAfterMs: undefined };
     const eventsOf = () => [
       { afterMs: 0, event: event("place") },
@@ -109,7 +109,7 @@ describe("the traffic generator", () => {
     expect(traffic.isDone()).toBe(true);
   });
 
-  it("places no more orders while thousands are unsent", async () => {
+  it("stops placing orders while 2,000 are waiting to be sent", async () => {
     const post = async (): Promise<PostOutcome> => ({ outcome: "unavailable", retryAfterMs: 1e9 });
     const { traffic, tickAfter } = trafficWith({ rate: 10_000, post });
     for (let second = 0; second < 5; second += 1) await tickAfter(1_000);

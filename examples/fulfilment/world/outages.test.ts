@@ -9,7 +9,7 @@ const outageSeconds = (hours: number, perHour: number) =>
     isInOutage(1, "card", second * 1_000, perHour),
   );
 
-describe("outages", () => {
+describe("the demo's simulated outages", () => {
   it("occur at about the configured rate, and last 5 to 15 seconds on average", () => {
     const seconds = outageSeconds(50, 6).length;
     expect(seconds).toBeGreaterThan(50 * 6 * 5 * 0.7);

@@ -20,7 +20,7 @@ afterAll(() => {
 const post = (path: string, body: string, key = "key") =>
   fetch(`${url}/${path}`, { method: "POST", headers: { "idempotency-key": key }, body });
 
-describe("the HTTP server of the simulated companies", () => {
+describe("the HTTP server of the demo's simulated external services", () => {
   it("responds to a call, and lists the call at /calls", async () => {
     const response = await post("card/captures", JSON.stringify({ order: "order-42" }));
     expect(response.status).toBe(200);
@@ -29,7 +29,7 @@ describe("the HTTP server of the simulated companies", () => {
     expect(listed).toMatchObject({ calls: [{ key: "key", requests: 1, carriedOut: 1 }] });
   });
 
-  it("accepts changes to the simulated conditions, and rejects invalid changes with a reason", async () => {
+  it("applies outage and latency settings sent to /control, and rejects invalid ones with a reason", async () => {
     const put = (body: string) => fetch(`${url}/control`, { method: "PUT", body });
     expect(await (await put('{"mail": {"down": true}}')).json()).toMatchObject({
       mail: { down: true },
@@ -40,7 +40,7 @@ describe("the HTTP server of the simulated companies", () => {
     expect(await refused.json()).toEqual({ reason: "mail.down must be true or false" });
   });
 
-  it("releases delayed responses when a company's latency is lowered", async () => {
+  it("sends responses that are already delayed sooner when a service's latency is lowered", async () => {
     const put = (latencyMs: number) => {
       const card = { latencyMinMs: latencyMs, latencyMaxMs: latencyMs };
       return fetch(`${url}/control`, { method: "PUT", body: JSON.stringify({ card }) });

@@ -11,8 +11,8 @@ const captureResponses = (world: World) =>
 
 const stillWorld = (seed = 1, calm = true) => createWorld(seed, calm, () => 0);
 
-describe("the simulation of external companies", () => {
-  it("responds identically to the same calls for the same seed, in any order", () => {
+describe("the demo's simulated external services", () => {
+  it("respond identically to the same calls for the same seed, regardless of call order", () => {
     const one = stillWorld(7, false);
     const other = stillWorld(7, false);
     other.call("mail/messages", "something else first", { order: "order-1" });
@@ -20,7 +20,7 @@ describe("the simulation of external companies", () => {
     expect(captureResponses(stillWorld(8, false))).not.toEqual(captureResponses(one));
   });
 
-  it("performs the work once per idempotency key, and repeats its response", () => {
+  it("perform the work once per idempotency key, and repeat the response", () => {
     const world = stillWorld();
     const answers = [1, 2, 3].map(() => world.call("card/captures", "key", GOOD));
     expect(new Set(answers.map(({ body }) => JSON.stringify(body))).size).toBe(1);
@@ -36,14 +36,14 @@ describe("the simulation of external companies", () => {
     ]);
   });
 
-  it("lists the calls of one order", () => {
+  it("list the calls made for a given order", () => {
     const world = stillWorld();
     world.call("card/captures", "a", GOOD);
     world.call("carrier/labels", "b", { order: "order-43" });
     expect(world.calls("order-43").map(({ key }) => key)).toEqual(["b"]);
   });
 
-  it("responds with 503 and does no work while a company is down, and succeeds after it recovers", () => {
+  it("respond with 503 and do no work while set to down, and succeed after recovering", () => {
     const world = stillWorld();
     world.change({ card: { down: true } });
     expect(world.call("card/captures", "key", GOOD).status).toBe(503);
@@ -53,7 +53,7 @@ describe("the simulation of external companies", () => {
     expect(world.call("card/captures", "key", GOOD).status).toBe(200);
   });
 
-  it("randomly responds with 503 or delays a response, without repeating the work for a retry", () => {
+  it("randomly respond with 503 or delay a response, without repeating the work for a retry", () => {
     const world = stillWorld();
     world.change({ card: { failRate: 0.5, hangRate: 0.5, hangMs: 99_000 } });
     const answers = captureResponses(world);
@@ -65,7 +65,7 @@ describe("the simulation of external companies", () => {
     expect(repeat.afterMs).toBeLessThan(99_000);
   });
 
-  it("always declines the declined test card, and other cards at the configured rate", () => {
+  it("always decline the DECLINED_CARD test number, and other cards at the configured rate", () => {
     const world = stillWorld();
     expect(world.call("card/captures", "a", paidWith(DECLINED_CARD)).status).toBe(402);
     expect(world.call("card/captures", "b", GOOD).status).toBe(200);
@@ -73,7 +73,7 @@ describe("the simulation of external companies", () => {
     expect(world.call("card/captures", "c", GOOD).status).toBe(402);
   });
 
-  it("responds with 503 for the issuer-down test card, until a minute has passed", () => {
+  it("respond with 503 for the ISSUER_DOWN_CARD test number until a minute has passed", () => {
     let nowMs = 0;
     const world = createWorld(1, true, () => nowMs);
     expect(world.call("card/captures", "key", paidWith(ISSUER_DOWN_CARD)).status).toBe(503);
@@ -83,7 +83,7 @@ describe("the simulation of external companies", () => {
     expect(world.call("card/captures", "key", paidWith(ISSUER_DOWN_CARD)).status).toBe(200);
   });
 
-  it("rejects calls without an idempotency key, and unknown operations", () => {
+  it("reject calls without an idempotency key, and unknown operations", () => {
     expect(stillWorld().call("card/captures", "", GOOD).status).toBe(400);
     expect(stillWorld().call("card/toString", "key", GOOD).status).toBe(404);
     expect(stillWorld().call("constructor", "key", GOOD).status).toBe(404);
@@ -95,7 +95,7 @@ describe("the simulation of external companies", () => {
     [{ card: { down: "yes" } }, "card.down must be true or false"],
     [{ card: { failRate: 2 } }, "card.failRate must be a number from 0 to 1"],
     [[], "conditions must be an object"],
-  ])("rejects the change %j and leaves the conditions unchanged", (change, problem) => {
+  ])("reject the invalid settings change %j and keep their current settings", (change, problem) => {
     const world = stillWorld();
     const before = world.conditions();
     expect(() => world.change(change)).toThrow(problem);

@@ -170,7 +170,7 @@ describe("sagascope seal-keys", () => {
     expect(json(replayed.stdout)).toMatchObject({ outcome: "processed", warnings: [] });
   });
 
-  it("accepts two keys with the same id, and can re-encrypt the data of both under one of them", async () => {
+  it("with two keys that share an id, 'reseal' re-encrypts their data under one key, and 'accept-loss' records the loss of a missing one", async () => {
     const twin = `k2:${generateSealKey()}`;
     const both = `${twin},${NEW}`;
     const originals = async (keys: string) =>
