@@ -11,7 +11,7 @@ import { ROOT } from "../fixtures/test-stack.ts";
 
 const NAME = "console_alone";
 
-test("the production console server, run without a worker, evaluates alerts and accepts events without going through the Next.js router", async ({
+test("the production console server takes over alert evaluation when no worker runs, and answers /api/events without the Next.js router", async ({
   testStack,
 }) => {
   const admin = new pg.Pool({ connectionString: databaseUrlOf(testStack), max: 1 });
