@@ -29,7 +29,7 @@ async function listen(options: Partial<ListenOptions>): Promise<readonly number[
   return pids;
 }
 
-it("a broken connection is replaced once, even if it reports several errors", async () => {
+it("listenOn reconnects only once when a broken connection reports several errors", async () => {
   let losses = 0;
   const pids = await listen({
     onLost: () => {
@@ -43,7 +43,7 @@ it("a broken connection is replaced once, even if it reports several errors", as
   expect(losses).toBe(1);
 });
 
-it("a connection whose packets are dropped is replaced", async () => {
+it("listenOn reconnects when the connection's packets are silently dropped", async () => {
   const url = new URL(database.url);
   const proxy = await startFaultProxy({ host: url.hostname, port: Number(url.port || 5432) });
   onTestFinished(proxy.close);
@@ -53,7 +53,7 @@ it("a connection whose packets are dropped is replaced", async () => {
   expect(await eventually("a new connection", async () => pids[1])).not.toBe(pids[0]);
 });
 
-it("a connection that cannot listen is closed", async () => {
+it("listenOn closes its connection if the LISTEN statement fails", async () => {
   await expect(listen({ channels: ["not a name"] })).rejects.toThrow("syntax error");
   await eventually(
     "its session to end",

@@ -32,7 +32,7 @@ const row = fc.tuple(
 );
 
 describe("overRows", () => {
-  it("sends one or many rows byte for byte and in order, batched or alone", async () => {
+  it("passes rows to Postgres unchanged and in order, both in a batch and as a single query", async () => {
     const sql = fromPgPool(database.pool);
     await fc.assert(
       fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 4 }), async (rows) => {

@@ -51,7 +51,10 @@ describe("translatePgError", () => {
     ["pg: index entry too large", { code: "54000", routine: "_bt_check_third_page" }],
     ["a value that cannot be serialised", new TypeError("circular structure")],
     ["an error that is already ours", new StoreUnavailableError("read")],
-  ])("returns errors caused by the data unchanged (%s)", (_case, error) => {
-    expect(translatePgError("load work", error)).toBe(error);
-  });
+  ])(
+    "returns the original error if it is caused by the data or is already translated (%s)",
+    (_case, error) => {
+      expect(translatePgError("load work", error)).toBe(error);
+    },
+  );
 });

@@ -19,12 +19,12 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 describe("a pool's notifier", () => {
-  it("is the same instance on every call", () => {
+  it("is shared by all callers that use the same pool", () => {
     const { pool } = listeningPool();
     expect(notifierOf(pool)).toBe(notifierOf(pool));
   });
 
-  it("sends the first notification immediately, then batches and deduplicates those within the pause", async () => {
+  it("sends the first notification immediately, then batches and deduplicates those that follow within 2 ms", async () => {
     const { sent, pool } = listeningPool();
     const { notify } = notifierOf(pool);
     notify("work", "a");
@@ -35,7 +35,7 @@ describe("a pool's notifier", () => {
     expect(sent).toEqual([["a"], ["b", "c"]]);
   });
 
-  it("pauses up to 8 ms under sustained load, and sends at once again after a gap", async () => {
+  it("lengthens its batching interval up to 8 ms under sustained load, and sends immediately again after an idle gap", async () => {
     const { sent, pool } = listeningPool();
     const { notify } = notifierOf(pool);
     for (let ms = 0; ms < 22; ms += 1) {
@@ -51,7 +51,7 @@ describe("a pool's notifier", () => {
 
   const commitOf = (ms: number) => () => new Promise((resolve) => setTimeout(resolve, ms));
 
-  it("allows one notifying commit at a time, and the next only after nine times that commit's duration", async () => {
+  it("lets one commit at a time include a NOTIFY, and then waits nine times that commit's duration before allowing another", async () => {
     const { ifQuiet } = notifierOf(listeningPool().pool);
     expect(ifQuiet(commitOf(10))).toBeDefined();
     expect(ifQuiet(commitOf(10))).toBeUndefined();
@@ -61,7 +61,7 @@ describe("a pool's notifier", () => {
     expect(ifQuiet(commitOf(10))).toBeDefined();
   });
 
-  it("allows a notifying commit after one has failed, but not while notifications are pending", async () => {
+  it("lets a commit include a NOTIFY after the previous one failed, but not while batched notifications are pending", async () => {
     const { ifQuiet, notify } = notifierOf(listeningPool().pool);
     await expect(ifQuiet(() => Promise.reject(new Error("refused")))).rejects.toThrow("refused");
     notify("work", "a");

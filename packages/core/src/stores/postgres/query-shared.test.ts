@@ -26,7 +26,7 @@ it("queryShared runs identical concurrent calls once, and different calls separa
   expect(await answers).toEqual([[{ at: 0 }], [{ at: 1 }], [{ at: 0 }], [{ at: 2 }]]);
 });
 
-it("queryShared never answers a call with a statement that began before the call", async () => {
+it("queryShared does not give a caller the result of a statement that started before its call", async () => {
   const { sent, ask } = heldPool();
   const early = ask("token");
   await turn();
@@ -51,7 +51,7 @@ it("queryShared fails only the calls that shared the failed statement", async ()
   ]);
 });
 
-it("queryShared runs a waiting statement after the previous one fails", async () => {
+it("queryShared still runs a queued statement if the previous one fails", async () => {
   const { sent, ask } = heldPool();
   const early = ask("a").catch(() => "failed");
   await turn();

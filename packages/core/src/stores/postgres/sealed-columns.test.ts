@@ -16,8 +16,8 @@ const SEALERS = {
   "packages/core/src/stores/postgres/dead-letters/reseal-letters.ts": TABLES,
 };
 
-describe("the list of sealed columns", () => {
-  it("has every binary column of the schema that is not known to be plain", () => {
+describe("the list of encrypted columns (SEALED_COLUMNS)", () => {
+  it("includes every binary column of the schema, except those known to be unencrypted", () => {
     const schema: Record<string, string> = JSON.parse(
       readFileSync(path.join(ROOT, "prisma/schema-description.json"), "utf8"),
     );
@@ -27,7 +27,7 @@ describe("the list of sealed columns", () => {
     expect(binary.sort()).toEqual([...PLAIN, ...TABLES.map((table) => `${table}.sealed`)].sort());
   });
 
-  it("includes the table of every file that calls `seal`", () => {
+  it("includes every table for which the code calls `seal` to encrypt data", () => {
     const callers = ["packages/core/src", "apps/worker/src", "apps/web/src"]
       .flatMap((folder) =>
         readdirSync(path.join(ROOT, folder), { recursive: true, encoding: "utf8" }).map(

@@ -5,7 +5,7 @@ const ONE = [{ operation: "one", text: "SELECT 1", values: [] }];
 const ANSWER = { resolve: () => undefined, reject: () => undefined };
 
 describe("a batch on a pool with a query timeout", () => {
-  it("cancels the timeout on success and on error", () => {
+  it("clears the timeout's timer on both success and error", () => {
     let stopped = 0;
     const stop = () => {
       stopped += 1;

@@ -46,13 +46,13 @@ const ask = (sql: SqlPool) => sql.query("ask", "SELECT $1::int AS n", [1]);
 const STATEMENT = { operation: "ask", text: "SELECT $1::int", values: [1] };
 const pause = () => database.pool.query("SELECT pg_sleep($1::float8)", [(QUIET_MS * 4) / 1_000]);
 
-describe("detection of a network that drops packets", () => {
+describe("the watchdog for unresponsive database connections", () => {
   it.each<[string, (sql: SqlPool) => Promise<unknown>]>([
     ["a statement", ask],
     ["a batch", (sql) => sql.batch("ask", [STATEMENT, STATEMENT])],
     ["a transaction", (sql) => sql.transaction("ask", (tx) => tx.query("ask", "SELECT 1 AS n"))],
   ])(
-    "fails %s that is waiting for a response, and recovers when the network does",
+    "fails %s whose response never arrives, and allows a retry once the network recovers",
     async (_what, run) => {
       const sql = openSql(IMPATIENT);
       await run(sql);
@@ -64,14 +64,14 @@ describe("detection of a network that drops packets", () => {
     },
   );
 
-  it("fails a caller that has no connection yet", async () => {
+  it("fails a query or transaction whose connection attempt hangs", async () => {
     const sql = openSql(IMPATIENT);
     proxy.hang(true);
     await expect(ask(sql)).rejects.toThrow(StoreUnavailableError);
     await expect(sql.transaction("ask", async () => 1)).rejects.toThrow(StoreUnavailableError);
   });
 
-  it("fails a lost statement while other connections still reach the server", async () => {
+  it("fails a statement whose packets are dropped, even though other connections still reach the server", async () => {
     const pool = new pg.Pool({ connectionString: urlThroughProxy() });
     pool.on("error", () => undefined);
     pool.on("connect", (client) => client.on("error", () => undefined));

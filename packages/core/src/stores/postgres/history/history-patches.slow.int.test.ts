@@ -102,8 +102,8 @@ function edited(fields: readonly [string, unknown][], { kind, key, value }: Edit
   return kind === "reverse" ? [...fields].reverse() : [];
 }
 
-describe("history of large snapshots", () => {
-  it("returns every snapshot exactly, whichever release wrote the neighbouring steps", async () => {
+describe("the history table, which stores large snapshots as patches,", () => {
+  it("returns every snapshot exactly, even if an older Sagascope version wrote some of the steps", async () => {
     let runs = 0;
     const edits = fc.array(edit, { minLength: 1, maxLength: 25, size: "max" });
     const property = fc.asyncProperty(edits, fc.nat(25), async (steps, afterRevision) => {
@@ -132,7 +132,7 @@ describe("history of large snapshots", () => {
     expect((await depths()).filter((depth) => depth > 1).length).toBeGreaterThan(runs);
   });
 
-  it("stores a constant context once", async () => {
+  it("stores an unchanged large context only once across many steps", async () => {
     await write(1, 100, (n) => counted(n, 50_000));
     expect(await storedBytes()).toBeLessThan(50_000 + 100 * 200);
   });
@@ -148,19 +148,19 @@ describe("history of large snapshots", () => {
     expect(await snapshots("o-1", { afterRevision: 299 })).toEqual([snapshotAt(300)]);
   });
 
-  it("stores small snapshots whole", async () => {
+  it("stores small snapshots in full instead of as patches", async () => {
     await write(1, 2, (n) => counted(n, 1_900));
     expect(await run("SELECT snapshot, snapshot_hash FROM sagascope.history ORDER BY 2")).toEqual(
       [1, 2].map((n) => ({ snapshot: counted(n, 1_900), snapshot_hash: null })),
     );
   });
 
-  it("stores a whole snapshot when the patches would outweigh it", async () => {
+  it("stores a full snapshot once the accumulated patches would be larger than it", async () => {
     await write(1, 6, (n) => ({ fixed: noise(0, 3_000), replaced: noise(n, 1_000) }));
     expect(await depths()).toEqual([null, 1, 2, 3, null, 1]);
   });
 
-  it("stores a whole snapshot when the chain reaches its maximum length", async () => {
+  it("stores a full snapshot when the patch chain reaches its maximum length", async () => {
     await write(1, 2, counted);
     await run("UPDATE sagascope.history SET patch_depth = $1 WHERE revision = 2", [
       PATCH_DEPTH_MAX - 1,
@@ -169,7 +169,7 @@ describe("history of large snapshots", () => {
     expect((await depths()).slice(2)).toEqual([PATCH_DEPTH_MAX, null]);
   });
 
-  it("patches the steps of one commit against each other, within the same limits", async () => {
+  it("applies the same size rules when several steps are written in one commit", async () => {
     const replacing = (n: number) => ({ fixed: noise(0, 3_000), replaced: noise(n, 1_000) });
     const snapshotAt = (n: number) => (n === 12 ? { small: n } : replacing(n));
     await writeTogether(1, 2, snapshotAt); // no earlier row, so a new chain starts
@@ -180,7 +180,7 @@ describe("history of large snapshots", () => {
     expect(await snapshots()).toEqual(Array.from({ length: 14 }, (_, n) => snapshotAt(n + 1)));
   });
 
-  it("starts a commit's steps with a whole snapshot if the last would exceed the maximum chain length", async () => {
+  it("stores a commit's first step in full if its later steps would exceed the maximum patch chain length", async () => {
     await write(1, 2, counted);
     await run("UPDATE sagascope.history SET patch_depth = $1 WHERE revision = 2", [
       PATCH_DEPTH_MAX - 2,
@@ -189,7 +189,7 @@ describe("history of large snapshots", () => {
     expect((await depths()).slice(2)).toEqual([null, 1, 2]);
   });
 
-  it("keeps two instances of a reused subject apart", async () => {
+  it("returns the right snapshots for two instances that used the same subject", async () => {
     const later = (n: number) => ({ n, text: noise(9, 4_000) });
     await write(1, 3, counted);
     await write(1, 3, later);
@@ -197,7 +197,7 @@ describe("history of large snapshots", () => {
     expect(await snapshots()).toEqual(expected);
   });
 
-  it("reports an edited row instead of returning a wrong snapshot", async () => {
+  it("throws HistoryCorruptError instead of returning a wrong snapshot if a row was edited", async () => {
     await write(1, 2, counted);
     const edited = JSON.stringify({ context: { step: 1, text: "erased" } });
     await run("UPDATE sagascope.history SET snapshot = $1 WHERE revision = 1", [edited]);
@@ -205,7 +205,7 @@ describe("history of large snapshots", () => {
   });
 });
 
-describe("retention of patched history", () => {
+describe("retention of history that is stored as patches", () => {
   const WEEK = "date_trunc('week', now(), 'UTC')";
   const moveTo = (at: string, where = "true") =>
     run(`UPDATE sagascope.history SET at = ${at} WHERE ${where}`);
@@ -224,7 +224,7 @@ describe("retention of patched history", () => {
     expect(await snapshots()).toEqual([counted(3), counted(4)]);
   });
 
-  it("patches against an earlier day's step only within one partition", async () => {
+  it("never stores a step as a patch against a step in another partition", async () => {
     // A new database's first partitions cover a day each.
     await write(1, 1, counted);
     await moveTo("date_trunc('day', now(), 'UTC') - interval '1 second'");
@@ -242,7 +242,7 @@ describe("retention of patched history", () => {
     expect(await depths()).toEqual([null, 1]);
   });
 
-  it("deletes a week's chain of patches from the default partition only as a whole", async () => {
+  it("deletes a patch chain from the default partition only once its whole week has expired", async () => {
     const monday = `${WEEK} - interval '28 days'`;
     await write(1, 3, counted);
     await moveTo(`${monday} + revision * interval '1 day'`);

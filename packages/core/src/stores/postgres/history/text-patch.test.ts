@@ -22,7 +22,7 @@ const lines = (count: number) =>
   Array.from({ length: count }, (_, n) => ({ sku: `sku-${n * 7919}`, note: "fragile", count: n }));
 
 describe("diffText", () => {
-  it("makes a patch that restores the text, without splitting a surrogate pair", () => {
+  it("returns a patch that turns the old text into the new one, without splitting a surrogate pair", () => {
     fc.assert(
       fc.property(related, ([base, text]) => {
         const patch = diffText(base, text);
@@ -34,7 +34,7 @@ describe("diffText", () => {
     );
   });
 
-  it("restores a long text in which ranges were moved, repeated or replaced", () => {
+  it("returns a correct patch for a long text in which ranges were moved, repeated or replaced", () => {
     const base = JSON.stringify(lines(150)).replaceAll("fragile", "😀😁") + "ab".repeat(1_000);
     const place = fc.nat(base.length);
     const range = fc
@@ -61,7 +61,7 @@ describe("diffText", () => {
       { items: [...items.slice(667), ...items.slice(333, 667), ...items.slice(0, 333)] },
     ],
     ["scattered items", { step: 2, items: items.filter((_, n) => n % 300 !== 7), last: 2 }],
-  ])("needs under 1 percent of the text for a change of %s", (_name, next) => {
+  ])("returns a patch under 1 percent of the text's size for a change of %s", (_name, next) => {
     const text = JSON.stringify(next);
     const patch = diffText(JSON.stringify({ step: 1, items, last: 1 }), text);
     expect(JSON.stringify(patch).length).toBeLessThan(text.length / 100);

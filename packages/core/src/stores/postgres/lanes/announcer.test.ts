@@ -29,7 +29,7 @@ describe("createAnnouncer", () => {
     expect(said).toEqual([{ woken: [], changed: ["order/o-1", "order/o-2"] }]);
   });
 
-  it("wakes workers immediately, then batches wake-ups until the quiet period ends", async () => {
+  it("notifies workers immediately the first time, then batches further notifications until the quiet period ends", async () => {
     const { said, announce } = listen();
     announce([stepOf("o-1")], [], []);
     announce([stepOf("o-2")], ["shop"], []);
@@ -41,7 +41,7 @@ describe("createAnnouncer", () => {
     expect(said.map(({ woken }) => woken)).toEqual([["shop"], ["mail", "till"]]);
   });
 
-  it("announces the end of an instance 2 ms after the previous announcement, with the steps before it", async () => {
+  it("reports a finished instance early, 2 ms after the previous notification, together with any queued steps", async () => {
     const { said, announce } = listen();
     const endOf = (subject: string) =>
       commitOf(subject, [], { instance: { ...instanceWrite(1, 1), status: "done" } });

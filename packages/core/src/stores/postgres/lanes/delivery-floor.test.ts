@@ -8,8 +8,8 @@ const view = (xmin: number, nextXid: number, lastId: number, lowestId?: number):
   ...(lowestId === undefined ? {} : { lowestId: String(lowestId) }),
 });
 
-describe("the delivery floor", () => {
-  it("rises to the lowest remaining delivery once all earlier transactions have ended", () => {
+describe("the delivery floor (the lowest id that a poll scans)", () => {
+  it("rises to the lowest pending delivery id once all earlier transactions have ended", () => {
     const floor = createDeliveryFloor();
     floor.learn(view(100, 100, 50, 1));
     floor.learn(view(103, 104, 60, 20)); // every transaction that took an id up to 50 has an xid below 104

@@ -49,7 +49,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     return found.map(({ subject }) => subject);
   };
 
-  it("finds everything that the server's newest transaction published, however long it stayed open", async () => {
+  it("returns all deliveries of a transaction once it commits, even if it stayed open across several polls", async () => {
     const client = await database.pool.connect();
     try {
       for (let round = 0; round < ROUNDS; round += 1) {
@@ -66,7 +66,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     }
   });
 
-  it("does not raise the floor when the first delivery's event is missing", async () => {
+  it("does not advance the scan's starting id past a delivery whose event is missing", async () => {
     await publish(reader.sql, ["o-1", "o-2"]);
     await read();
     await database.pool.query("DELETE FROM sagascope.event WHERE subject = 'o-1'");
@@ -86,7 +86,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     ["of one lane", { kind: "only", names: [{ machineId: "order", subject: "o-1" }] }, 0],
     ["shard by shard", { kind: "except", names: [{ machineId: "order", subject: "hot" }] }, 1_100],
   ])(
-    "keeps a subject in order when the floor is wrong, in a read %s",
+    "keeps a subject's deliveries in order even if the scan's starting id is too high (reading %s)",
     async (_how, lanes, between) => {
       reader = { ...reader, floor: createDeliveryFloor(Number.POSITIVE_INFINITY) };
       await publish(reader.sql, ["o-1", ...Array<string>(between).fill("hot"), "o-1"]);
@@ -102,7 +102,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     },
   );
 
-  describe("when an excluded subject has a large backlog", () => {
+  describe("when a subject excluded from the read has a large backlog", () => {
     const BACKLOG = 10_000;
     const lanes = { kind: "except", names: [{ machineId: "order", subject: "hot" }] } as const;
     const readIds = async (changes: Partial<DeliveryRequest> = { lanes }) => {
@@ -130,7 +130,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
       for (let poll = 0; poll < POLLS; poll += 1) reader.floor.learn(settled);
     });
 
-    it("scans that backlog only once, and returns it when the lane is no longer excluded", async () => {
+    it("skips that backlog on later reads, and returns it once the subject is no longer excluded", async () => {
       expect(await readIds()).toEqual([1]);
       await publish(reader.sql, ["o-2"]);
       const before = await rowsRead();
@@ -145,7 +145,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
       expect(await readIds({ lanes: other, exceptIds })).toEqual([2001, 2002]);
     });
 
-    it("keeps a subject in order when a shard's floor is wrong", async () => {
+    it("keeps another subject's deliveries in order even if a shard's starting id is too high", async () => {
       expect(await readIds({ lanes, exceptIds: ["1"] })).toEqual([]);
       await publish(reader.sql, ["hot"]);
       await database.pool.query(
@@ -156,14 +156,14 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     });
   });
 
-  it("still returns deliveries that are below a wrong floor", async () => {
+  it("still finds deliveries if the scan's starting id was wrongly advanced past them", async () => {
     reader = { ...reader, floor: createDeliveryFloor(0) };
     await publish(reader.sql, ["o-1", "o-2"]);
     raiseFloorWrongly("1000");
     expect(await read()).toEqual(["o-1", "o-2"]);
   });
 
-  it("eventually raises the floor past the finished deliveries", async () => {
+  it("eventually advances the scan's starting id past finished deliveries", async () => {
     await publish(reader.sql, ["o-1", "o-2", "o-3"]);
     await database.pool.query("DELETE FROM sagascope.delivery WHERE subject <> 'o-3'");
 

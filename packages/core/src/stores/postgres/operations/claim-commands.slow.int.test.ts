@@ -7,7 +7,7 @@ const ADD = `
   INSERT INTO sagascope.operator_command (id, project, kind, target, parameters, dry_run, actor)
   SELECT id, 'shop', 'replay', '{}', '{}', true, 'test' FROM unnest($1::text[]) AS id`;
 
-it("claimCommands claims no more than its limit when the planner's statistics describe a table of one row", async (context) => {
+it("claimCommands respects its limit even when stale planner statistics say that the table has one row", async (context) => {
   const database = await createTestDatabase();
   context.onTestFinished(() => database.drop());
   const { pool } = database;

@@ -38,7 +38,7 @@ describe("measureBacklog", () => {
   });
   afterAll(() => database.drop());
 
-  it("counts open dead letters by topic and consumer, through state changes and tally folds", async () => {
+  it("keeps the open dead-letter counts per topic and consumer correct as dead letters are added, resolved and deleted", async () => {
     const { pool } = database;
     const agrees = async (letters: number) => {
       const measured = (await measureBacklog(sql)).letters;
@@ -73,7 +73,7 @@ describe("measureBacklog", () => {
     expect(plans.map(({ rows }) => JSON.stringify(rows)).join()).not.toContain("dead_letter");
   });
 
-  it("reports when scheduled events exceed the scan limit, and still finds the next due time", async () => {
+  it("marks the count of scheduled events as truncated above the scan limit, and still finds the next due time", async () => {
     await database.pool.query(SCHEDULE, [3]);
     expect((await measureBacklog(sql)).scheduled).toMatchObject({ waiting: 3, isCut: false });
     await database.pool.query("TRUNCATE sagascope.scheduled_event");

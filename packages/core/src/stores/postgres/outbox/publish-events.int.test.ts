@@ -154,7 +154,7 @@ describe("publishEvents", () => {
     expect(await sinks("events")).toEqual(["audit", "copy", "order"]);
   });
 
-  it("delivers an unrouted type to the project, or only records it if the topic is shared", async () => {
+  it("queues an event with no route for the topic's project, unless the topic ignores unknown types", async () => {
     await publishEvents(fromPg(database.pool), {
       topic: "commands",
       envelopes: [envelope("never.heard.of")],
@@ -192,7 +192,7 @@ describe("publishEvents", () => {
   });
 });
 
-describe("a single publisher on a pool", () => {
+describe("publishEvents, called on a pool,", () => {
   const ROUND_TRIP = ["publish events"];
   const publish = (pool: pg.Pool, topic: string, type: string) =>
     publishEvents(fromPg(pool), {
@@ -216,7 +216,7 @@ describe("a single publisher on a pool", () => {
     }
   };
 
-  it("notifies only the consuming projects, within its own commit", async () => {
+  it("notifies only the projects that consume the event, in the same round trip as the write", async () => {
     const listener = await database.pool.connect();
     const heard: string[] = [];
     listener.on("notification", ({ payload }) => void heard.push(payload ?? ""));
@@ -256,7 +256,7 @@ describe("a single publisher on a pool", () => {
     expect(heard).toEqual([JSON.stringify({ e: [one.id] })]);
   });
 
-  it("gets the server's error for a rejected envelope, and sends no notification", async () => {
+  it("rejects with the database's error, and sends no notification, if the database refuses the envelope", async () => {
     const { pool, take } = makeCountingPool(database.pool);
     const heard = await notificationsDuring(async () => {
       const refused = publish(pool, "no\u0000topic", "order.place");
@@ -275,7 +275,7 @@ describe("a single publisher on a pool", () => {
     await expect(unknown).rejects.toMatchObject({ name: "StoreUnavailableError" });
   });
 
-  it("sends its notification after the commit if another publisher is notifying inside a transaction, because commits that notify are serialized", async () => {
+  it("defers its notification until after the commit if a concurrent call is already notifying in its transaction", async () => {
     const faulty = makeFaultyPools();
     const pool = faulty.wrap(database.pool);
     await Promise.all([
@@ -291,7 +291,7 @@ describe("a single publisher on a pool", () => {
   });
 });
 
-describe("concurrent publishers", () => {
+describe("concurrent publishEvents calls", () => {
   const ordersOf = async (subjects: readonly string[]) => {
     const { rows } = await database.pool.query<{ subject: string; id: string }>(
       "SELECT subject, id FROM sagascope.event WHERE subject = ANY ($1) ORDER BY seq",
@@ -336,7 +336,7 @@ describe("concurrent publishers", () => {
     expect(stored).toEqual(envelopes.map(({ id }) => id));
   });
 
-  it("succeed when the server rejects another publisher's envelope", async () => {
+  it("still succeed when the database rejects another call's envelope", async () => {
     const publish = (subject: string, topic = "commands") =>
       publishEvents(fromPg(database.pool), {
         topic,

@@ -44,7 +44,7 @@ const published = async () => {
 };
 
 describe("scheduled events in a caller's transaction", () => {
-  it("are discarded on rollback, which keeps the events they would have replaced", async () => {
+  it("are discarded on rollback, and the events that they would have replaced are kept", async () => {
     await set(of("first", "t"));
     const client = await inTransaction();
     expect(
@@ -66,7 +66,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["first"]);
   });
 
-  it("block only their own subject while the transaction is open", async () => {
+  it("delay only their own subject's events while an uncommitted cancellation locks them", async () => {
     await set(of("held", "t"), of("behind", "u"), of("free", "v", 0, "o-2"));
     const client = await inTransaction();
     await cancelScheduled(fromPg(client), "reminders", ["t"]);
@@ -79,7 +79,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["free", "behind"]);
   });
 
-  it("are reported as held when they fill the scan limit, and a higher limit reaches the events behind them", async () => {
+  it("are counted as held while locked, and hide later events from a poll whose limit they fill", async () => {
     await set(of("held-1", "t"), of("held-2", "u"), of("free", "v", 0, "o-2"));
     const client = await inTransaction();
     await cancelScheduled(fromPg(client), "reminders", ["t", "u"]);
@@ -88,7 +88,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await promote(8)).toEqual({ promoted: 1, held: 2, nextDueInMs: undefined });
   });
 
-  it("take one statement regardless of their number, and one per poll while none is due [OBX-30]", async () => {
+  it("are scheduled in one statement however many there are, and a poll with nothing due sends one statement [OBX-30]", async () => {
     const counting = makeCountingPool(database.pool);
     let statements = 0;
     const sql = fromPg(database.pool);
@@ -142,8 +142,8 @@ async function setTimers(subject: string): Promise<{ set: string[]; undone: numb
   return { set: done, undone };
 }
 
-describe("replacing and cancelling while workers promote", () => {
-  it("publishes, replaces or cancels each event exactly once, in order per subject", async () => {
+describe("replacing and cancelling scheduled events while workers publish the due ones", () => {
+  it("leaves each event published, replaced or cancelled exactly once, and keeps each subject's order", async () => {
     const subjects = Array.from({ length: KEYS }, (_subject, at) => `s-${at}`);
     let isOver = false;
     const promoters = Array.from({ length: 3 }, async () => {

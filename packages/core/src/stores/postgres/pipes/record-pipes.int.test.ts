@@ -74,7 +74,7 @@ describe("backlog samples", () => {
     expect(hours.find(({ kind }) => kind === "relay")?.waiting).toBe(2);
   });
 
-  it("are read only for the total and the requested pipes", async () => {
+  it("are returned only for the overall total and the requested queues, relays or feeds", async () => {
     const sql = fromPg(database.pool);
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)
@@ -90,7 +90,7 @@ describe("backlog samples", () => {
     expect(read.length).toBeLessThanOrEqual(2 * 43);
   });
 
-  it("expire after two days for minute samples, and after eight days for hour samples", async () => {
+  it("are kept for two days at minute resolution, and for eight days at hour resolution", async () => {
     const sql = fromPg(database.pool);
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)

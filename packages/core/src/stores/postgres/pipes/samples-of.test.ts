@@ -18,7 +18,7 @@ describe("backlog samples", () => {
     ]);
   });
 
-  it("sum a relay's topics and keep the oldest time", () => {
+  it("add up a relay's backlog across its topics, and use the time of its oldest delivery", () => {
     const rows = [
       row("kafka", "events", 3, 9),
       row("kafka", "more", 4, 5),
@@ -32,7 +32,7 @@ describe("backlog samples", () => {
     ]);
   });
 
-  it("use a feed's slowest partition, and exclude feeds from the total", () => {
+  it("report a feed's backlog from its slowest partition, and exclude feeds from the overall total", () => {
     const feeds = [partition("5", at(8)), partition("40", at(6)), partition("90", null)];
 
     expect(samplesOf([], feeds)).toEqual([

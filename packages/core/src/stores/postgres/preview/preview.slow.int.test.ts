@@ -94,8 +94,8 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-describe("a preview of the history", () => {
-  it("reproduces every step on unchanged code, at its recorded time, and calls no service", async () => {
+describe("a deploy preview against recorded history", () => {
+  it("reproduces every recorded step when the code is unchanged, without calling any service", async () => {
     const [recorded] = await query(`
       SELECT count(*)::int AS steps, count(patch_depth)::int AS patches,
              count(*) FILTER (WHERE snapshot::text LIKE '%"deferred"%')::int AS deferring,
@@ -120,7 +120,7 @@ describe("a preview of the history", () => {
     expect(onCall).not.toHaveBeenCalled();
   });
 
-  it("finds exactly the instances whose path a changed guard alters", async () => {
+  it("reports exactly the instances that a changed guard would send to a different state", async () => {
     expect(await history({ limit: 80 })).toMatchObject({
       affected: 2,
       groups: [
@@ -137,7 +137,7 @@ describe("a preview of the history", () => {
     });
   });
 
-  it("detects a call that would charge 500 instead of 5", async () => {
+  it("detects a change in a service call's input", async () => {
     expect((await history({ factor: 100 })).groups).toMatchObject([
       {
         kind: "calls",
@@ -147,7 +147,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("detects changed items of a forEach", async () => {
+  it("detects a change in the items that a forEach step iterates over", async () => {
     expect((await history({ seat: "B" })).groups).toMatchObject([
       {
         kind: "calls",
@@ -182,7 +182,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("still detects a later difference after a new context field or a renamed state", async () => {
+  it("still detects a difference in a later step after an earlier step differs by a new context field or a renamed state", async () => {
     expect((await history({ addsField: true, paidEvent: "order.settled" })).groups).toMatchObject([
       { instances: 7, isFirst: true, title: "would store different values: 'context.tags'" },
       { instances: 4, isFirst: false, kind: "events" },
@@ -214,7 +214,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("reads in transactions that cannot write", async () => {
+  it("uses read-only transactions", async () => {
     const write = readOnly(fromPgPool(database.pool), "test", (tx) =>
       tx.query("test", "DELETE FROM sagascope.history"),
     );
@@ -222,8 +222,8 @@ describe("a preview of the history", () => {
   });
 });
 
-describe("a preview of the dead letters", () => {
-  it("predicts which would succeed on replay, applying earlier dead letters of the same subject first", async () => {
+describe("a deploy preview against open dead letters", () => {
+  it("predicts which would succeed on replay, simulating each subject's dead letters in order", async () => {
     const report = await letters({ isFixed: true }, TEST_SEAL_KEYS);
     // The second event of broken-twice finds its order placed already.
     expect(report).toMatchObject({
@@ -242,7 +242,7 @@ describe("a preview of the dead letters", () => {
     expect(await letters({}, TEST_SEAL_KEYS)).toMatchObject({ wouldSucceed: 0, wouldFail: 5 });
   });
 
-  it("does not predict a masked dead letter whose original it cannot decrypt", async () => {
+  it("reports a masked dead letter as unpredictable if it cannot decrypt the original payload", async () => {
     expect(await letters({ isFixed: true })).toMatchObject({
       wouldSucceed: 3,
       unpredictableBy: { sealed: 1 },
@@ -255,8 +255,8 @@ describe("a preview of the dead letters", () => {
   });
 });
 
-describe("a preview after retention, replays and erasure", () => {
-  it("counts steps whose records are missing, and does not report them as differences", async () => {
+describe("a deploy preview after retention, replays or erasure", () => {
+  it("counts steps with missing records as not evaluated, instead of reporting them as differences", async () => {
     await query(`
       DELETE FROM sagascope.event WHERE subject = 'order-10';
       DELETE FROM sagascope.history WHERE subject = 'order-85' AND revision = 1;
@@ -273,7 +273,7 @@ describe("a preview after retention, replays and erasure", () => {
     expect(report.notCompared.events_expired).toBe(2);
   });
 
-  it("keeps the steps of a reused subject apart from those of its expired instance", async () => {
+  it("does not mix the steps of a new instance with those of an expired instance that had the same subject", async () => {
     await query("DELETE FROM sagascope.effect WHERE subject = 'order-88'");
     await send("order", "order-88", { total: 20 });
     const engine = await startTestEngine(database, previewProject());
@@ -307,7 +307,7 @@ describe("a preview after retention, replays and erasure", () => {
     });
   });
 
-  it("omits an erased subject, even from a group saved after the erasure", async () => {
+  it("omits an erased subject, even when results computed before the erasure are saved afterwards", async () => {
     const sql = fromPgPool(database.pool);
     const deploy = previewProject({ factor: 100 });
     const { found } = await previewHistory(await prepare(deploy), {

@@ -45,7 +45,7 @@ describe("registering a project's observers", () => {
     ]);
   });
 
-  it("replaces the previous observers, and leaves other projects alone", async () => {
+  it("replaces the project's previous observers, and does not change those of other projects", async () => {
     await register("press", [{ name: "mail", topic: "letters" }]);
     await register("shop", [{ name: "till", topic: "events" }]);
     expect((await observed()).map(({ project, name }) => [project, name])).toEqual([
@@ -56,7 +56,7 @@ describe("registering a project's observers", () => {
     expect((await observed()).map(({ name }) => name)).toEqual(["till"]);
   });
 
-  it("declares the topic, whose envelopes are stored without deliveries", async () => {
+  it("declares each observed topic, whose events are then stored but not delivered", async () => {
     await register("shop", [{ name: "carrier", topic: "parcels" }]);
     expect(await findTopic(fromPg(database.pool), "parcels")).toMatchObject({ project: "shop" });
     const envelope = createEnvelope({ type: "parcel.scanned", source: "/c", subject: "p-1" });
@@ -69,7 +69,7 @@ describe("registering a project's observers", () => {
   });
 });
 
-it("registers each machine's outbound topic, and updates it when it changes", async () => {
+it("registerProject stores the topic that each machine publishes to, and updates it when it changes", async () => {
   const publishing = (topic: string | undefined) =>
     registerProject(
       fromPgPool(database.pool),

@@ -78,7 +78,7 @@ async function run(version: 1 | 2) {
 }
 
 describe("a rolling deploy", () => {
-  it("keeps the new revision when an old worker or an old cron job starts", async () => {
+  it("keeps the new project revision registered when a worker or cron job with the old code starts", async () => {
     await (await register(1)).release();
     await register(2);
     const old = await register(1);
@@ -87,7 +87,7 @@ describe("a rolling deploy", () => {
     expect(await registered()).toEqual(V2);
   });
 
-  it("leaves events of a new route, and of a feed's new type, to a new worker", async () => {
+  it("makes old workers leave newly routed event types, and a feed's newly added types, to new workers", async () => {
     const old = await run(1);
     await publish(database.pool, "doors", "open", "d-1");
     await eventually("the old worker to lead the feed", async () => fed.length === 1);
@@ -115,8 +115,8 @@ describe("a rolling deploy", () => {
   });
 });
 
-describe("a rollback", () => {
-  it("applies at once if the new workers have stopped, and can be rolled forward again", async () => {
+describe("rolling back to an older project revision", () => {
+  it("takes effect immediately if the new workers have stopped, and the new revision can be deployed again", async () => {
     await (await register(1)).release();
     await (await register(2)).release();
     await register(1);
@@ -125,7 +125,7 @@ describe("a rollback", () => {
     expect(await registered()).toEqual(V2);
   });
 
-  it("applies after the last new worker stops, if the old workers started while it was running", async () => {
+  it("takes effect only after the last new worker stops, if old workers start while it is running", async () => {
     await (await register(1)).release();
     const newer = await register(2);
     await rows("UPDATE sagascope.revision_lease SET renewed_at = now() + interval '1 hour'");
@@ -135,7 +135,7 @@ describe("a rollback", () => {
     await expect.poll(registered, { timeout: 50_000 }).toEqual(V1);
   });
 
-  it("dead-letters a pending event of the removed route instead of blocking its subject", async () => {
+  it("dead-letters a pending event whose route the rollback removed, instead of blocking its subject", async () => {
     await (await register(2)).release();
     await publish(database.pool, "doors", "lock", "d-1");
     await run(1);

@@ -53,7 +53,7 @@ async function itemsRead(): Promise<number> {
 }
 
 it.each(["done", "failed"])(
-  "advanceJob reads only the items of the batch that ended as %s, even without planner statistics",
+  "advanceJob reads only the replay items whose commands have just ended (%s), even without planner statistics",
   async (status) => {
     await advance(SHARDS);
     await database.pool.query(
@@ -66,7 +66,7 @@ it.each(["done", "failed"])(
   },
 );
 
-it("advanceJob claims the commands of the worker's own shards under a lease, and leaves the rest to other workers", async () => {
+it("advanceJob claims replay commands only for the worker's own shards, and leaves the rest to other workers", async () => {
   const { claimed = [] } = (await advance(SHARDS.slice(0, 32))) ?? {};
   const other = { project: "shop", workerId: "other", leaseMs: 60_000 };
   expect(await claimCommands(sql, other, SHARDS.slice(0, 32), 100)).toEqual([]);

@@ -14,7 +14,7 @@ const NOTE_LIMITS = `
   CREATE TRIGGER note_limit AFTER INSERT ON sagascope.letter_selection FOR EACH STATEMENT EXECUTE FUNCTION public.note_limit();
   CREATE TRIGGER note_limit AFTER INSERT ON sagascope.replay_job FOR EACH STATEMENT EXECUTE FUNCTION public.note_limit()`;
 
-describe("statements over a whole selection", () => {
+describe("statements that create a bulk replay selection or job", () => {
   let database: TestDatabase;
   let pool: pg.Pool;
   beforeAll(async () => {
@@ -28,7 +28,7 @@ describe("statements over a whole selection", () => {
     await database.drop();
   });
 
-  it("get a longer timeout than the console's, and later statements keep the console's timeout", async () => {
+  it("run with a longer statement timeout than the connection's, which is restored afterwards", async () => {
     const sql = fromPgPool(pool);
     const request = { project: "shop", filter: {}, actor: "mara" };
     const { id: selectionId, hash } = await freezeSelection(sql, request);

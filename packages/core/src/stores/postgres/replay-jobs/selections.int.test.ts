@@ -6,7 +6,7 @@ import { sized } from "../../../testing/fixtures/soak.ts";
 
 const SEEDS = Array.from({ length: sized(1, 10) }, (_seed, at) => at + 1_001);
 
-describe("selections of the Postgres stores", () => {
+describe("bulk replay selections in the Postgres stores", () => {
   let contracts: Awaited<ReturnType<typeof openPostgresContracts>>;
   beforeAll(async () => {
     contracts = await openPostgresContracts();

@@ -74,7 +74,7 @@ const putCommand = (id: string, status: string, days?: number) =>
     [id, status, days ?? null],
   );
 
-describe("retention of operations", () => {
+describe("retention of bulk jobs, selections and operator commands", () => {
   it("deletes ended jobs with their items and commands, but not running, paused or in-flight ones", async () => {
     for (const [job, state, how] of [
       ["done", "done", {}],
@@ -162,7 +162,7 @@ describe("retention of operations", () => {
     }
   });
 
-  it("refuses actions on a partly deleted selection", async () => {
+  it("refuses to replay or archive a selection that a purge has partly deleted", async () => {
     await putSelection("large", { letters: 2_500 });
     await putSelection("archived", { letters: 2_500, purpose: "archive" });
     const stopping = new AbortController();
@@ -196,7 +196,7 @@ describe("retention of operations", () => {
     expect(await count("letter_selection")).toBe(0);
   });
 
-  it("keeps a selection whose job starts concurrently, and the job gets all its items", async () => {
+  it("never leaves a job with missing items when the job starts while its selection is being purged", async () => {
     await putSelection("raced", { letters: 50 });
     for (let round = 0; round < 20; round += 1) {
       const starting = startReplayJob(sql(), {

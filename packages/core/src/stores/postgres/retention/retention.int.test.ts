@@ -118,7 +118,7 @@ describe("retention of events", () => {
     expect((await retention().purge(EVENTS)).purged).toEqual([]);
   });
 
-  it("moves events needed by a delivery, a running instance or an open dead letter to the default partition [OBX-43]", async () => {
+  it("keeps expired events that a delivery, a running instance or an open dead letter needs, by moving them to the default partition [OBX-43]", async () => {
     await publish("commands", "go", "delivery", "s-1");
     await publish("elsewhere", "t", "running", "s-2");
     await publish("elsewhere", "t", "letter", "s-3");
@@ -147,7 +147,7 @@ describe("retention of events", () => {
     expect(await ids()).toEqual(["letter"]);
   });
 
-  it("keeps events that a feed has not delivered, which deleting by age alone would lose [LIM-15] [EXA-17]", async () => {
+  it("keeps expired events until every feed has delivered them [LIM-15] [EXA-17]", async () => {
     await registerProject(sql(), project);
     const stores = postgresFeedStores(sql(), {
       project: "kept",
@@ -221,7 +221,7 @@ describe("retention of events", () => {
     });
   });
 
-  it("skips a partition that has an open writer, and reports why", async () => {
+  it("skips a partition that an open transaction is writing to, and reports why", async () => {
     const client = await database.pool.connect();
     try {
       await client.query("BEGIN");
@@ -255,7 +255,7 @@ describe("retention of events", () => {
 });
 
 describe("retention of data other than events", () => {
-  it("deletes finished instances and their calls, unless they have pending work or open dead letters", async () => {
+  it("deletes finished instances and their service calls, unless they have pending work or open dead letters", async () => {
     await putInstance("over", "done", 40);
     await putInstance("young", "done", 1);
     await putInstance("running", "active");
@@ -290,7 +290,7 @@ describe("retention of data other than events", () => {
     expect(await count("effect")).toBe(1);
   });
 
-  it("deletes a recorded saga failure with its instance, and not before", async () => {
+  it("keeps a saga's failure record until its instance is deleted", async () => {
     await putInstance("expired", "done", 40);
     await putInstance("young", "done", 1);
     await putInstance("letter", "done", 40);
@@ -305,7 +305,7 @@ describe("retention of data other than events", () => {
     expect(rows).toEqual([{ subject: "letter" }, { subject: "young" }]);
   });
 
-  it("deletes history except that of running instances, and old receipts in small batches", async () => {
+  it("deletes expired history and receipts, but keeps the history of running instances", async () => {
     await putInstance("running", "active");
     for (const subject of ["running", "over"]) await putStep(subject);
     await age(AGE_DAYS, "history", "at");
@@ -359,7 +359,7 @@ describe("retention of data other than events", () => {
   });
 });
 
-describe("future partitions", () => {
+describe("future partitions of the event and history tables", () => {
   it("cover a week each, and follow the existing ones without gaps", async () => {
     await run("SELECT sagascope.ensure_partitions(40)");
     await run("SELECT sagascope.ensure_partitions(40)");
@@ -393,7 +393,7 @@ describe("future partitions", () => {
     expect(await count("event")).toBe(2);
   });
 
-  it("are created by any worker's upkeep", async () => {
+  it("are created by a worker's periodic maintenance", async () => {
     await run("DROP TABLE IF EXISTS sagascope.event_gone");
     const { rows } = await run(
       "SELECT name FROM sagascope.partitions_of('event') WHERE ends_at > now()",

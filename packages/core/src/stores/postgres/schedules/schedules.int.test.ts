@@ -52,27 +52,30 @@ describe("recurring schedules on PostgreSQL", () => {
     expect((await runDueSchedules(sql, "shop")).nextDueInMs).toBeGreaterThan(0);
   });
 
-  it.each([0, 1, 2, 3])("lose and repeat nothing if statement %d of a run fails", async (at) => {
-    await declare({});
-    await missThree();
-    let count = 0;
-    const failing: SqlPool = {
-      ...sql,
-      transaction: (operation, run) =>
-        sql.transaction(operation, (tx) =>
-          run({
-            ...tx,
-            query: (...args) =>
-              count++ === at ? tx.query("fail", "SELECT 1/0") : tx.query(...args),
-          }),
-        ),
-    };
-    await expect(runDueSchedules(failing, "shop")).rejects.toThrow();
-    await runDueSchedules(sql, "shop");
-    expect(await starts()).toHaveLength(3);
-  });
+  it.each([0, 1, 2, 3])(
+    "neither lose nor repeat an occurrence if statement %d of the scheduling transaction fails",
+    async (at) => {
+      await declare({});
+      await missThree();
+      let count = 0;
+      const failing: SqlPool = {
+        ...sql,
+        transaction: (operation, run) =>
+          sql.transaction(operation, (tx) =>
+            run({
+              ...tx,
+              query: (...args) =>
+                count++ === at ? tx.query("fail", "SELECT 1/0") : tx.query(...args),
+            }),
+          ),
+      };
+      await expect(runDueSchedules(failing, "shop")).rejects.toThrow();
+      await runDueSchedules(sql, "shop");
+      expect(await starts()).toHaveLength(3);
+    },
+  );
 
-  it("count a pending start as an active run, including for a manual run", async () => {
+  it("treat a run whose start event is still queued as active, so neither a scheduled nor a manual run overlaps it", async () => {
     await declare({ overlap: "wait" });
     await missThree();
     await runDueSchedules(sql, "shop");
@@ -81,7 +84,7 @@ describe("recurring schedules on PostgreSQL", () => {
     expect(await starts()).toHaveLength(1);
   });
 
-  it("are listed with the phase of each run's instance", async () => {
+  it("are listed with their recent runs and the phase of each run's instance", async () => {
     await declare({});
     await missThree();
     const { plans } = await runDueSchedules(sql, "shop");
@@ -99,7 +102,7 @@ describe("recurring schedules on PostgreSQL", () => {
     ]);
   });
 
-  it("skip occurrences during a pause, stay paused after a rollback, and audit each action", async () => {
+  it("skip occurrences while paused, and stay paused if a deploy removes and then restores them", async () => {
     await declare({ input: { secret: "s3cret" } });
     await expect(act("pause", " ")).rejects.toThrow("reason");
     await act("pause");

@@ -3,7 +3,7 @@ import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { openEnginePools } from "../engine-pools.ts";
 import { waitsForDelivery, waitsForTimer } from "./timer-order.ts";
 
-it("timer-order conditions use the per-subject indexes, even when planned for empty tables", async () => {
+it("the SQL that orders timers against events uses the per-subject indexes, even when planned for empty tables", async () => {
   const database = await createTestDatabase();
   const pools = openEnginePools(database.url, () => undefined);
   onTestFinished(async () => {

@@ -263,71 +263,77 @@ async function writeAndFail(transaction: Transaction): Promise<never> {
   throw new Error("roll back");
 }
 
-describe.each(Object.entries(LIBRARIES))("a transaction of %s", (_name, open) => {
-  let library: Library;
-  beforeAll(async () => {
-    library = await open(database.url);
-  });
-  afterAll(() => library.close());
+describe.each(Object.entries(LIBRARIES))(
+  "Sagascope, given an application's %s transaction,",
+  (_name, open) => {
+    let library: Library;
+    beforeAll(async () => {
+      library = await open(database.url);
+    });
+    afterAll(() => library.close());
 
-  it("stores nothing on rollback, and everything unchanged on commit", async () => {
-    await expect(library.run(writeAndFail)).rejects.toThrow("roll back");
-    expect(await committed()).toEqual(NOTHING);
-    await library.run(writeEverything);
-    expect(await committed()).toEqual(EVERYTHING);
-  });
+    it("stores nothing on rollback, and stores all values intact on commit", async () => {
+      await expect(library.run(writeAndFail)).rejects.toThrow("roll back");
+      expect(await committed()).toEqual(NOTHING);
+      await library.run(writeEverything);
+      expect(await committed()).toEqual(EVERYTHING);
+    });
 
-  it("discards the writes of a rolled-back nested transaction, and keeps those of a committed one", async () => {
-    await library.run(async (_transaction, nest) => {
-      await expect(nest(writeAndFail)).rejects.toThrow("roll back");
-      await nest(writeEverything);
+    it("discards the writes of a rolled-back nested transaction, and keeps those of a committed one", async () => {
+      await library.run(async (_transaction, nest) => {
+        await expect(nest(writeAndFail)).rejects.toThrow("roll back");
+        await nest(writeEverything);
+        expect(await committed()).toEqual(NOTHING);
+      });
+      expect(await committed()).toEqual(EVERYTHING);
+    });
+
+    it("throws a clear error if the transaction is read-only", async () => {
+      const run = library.run(async (transaction) => {
+        await joinTransaction(transaction).query(
+          "test",
+          "SELECT set_config('transaction_read_only', 'on', true)",
+        );
+        await client.start("order", "o-1", {}, { transaction });
+      });
+      await expect(run).rejects.toMatchObject({
+        sqlState: "25006",
+        message: expect.stringContaining("publish events: the transaction is read-only"),
+      });
+    });
+
+    it.each([
+      ["40001", "serialization failure"],
+      ["40P01", "deadlock"],
+    ])(
+      "reports SQLSTATE %s with a message that names the transaction conflict",
+      async (sqlState, problem) => {
+        const raise = `DO $$ BEGIN RAISE SQLSTATE '${sqlState}'; END $$`;
+        const run = library.run((transaction) => joinTransaction(transaction).query("test", raise));
+        await expect(run).rejects.toMatchObject({
+          code: "STORE_UNAVAILABLE",
+          sqlState,
+          cause: { code: sqlState },
+          message: expect.stringContaining(problem),
+        });
+      },
+    );
+
+    it("rejects it once it has ended, and also rejects a pool or root client passed in its place", async () => {
+      const ended: Transaction[] = [];
+      await library.run(async (transaction) => ended.push(transaction));
+      for (const transaction of [...library.roots, ...ended]) {
+        const refusal = /^transaction (must be an open|is not open)/;
+        await expect(client.start("order", "o-1", {}, { transaction })).rejects.toThrow(refusal);
+        await expect(publish(transaction)).rejects.toThrow(refusal);
+        await expect(publishMessages(transaction, outbox, [message])).rejects.toThrow(refusal);
+      }
       expect(await committed()).toEqual(NOTHING);
     });
-    expect(await committed()).toEqual(EVERYTHING);
-  });
+  },
+);
 
-  it("reports a read-only transaction", async () => {
-    const run = library.run(async (transaction) => {
-      await joinTransaction(transaction).query(
-        "test",
-        "SELECT set_config('transaction_read_only', 'on', true)",
-      );
-      await client.start("order", "o-1", {}, { transaction });
-    });
-    await expect(run).rejects.toMatchObject({
-      sqlState: "25006",
-      message: expect.stringContaining("publish events: the transaction is read-only"),
-    });
-  });
-
-  it.each([
-    ["40001", "serialization failure"],
-    ["40P01", "deadlock"],
-  ])("explains SQLSTATE %s as a problem of the transaction", async (sqlState, problem) => {
-    const raise = `DO $$ BEGIN RAISE SQLSTATE '${sqlState}'; END $$`;
-    const run = library.run((transaction) => joinTransaction(transaction).query("test", raise));
-    await expect(run).rejects.toMatchObject({
-      code: "STORE_UNAVAILABLE",
-      sqlState,
-      cause: { code: sqlState },
-      message: expect.stringContaining(problem),
-    });
-  });
-
-  it("refuses a pool, a root client and a transaction that has ended", async () => {
-    const ended: Transaction[] = [];
-    await library.run(async (transaction) => ended.push(transaction));
-    for (const transaction of [...library.roots, ...ended]) {
-      const refusal = /^transaction (must be an open|is not open)/;
-      await expect(client.start("order", "o-1", {}, { transaction })).rejects.toThrow(refusal);
-      await expect(publish(transaction)).rejects.toThrow(refusal);
-      await expect(publishMessages(transaction, outbox, [message])).rejects.toThrow(refusal);
-    }
-    expect(await committed()).toEqual(NOTHING);
-  });
-});
-
-it("a pool-bound Sql, ours or the application's, works with publishEvents but is rejected as a `transaction` option", async () => {
+it("an Sql object backed by a pool works with publishEvents, but client.start rejects it as the `transaction` option", async () => {
   const sql = fromPg(database.pool);
   await expect(client.start("order", "o-1", {}, { transaction: sql })).rejects.toThrow(
     "not a pool",
@@ -370,7 +376,7 @@ it.each([
   [true, "the transaction is on another database"],
   [false, "the transaction is on a database without Sagascope's tables"],
 ])(
-  "client.start reports a transaction that is on another database (migrated: %s)",
+  "client.start throws if the given transaction is on a different database (migrated: %s)",
   async (migrated, message) => {
     const other = await createTestDatabase({ migrated });
     const library = overPg(other.url, (connection) => connection);
@@ -385,7 +391,7 @@ it.each([
   },
 );
 
-it("publishEvents and scheduleEvents reject a missing direction, and name the setting", async () => {
+it("publishEvents and scheduleEvents throw an error that names `direction` when that setting is missing", async () => {
   const sql = fromPg(database.pool);
   const direction = undefined as never;
   const refusal = { code: "INVALID_CONFIG", setting: "direction" };

@@ -73,14 +73,17 @@ describe("a worker whose database session broke", () => {
   it.each([
     ["beats", () => storeOf("broken").balance({ release: [] })],
     ["registers its next session", () => join("broken")],
-  ])("gets a full grace period again when it %s", async (_how, comeBack) => {
-    await joinAndBreak("broken");
-    await balance();
-    await moveIntoThePast(database.pool, LONG_MS, ["worker"]);
-    await comeBack();
-    await balance();
-    expect(await isGone("broken")).toBe(false);
-  });
+  ])(
+    "is not marked gone if it recovers after the loss was noticed (it %s)",
+    async (_how, comeBack) => {
+      await joinAndBreak("broken");
+      await balance();
+      await moveIntoThePast(database.pool, LONG_MS, ["worker"]);
+      await comeBack();
+      await balance();
+      expect(await isGone("broken")).toBe(false);
+    },
+  );
 
   it("does not cause a worker with a live session to be marked gone", async () => {
     const client = new pg.Client({ connectionString: database.url });

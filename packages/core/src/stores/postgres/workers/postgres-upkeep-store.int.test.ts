@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("upkeep deletes all expired receipts in batches, and then stops", async () => {
+it("the maintenance store deletes all expired receipts, even when they exceed one batch", async () => {
   await database.pool.query(
     `INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, expires_at)
      SELECT 'order-' || n, 'e', 'f', '{}', clock_timestamp() FROM generate_series(1, $1::int) n`,

@@ -45,7 +45,7 @@ describe("releasing a dead worker's leases", () => {
     expect(await state()).toEqual(before);
   });
 
-  it("frees the leases for other workers, counts a dispatch for each claimed delivery, and is audited", async () => {
+  it("frees the leases for other workers, increments each claimed delivery's delivery count, and writes an audit entry", async () => {
     const before = await state();
     expect(await release()).toEqual({ shards: 1, deliveries: 1, calls: 0 });
     expect(await state()).toEqual({
@@ -65,7 +65,7 @@ describe("releasing a dead worker's leases", () => {
     ],
     ["no reason", { reason: "  " }, "SELECT 1"],
     ["an unknown worker", { workerId: "x" }, "SELECT 1"],
-  ])("is refused for %s", async (_what, over, setUp) => {
+  ])("is refused when given %s", async (_what, over, setUp) => {
     await database.pool.query(setUp);
     const before = await state();
     await expect((async () => release(over))()).rejects.toBeInstanceOf(LeasesNotHandedBackError);

@@ -42,7 +42,7 @@ const storage = () => postgresOutbox(fromPgPool(database.pool), table);
 const message = (body: unknown) => createMessage({ topic: "orders", body });
 const numbers = (count: number) => Array.from({ length: count }, (_n, at) => at);
 
-describe("a claim", () => {
+describe("claiming outbox messages", () => {
   it("skips any number of blocked messages over several calls, and returns to them later", async () => {
     const { pool } = database;
     await pool.query(
@@ -137,7 +137,7 @@ describe("a claim", () => {
     expect(pagesOf(hop)).toBeLessThan(2_500); // fifty key probes, and fifty rows written
   });
 
-  it("reaches every key when there are more keys than one statement scans", async () => {
+  it("eventually reaches every key, even when there are more keys than one statement scans", async () => {
     const { pool } = database;
     await holdBack(1_000);
     await pool.query(
@@ -204,7 +204,7 @@ describe("a claim", () => {
     }
   });
 
-  it("violates a check constraint if it sets only some of the lease columns [OBX-34]", async () => {
+  it("cannot set only some of the lease columns, because a check constraint rejects it [OBX-34]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     const half = "UPDATE sagascope.outbox_message SET token = gen_random_uuid()";
     await expect(database.pool.query(half)).rejects.toThrow("check constraint");
@@ -224,7 +224,7 @@ describe("a claim", () => {
     expect((await database.pool.query("SELECT 1")).rowCount).toBe(1);
   });
 
-  it("has a bounded cost, regardless of the backlog behind a blocked message", async () => {
+  it("reads a bounded number of pages, however large the backlog behind a blocked message", async () => {
     const { pool } = database;
     const spent: number[] = [];
     for (const rows of [40_000, 120_000]) {

@@ -46,7 +46,7 @@ const isWaitingForALock = async () => {
   return rows.length > 0;
 };
 
-describe("a naive claim that relies on SKIP LOCKED to keep a key together", () => {
+describe("ordering by key when outbox messages are claimed concurrently", () => {
   /** The obvious query: due messages that have no earlier unavailable message with the same key. */
   const naive = (lock = "") => `
     WITH ${lock} due AS (
@@ -60,7 +60,7 @@ describe("a naive claim that relies on SKIP LOCKED to keep a key together", () =
     FROM due d WHERE o.id = d.id RETURNING o.id::int AS id`;
   const idsOf = ({ rows }: pg.QueryResult) => rows.map(({ id }) => id as number).sort();
 
-  it("splits the key between two concurrent claims", async () => {
+  it("fails with a naive SKIP LOCKED query, which gives messages of one key to two claims", async () => {
     await add(["1", "2"], "k");
     await first.query("BEGIN");
     expect(idsOf(await first.query(naive(), [1]))).toEqual([1]);
@@ -68,7 +68,7 @@ describe("a naive claim that relies on SKIP LOCKED to keep a key together", () =
     await first.query("COMMIT");
   });
 
-  it("splits the key even with an advisory lock inside the statement, which is taken after the snapshot", async () => {
+  it("still fails if the naive query takes an advisory lock, because its snapshot predates the lock", async () => {
     const locked = "locked AS MATERIALIZED (SELECT pg_advisory_xact_lock(1)), ";
     const text = naive(locked).replace("FROM plain_outbox o\n", "FROM locked, plain_outbox o\n");
     await add(["1", "2"], "k");
@@ -81,7 +81,7 @@ describe("a naive claim that relies on SKIP LOCKED to keep a key together", () =
     expect(idsOf(await behind)).toEqual([2]);
   });
 
-  it("differs from our claim, in which a locked message blocks the later messages of its key [ORD-08]", async () => {
+  it("holds with Sagascope's query, in which a locked message blocks later messages of its key [ORD-08]", async () => {
     await add(["1", "2"], "k");
     await add(["3"]);
     const claim = claimInOrder(table);
@@ -100,7 +100,7 @@ describe("a naive claim that relies on SKIP LOCKED to keep a key together", () =
     expect(await send(second, 5)).toEqual([]);
   });
 
-  it("differs from our claims, which are serialized in strict order but not in loose order [ORD-08] [ORD-12] [LIM-24]", async () => {
+  it("makes claims wait for each other in strict order mode, but not in loose order mode [ORD-08] [ORD-12] [LIM-24]", async () => {
     await add(["1"], "k1");
     await add(["2"], "k2");
     await first.query("BEGIN");
@@ -121,7 +121,7 @@ describe("a naive claim that relies on SKIP LOCKED to keep a key together", () =
   });
 });
 
-describe("a visibility delay", () => {
+describe("an outbox visibility delay", () => {
   const visibleAt = async (relation: string, horizon: string) => {
     const { rows } = await database.pool.query(
       `SELECT id::int AS id FROM ${relation} WHERE created_at <= $1 ORDER BY id`,
@@ -147,7 +147,7 @@ describe("a visibility delay", () => {
     return visible;
   };
 
-  it("lets a key's later message overtake an uncommitted earlier one when it is measured from now()", async () => {
+  it("lets a later message overtake an uncommitted earlier one if the delay is measured from the transaction's start (now())", async () => {
     await database.pool.query(
       `CREATE TABLE naive_outbox (id bigserial PRIMARY KEY, topic text, key text, payload bytea, created_at timestamptz DEFAULT now())`,
     );
@@ -163,11 +163,11 @@ describe("a visibility delay", () => {
   });
 });
 
-describe("fencing a claim", () => {
+describe("a late acknowledgement from an expired outbox claim", () => {
   const expire = () =>
     database.pool.query("UPDATE plain_outbox SET available_at = clock_timestamp()");
 
-  it("with the worker's name as token, a late acknowledgement completes a message that the worker is retrying", async () => {
+  it("wrongly completes a message that is being retried if the fencing token is only the worker's name", async () => {
     await add(["x"]);
     const naiveAck = "UPDATE plain_outbox SET status = 'delivered' WHERE id = 1 AND owner = 'w'";
     await storage().claim(claimOf("w"));
@@ -176,7 +176,7 @@ describe("fencing a claim", () => {
     expect((await database.pool.query(naiveAck)).rowCount).toBe(1); // the first attempt's late acknowledgement
   });
 
-  it("with a new token per claim, a late acknowledgement completes nothing [LEA-04] [LEA-08]", async () => {
+  it("completes nothing if each claim has its own fencing token [LEA-04] [LEA-08]", async () => {
     await add(["x"]);
     const early = await storage().claim(claimOf("w"));
     await expire();
@@ -193,7 +193,7 @@ describe("an unparseable message", () => {
       { ...broken, headers: { "content-type": "application/json" } },
     ]);
 
-  it("makes a naive claim that parses in SQL fail for all messages, on every attempt", async () => {
+  it("makes every claim fail if a naive query parses payloads in SQL", async () => {
     await add(["fine"]);
     await addBroken();
     await add(["fine, too"]);

@@ -56,8 +56,8 @@ async function terminateListeners(): Promise<number> {
 /** After this round trip, all earlier notifications have arrived. */
 const flushNotifications = (client: pg.Client) => client.query("SELECT 1");
 
-describe("a notification", () => {
-  it("is lost by a listen-only consumer during a reconnect, but `outboxWakeUps` recovers", async () => {
+describe("an outbox LISTEN/NOTIFY notification", () => {
+  it("is lost if it is sent during a reconnect, but a relay that uses `outboxWakeUps` still finds the message", async () => {
     const naive: string[] = [];
     await listenOnly(naive);
     await publish("heard");

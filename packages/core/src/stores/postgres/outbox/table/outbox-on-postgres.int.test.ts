@@ -41,7 +41,7 @@ const storage = () => postgresOutbox(fromPgPool(database.pool), table);
 const message = (body: unknown, key?: string) => createMessage({ topic: "orders", body, key });
 const numbers = (count: number) => Array.from({ length: count }, (_n, at) => at);
 
-describe("publishing", () => {
+describe("publishing outbox messages", () => {
   const inTransaction = (ends: "COMMIT" | "ROLLBACK") => async () => {
     await client.query("BEGIN");
     await client.query("INSERT INTO public.business VALUES (1)");
@@ -51,7 +51,7 @@ describe("publishing", () => {
     return [rows[0].n, (await storage().stats()).pending];
   };
 
-  it("joins the caller's transaction, so both rows commit or neither does [OBX-20] [OBX-29] [EXA-11]", async () => {
+  it("joins the caller's transaction, so the message and the caller's own write commit or roll back together [OBX-20] [OBX-29] [EXA-11]", async () => {
     expect(await inTransaction("ROLLBACK")()).toEqual([0, 0]);
     expect(await inTransaction("COMMIT")()).toEqual([1, 1]);
   });
@@ -148,7 +148,7 @@ describe("publishing", () => {
   });
 });
 
-describe("timers", () => {
+describe("outbox timers", () => {
   it("join the caller's transaction, so a rollback undoes replacements and cancellations [OBX-20] [INB-21]", async () => {
     const sql = fromPg(client as unknown as pg.PoolClient);
     const timer = (body: string) => ({ ...message(body), timerId: "t", delayMs: 60_000 });
@@ -176,7 +176,7 @@ describe("timers", () => {
   });
 });
 
-describe("statement counts", () => {
+describe("the outbox's SQL statement counts", () => {
   it("a relay claims each batch with two statements in one round trip, and completes it with one statement", async () => {
     await publishMessages(
       fromPg(database.pool),
@@ -224,7 +224,7 @@ describe("statement counts", () => {
 });
 
 describe("a wrong process clock", () => {
-  it("has no effect, because leases, delays and ages use the database's clock [LEA-07] [RTY-10] [LIM-23]", async () => {
+  it("does not affect outbox leases, delays or ages, which use the database's clock [LEA-07] [RTY-10] [LIM-23]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 7_200_000 });
     try {
@@ -240,7 +240,7 @@ describe("a wrong process clock", () => {
   });
 });
 
-describe("a dead letter", () => {
+describe("an outbox dead letter", () => {
   it("is written atomically with the message's deletion [LEA-12]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     const [row] = await storage().claim(claimOf("a"));
@@ -267,7 +267,7 @@ describe.each([
   ["that stay in the table", defineOutboxTable({ table: "public.marked" })],
   ["with uuid ids", defineOutboxTable({ table: "public.by_uuid", idType: "uuid" })],
   ["with text ids", defineOutboxTable({ table: "public.by_text", idType: "text" })],
-])("dead letters %s", (_where, where) => {
+])("outbox dead letters %s", (_where, where) => {
   const own = () => postgresOutbox(fromPgPool(database.pool), where);
   const deadLetter = async (...bodies: readonly string[]) => {
     const messages = createMessages(bodies, { topic: "orders", key: "k" });
@@ -286,7 +286,7 @@ describe.each([
     if (where !== table) await database.pool.query(outboxTableSql(where));
   });
 
-  it("can be requeued once, in order, behind the pending messages", async () => {
+  it("are requeued in their original order behind pending messages, and a second requeue does nothing", async () => {
     const ids = await deadLetter("first", "second");
     await publishMessages(fromPg(database.pool), where, [message("later", "k")]);
     const sql = fromPg(database.pool);
@@ -301,7 +301,7 @@ describe.each([
     await own().complete(rows);
   });
 
-  it("can be resolved, which keeps them but removes them from the count", async () => {
+  it("are kept after being resolved, but no longer counted as dead", async () => {
     const [id = ""] = await deadLetter("looked at");
     expect(await own().stats()).toMatchObject({ dead: 1 });
     expect(await resolveDeadLetters(fromPg(database.pool), where, [id])).toBe(1);

@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-describe("an outbox table's names", () => {
+describe("an outbox table definition", () => {
   it.each([
     ["table", { table: "drop table; --" }],
     ["table", { table: "a.b.c" }],
@@ -33,17 +33,20 @@ describe("an outbox table's names", () => {
     ["notifyChannel", { table: "t", notifyChannel: "a-b" }],
     ["idType", { table: "t", idType: "money" as "text" }],
     ["payloadType", { table: "t", payloadType: "xml" as "text" }],
-  ])("are rejected when %s is invalid [OBX-41] [OBX-38] [ERR-04] [SEC-09]", (setting, options) => {
-    expect(() => defineOutboxTable(options)).toThrow(InvalidConfigError);
-    expect(() => defineOutboxTable(options)).toThrow(setting);
-  });
+  ])(
+    "is rejected when its %s setting is invalid [OBX-41] [OBX-38] [ERR-04] [SEC-09]",
+    (setting, options) => {
+      expect(() => defineOutboxTable(options)).toThrow(InvalidConfigError);
+      expect(() => defineOutboxTable(options)).toThrow(setting);
+    },
+  );
 
-  it("are rejected when an index name would be truncated [OBX-38]", () => {
+  it("is rejected if the table name is so long that Postgres would truncate an index name [OBX-38]", () => {
     const long = defineOutboxTable({ table: "x".repeat(60) });
     expect(() => outboxTableSql(long)).toThrow("63 bytes");
   });
 
-  it("may be schema-qualified, and only the user's migration creates the table [OBX-27] [OBX-28] [OBX-39] [OBX-41] [CFG-09]", async () => {
+  it("accepts a schema-qualified name, and does not create the table until the user runs its migration [OBX-27] [OBX-28] [OBX-39] [OBX-41] [CFG-09]", async () => {
     const own = defineOutboxTable({ table: "shop.outbox" });
     await database.pool.query("CREATE SCHEMA shop");
     const outbox = postgresOutbox(fromPgPool(database.pool), own);
@@ -70,7 +73,7 @@ describe("requireOutboxTable", () => {
     columns: { token: "claim_token" },
   });
 
-  it("names everything missing and the migration that adds it, and creates nothing [TRB-20] [OBX-23]", async () => {
+  it("throws an error that names the missing table or columns and the migration to run, and creates nothing [TRB-20] [OBX-23]", async () => {
     await expect(requireOutboxTable(sql(), old)).rejects.toThrow(
       'table "older"."messages" does not exist: run the migration that outboxTableSql prints',
     );
@@ -100,12 +103,12 @@ describe("requireOutboxTable", () => {
   });
 });
 
-describe("dead-lettered messages", () => {
+describe("listDeadLetters on an outbox", () => {
   it.each([
     ["in a table of their own", { deadLetterTable: "given_up_letters" }, "rejected"],
     ["where they were", {}, null],
   ])(
-    "are listed %s, newest first, with secrets masked in errors",
+    "lists dead letters newest first, with secrets masked in their errors (stored %s)",
     async (_where, fields, reason) => {
       const name = `given_up${Object.keys(fields).length}`;
       const outbox = defineOutboxTable({ table: name, ...fields });

@@ -29,10 +29,10 @@ beforeEach(() =>
 const storage = () => postgresOutbox(fromPgPool(database.pool), table);
 const message = (body: unknown) => createMessage({ topic: "orders", body });
 
-describe("wake-ups", () => {
+describe("outboxWakeUps, the outbox notification listener,", () => {
   const options = () => ({ connectionString: database.url, reconnectMs: 10 });
 
-  it("wake a relay immediately, long before its next poll [RLY-23] [EXA-12]", async () => {
+  it("wakes a relay as soon as a message is published, without waiting for its next poll [RLY-23] [EXA-12]", async () => {
     const seen: unknown[] = [];
     const relay = createOutboxRelay({
       storage: storage(),
@@ -48,7 +48,7 @@ describe("wake-ups", () => {
     await relay.stop();
   });
 
-  it("fire once for all messages published within the visibility delay [RLY-23]", async () => {
+  it("fires once for all messages published within the visibility delay [RLY-23]", async () => {
     let wakes = 0;
     const wakeUps = outboxWakeUps(table, { ...options(), visibilityDelayMs: 150 });
     const listening = await wakeUps.listen(() => {
@@ -64,7 +64,7 @@ describe("wake-ups", () => {
     expect(wakes).toBe(2);
   });
 
-  it("reconnect after losing their connection, and fire in case a notification was missed [RLY-23]", async () => {
+  it("reconnects after losing its connection, and then fires in case a notification was missed [RLY-23]", async () => {
     const { logger, lines } = recordingLogger();
     let wakes = 0;
     const listening = await outboxWakeUps(table, { ...options(), logger }).listen(() => {
@@ -81,7 +81,7 @@ describe("wake-ups", () => {
     await listening.close(); // closes while disconnected
   });
 
-  it("require a channel and a valid delay [RLY-23]", () => {
+  it("throws if the table has no notifyChannel or the visibility delay is negative [RLY-23]", () => {
     const silent = defineOutboxTable({ table: "silent" });
     expect(() => outboxWakeUps(silent, options())).toThrow("notifyChannel");
     expect(() => outboxWakeUps(table, { ...options(), visibilityDelayMs: -1 })).toThrow(

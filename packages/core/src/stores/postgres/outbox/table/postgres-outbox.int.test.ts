@@ -27,7 +27,7 @@ describe("the built-in outbox table [OBX-19] [OBX-45]", () => {
   outboxLaterContract(options.makeStorage);
 });
 
-describe("a PostgreSQL outbox table that keeps its dead letters [OBX-39] [OBX-45]", () => {
+describe("a PostgreSQL outbox table that keeps dead letters in the same table [OBX-39] [OBX-45]", () => {
   outboxStorageContract(postgresOutboxContract(pool, { table: "public.outbox" }));
 });
 
