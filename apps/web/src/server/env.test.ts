@@ -33,7 +33,7 @@ describe("parseEnv", () => {
     ["eu=https://eu.test/console", "eu=sgs_secret", "without a path"],
     ["eu=https://sgs_secret@eu.test", "eu=sgs_secret", "or credentials"],
   ])(
-    "rejects SAGASCOPE_SIBLINGS %j with the tokens %j, without revealing a token in the error",
+    "rejects invalid settings for linked consoles without revealing a token (SAGASCOPE_SIBLINGS %j, tokens %j)",
     (urls, tokens, message) => {
       const parse = () =>
         parseEnv({ ...NEEDED, SAGASCOPE_SIBLINGS: urls, SAGASCOPE_SIBLING_TOKENS: tokens });
@@ -54,11 +54,11 @@ describe("parseEnv", () => {
     [{ ...ISSUER, SAGASCOPE_OIDC_GROUP_ROLES: "a=admin,a=viewer" }, "lists a group twice"],
     [{ SAGASCOPE_SESSION_LENGTH: "12" }, "SAGASCOPE_SESSION_LENGTH must be a duration"],
     [{ SAGASCOPE_SESSION_LENGTH: "0h" }, "must be from 1s to 365d"],
-  ])("refuses the sign-in settings %j", (settings, message) => {
+  ])("rejects the invalid sign-in settings %j", (settings, message) => {
     expect(() => parseEnv({ ...NEEDED, ...settings })).toThrow(message);
   });
 
-  it("reads a session length and group names with spaces", () => {
+  it("parses a session length such as 1h30m, and OIDC group names that contain spaces", () => {
     const more = { SAGASCOPE_SESSION_LENGTH: "1h30m", SAGASCOPE_OIDC_GROUP_ROLES: "On call = ops" };
     expect(parseEnv({ ...NEEDED, ...ISSUER, ...more })).toMatchObject({
       SAGASCOPE_SESSION_LENGTH: 5_400_000,

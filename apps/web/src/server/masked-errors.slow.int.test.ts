@@ -238,7 +238,7 @@ async function outputs(run: number): Promise<Record<string, unknown>> {
   return shown;
 }
 
-it("no console output shows a secret from any input, even when errors quote the secrets", async () => {
+it("the console never shows a secret from an event, context or call result, even when an error message quotes it", async () => {
   const tails = fc.string({ unit: fc.constantFrom(...'ab9 "\\/@&é'), maxLength: 6 });
   await fc.assert(
     fc.asyncProperty(tails, async (tail) => {

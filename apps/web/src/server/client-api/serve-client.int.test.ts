@@ -139,7 +139,7 @@ it("the HTTP client cancels an instance and passes the reason to it", async () =
 });
 
 it.each(["HTTP", "database"])(
-  "delivers a large number as a number through the %s client",
+  "a large number such as 1e16 reaches the machine as a number when sent through the %s client",
   async (kind) => {
     const sender = kind === "HTTP" ? client : createClient({ databaseUrl: database.url });
     const reader = createClient({ databaseUrl: database.url });
@@ -162,7 +162,7 @@ it.each([
   ["ENVELOPE_TOO_LARGE", 413, "huge", "x".repeat(1_100_000)],
   ["ENVELOPE_CORRUPT", 400, "s".repeat(2_000), ""],
 ])(
-  "the HTTP client reports %s as the cause where the database client throws that code",
+  "the HTTP client's error has the causeCode %s when the database client would throw that code for the same request",
   async (code, status, subject, input) => {
     const direct = createClient({ databaseUrl: database.url });
     onTestFinished(() => direct.close());
@@ -236,7 +236,7 @@ it("the OpenAPI document describes exactly the client API routes that are served
   expect(described.sort()).toEqual(served.sort());
 });
 
-describe("an unmasked token", () => {
+describe("an API token with the unmasked scope", () => {
   const UNMASKED = { name: "shop", scopes: ["client", "unmasked"] } as const;
   const clientOf = ({ token }: { token: string }) =>
     createClient({ url: "http://console.test", token });
@@ -287,7 +287,7 @@ describe("an unmasked token", () => {
     ).rejects.toThrow("must include 'client'");
   });
 
-  it("cannot be created by a user who may not unseal, even through an administer token", async () => {
+  it("cannot be created by a user without the unseal permission, even through that user's admin token", async () => {
     const user = await addUser("kim", "keeper", ["administer"]);
     const own = await createToken(database.pool, user, { name: "own", scopes: ["administer"] });
     for (const actor of [user, await findTokenActor(fromPg(database.pool), own.token)]) {
@@ -297,7 +297,7 @@ describe("an unmasked token", () => {
     }
   });
 
-  it("is refused once its creator loses the unseal permission, and is revoked once the creator loses the administer permission", async () => {
+  it("is refused when its creator loses the unseal permission, and revoked when its creator loses the administer permission", async () => {
     const user = await addUser("lee", "lead", ["administer", "unseal"]);
     const unmasked = clientOf(await createToken(database.pool, user, UNMASKED));
     expect(await unmasked.result(receipt, "r-1")).toEqual(OUTPUT);

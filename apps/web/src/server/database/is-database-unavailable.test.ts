@@ -28,7 +28,7 @@ describe("isDatabaseUnavailable", () => {
     expect(isDatabaseUnavailable(error)).toBe(false);
   });
 
-  it("terminates on a cyclic cause chain", () => {
+  it("does not loop forever when an error is its own cause", () => {
     const error: { cause?: unknown } = {};
     error.cause = error;
     expect(isDatabaseUnavailable(error)).toBe(false);

@@ -39,7 +39,7 @@ async function open(mode?: "session" | "transaction") {
 for (const mode of [undefined, "session", "transaction"] as const) {
   const through = mode ? `${mode} pooling (needs pgbouncer)` : "a direct connection";
   it.skipIf(mode && !isInstalled)(
-    `the console reads correct times, is healthy and receives live refreshes when connected through ${through}`,
+    `the console reads correct timestamps, reports healthy and receives change notifications through ${through}`,
     async () => {
       const { pool, prisma, url } = await open(mode);
       await seedWorker(prisma);
@@ -59,7 +59,7 @@ for (const mode of [undefined, "session", "transaction"] as const) {
   );
 }
 
-it("health, metrics and the overview report stalled work", async () => {
+it("the health check, metrics and overview all report a delivery that is five minutes overdue as stalled", async () => {
   const { pool, prisma } = await open();
   await registerProject(fromPgPool(pool), CONTRACT_PROJECT);
   await publish(pool, "commands", "order.place", "o-1");

@@ -169,23 +169,29 @@ it.each([
   ["GET", "/api/v1/machines/gate/instances/a/start"],
   ["GET", "/api/v1/openapi.json"],
   ["GET", "/instances"],
-])("serveDirectly leaves %s %s to Next.js", async (method, path) => {
-  expect(await statusOf(method, path)).toBe(LEFT_TO_NEXT);
-});
+])(
+  "serveDirectly passes the request %s %s on to Next.js instead of handling it",
+  async (method, path) => {
+    expect(await statusOf(method, path)).toBe(LEFT_TO_NEXT);
+  },
+);
 
 it.each([
   ["stalls", 20, false],
   ["disconnects", 600_000, true],
-])("readBody stops reading the body of a sender that %s", async (_what, waitMs, disconnects) => {
-  let reading: Promise<unknown> | undefined;
-  const { made, port } = await listen((body) => {
-    reading = readBody({ body }, 100, waitMs).catch((error: Error) => error.message);
-  });
-  const socket = connect(port, "127.0.0.1");
-  socket.write("POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 10\r\n\r\nhalf");
-  await once(made, "request");
-  if (disconnects) socket.destroy();
-  expect(await reading).toContain("did not arrive");
-  socket.destroy();
-  made.close();
-});
+])(
+  "readBody gives up on an incomplete request body when the sender %s",
+  async (_what, waitMs, disconnects) => {
+    let reading: Promise<unknown> | undefined;
+    const { made, port } = await listen((body) => {
+      reading = readBody({ body }, 100, waitMs).catch((error: Error) => error.message);
+    });
+    const socket = connect(port, "127.0.0.1");
+    socket.write("POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 10\r\n\r\nhalf");
+    await once(made, "request");
+    if (disconnects) socket.destroy();
+    expect(await reading).toContain("did not arrive");
+    socket.destroy();
+    made.close();
+  },
+);

@@ -40,8 +40,8 @@ afterAll(() => database.drop());
 
 const admin = () => callerAs("admin", database);
 
-describe("documents of external services", () => {
-  it("can be imported by an admin and viewed, and supply the service's name in conversations", async () => {
+describe("AsyncAPI documents of external services", () => {
+  it("can be imported by an admin, after which matching envelopes show the service's name", async () => {
     expect(await admin().asyncapi.import({ text: MAIL })).toEqual({ name: "Mail", notFetched: [] });
     const { title, messages } = await admin().asyncapi.get({ kind: "import", name: "Mail" });
     expect([title, messages.map(({ type }) => type)]).toEqual(["Mail", ["mail.sent"]]);
@@ -100,7 +100,7 @@ describe("the official AsyncAPI viewer", () => {
   const VIEWER = actorInRole({ id: "u-1", name: "Vi", email: "vi@example.com" }, "viewer");
   const open = { kind: "machine", name: "open" } as const;
 
-  it("gets the parsed document in an opaque-origin sandbox, for authorized users only", async () => {
+  it("is served with the parsed document in a CSP sandbox, and only to signed-in users", async () => {
     const response = await serveViewer(database, VIEWER, open);
     expect(response.status).toBe(200);
     expect(response.headers.get("content-security-policy")).toMatch(

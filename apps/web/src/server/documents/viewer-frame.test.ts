@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { versionIn } from "./viewer-frame.ts";
 
-describe("versionIn", () => {
+describe("versionIn (the document version in a URL)", () => {
   it.each([
     ["?version=7", 7],
     ["", undefined],

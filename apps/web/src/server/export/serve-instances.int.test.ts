@@ -62,7 +62,7 @@ describe("the export of instances", () => {
     await expect(broken.text()).rejects.toThrow("went away");
   });
 
-  it("marks the file name as partial if more instances need attention than the scan limit allows", async () => {
+  it("adds 'part' to the file name when the 'needs attention' filter matches more instances than can be scanned", async () => {
     const { prisma } = database;
     const named = async () =>
       (await download("format=csv&attention=letters")).headers.get("content-disposition");

@@ -22,7 +22,7 @@ const sources = () => ({
 const noDifferences = async () => [];
 
 describe("checkHealth", () => {
-  it("reports a missing worker until one is alive", async () => {
+  it("reports unavailable until a worker is alive", async () => {
     expect(await checkHealth(sources(), TIMEOUT_MS)).toMatchObject({
       status: "unavailable",
       missing: "worker",
@@ -55,7 +55,7 @@ describe("checkHealth", () => {
     await nowhere.$disconnect();
   });
 
-  it("reports a database that times out", async () => {
+  it("reports the database as missing when its query times out", async () => {
     const silent = { $queryRaw: () => new Promise(() => {}) } as unknown as PrismaClient;
     const unanswered = { prisma: silent, findDifferences: noDifferences };
     expect(await checkHealth(unanswered, 1)).toMatchObject({ missing: "database" });

@@ -28,7 +28,7 @@ describe("clientAddress", () => {
   });
 });
 
-describe("countedAddress", () => {
+describe("countedAddress (the rate-limit key for an IP address)", () => {
   it("returns the /64 network for an IPv6 address, because one client controls the whole network", () => {
     const [one, other, elsewhere] = [
       "2001:db8:0:7::1",

@@ -123,7 +123,7 @@ async function listen(handle: RequestListener): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-describe("a connection whose request was refused early", () => {
+describe("a connection whose request was refused with 413 before its body was fully read", () => {
   /** Wrap the body in a web `Request`, as Next.js does for a route. */
   const webBody = (body: IncomingMessage) =>
     new Request("http://x", { method: "POST", body, duplex: "half" } as unknown as RequestInit);
@@ -146,7 +146,7 @@ describe("a connection whose request was refused early", () => {
   });
 });
 
-describe("the guarded server, on every route", () => {
+describe("the HTTP server's checks for every route", () => {
   it.each([
     ["/api/v1/machines/order/instances/a%00b", 400],
     ["/api/export/instances?format=csv&q=a%00", 400],
@@ -155,22 +155,28 @@ describe("the guarded server, on every route", () => {
     ["/api/events/%ff", 400],
     ["/instances/order/100%2500", 200],
     ["/search?q=100%", 200],
-  ])("responds to %s with status %i", async (path, status) => {
-    const port = await listen((_request, response) => response.end());
-    expect((await fetch(`http://127.0.0.1:${port}${path}`)).status).toBe(status);
-  });
+  ])(
+    "reject NUL bytes and malformed path escapes, but allow other percent signs: %s gets status %i",
+    async (path, status) => {
+      const port = await listen((_request, response) => response.end());
+      expect((await fetch(`http://127.0.0.1:${port}${path}`)).status).toBe(status);
+    },
+  );
 
   it.each([
     ["/api/trpc/x", "", "no-store"],
     ["/api/%00", "", "no-store"],
     ["/api/trpc/live", "no-transform", "no-store, no-transform"],
     ["/_next/static/x.js", "immutable", "immutable"],
-  ])("for %s, when the route sets cache-control '%s', sends '%s'", async (path, own, sent) => {
-    const port = await listen((_request, response) => {
-      if (own !== "") response.setHeader("cache-control", own);
-      response.end();
-    });
-    const { headers } = await fetch(`http://127.0.0.1:${port}${path}`);
-    expect(headers.get("cache-control")).toBe(sent);
-  });
+  ])(
+    "add no-store to API responses only (path %s, route's cache-control '%s', sent as '%s')",
+    async (path, own, sent) => {
+      const port = await listen((_request, response) => {
+        if (own !== "") response.setHeader("cache-control", own);
+        response.end();
+      });
+      const { headers } = await fetch(`http://127.0.0.1:${port}${path}`);
+      expect(headers.get("cache-control")).toBe(sent);
+    },
+  );
 });

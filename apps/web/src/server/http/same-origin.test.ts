@@ -10,12 +10,12 @@ describe("isSameOrigin", () => {
     );
   });
 
-  it("accepts the configured address behind a proxy that rewrites the host", () => {
+  it("accepts the console's public URL as the origin when a proxy rewrites the Host header", () => {
     const headers = new Headers({ host: "web:3000", origin: "https://saga.example.com" });
     expect(isSameOrigin(headers, "https://saga.example.com/console")).toBe(true);
   });
 
-  it("accepts a non-browser client", () => {
+  it("accepts a request without an Origin header, as non-browser clients send", () => {
     expect(isSameOrigin(new Headers({ host }), undefined)).toBe(true);
   });
 

@@ -121,7 +121,7 @@ describe("thousands of hostile requests against PostgreSQL", () => {
   });
 
   it.each(["good", "late"])(
-    "do not starve valid subjects: subject '%s' is processed completely, in order and well before the hostile backlog ends",
+    "do not delay valid events: those of subject '%s' are all processed in order, well before the hostile backlog is cleared",
     async (subject) => {
       const { snapshot } = await database.prisma.instance.findFirstOrThrow({ where: { subject } });
       const { context } = snapshot as unknown as { context: { numbers: readonly number[] } };

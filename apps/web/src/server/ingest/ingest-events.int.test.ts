@@ -92,7 +92,7 @@ describe("ingestEvents", () => {
     });
   });
 
-  it("records any event type on an observed topic, and refuses invalid events [DSP-13] [DSP-14]", async () => {
+  it("stores any event type on a topic that an observer declares, but still refuses malformed events [DSP-13] [DSP-14]", async () => {
     await registerProject(
       fromPgPool(database.pool),
       defineProject({
@@ -194,7 +194,7 @@ describe("ingestEvents", () => {
     "error.platform.charge",
     "xsm.fulfil.after.5000",
     "*",
-  ])("refuses the forged engine event %s [SEC-04]", async (type) => {
+  ])("refuses the event type %s, which is reserved for the engine [SEC-04]", async (type) => {
     expect(await send({ ...EVENT, type })).toMatchObject({ status: 400, field: "type" });
     expect(await stored()).toBe(0);
   });
@@ -266,7 +266,7 @@ describe("ingesting events of the kinds that real producers send", () => {
     expect(rows.map((row) => row.correlationId)).toEqual(["a", "b"]);
   });
 
-  it("accepts a subject up to the byte limit, and names the invalid field in a refusal", async () => {
+  it("accepts a long multi-byte subject within the byte limit, and names an overlong or invalid field when refusing", async () => {
     const wide = (length: number) =>
       String.fromCodePoint(...Array.from({ length }, (_, at) => 0x4e00 + ((at * 7919) % 20_000)));
     expect(await send({ ...EVENT, subject: wide(682) })).toMatchObject({ status: 202 });
@@ -279,7 +279,7 @@ describe("ingesting events of the kinds that real producers send", () => {
     });
   });
 
-  it("requires an event to have a key only where a machine needs one, and names the keyFrom setting in the refusal", async () => {
+  it("refuses an event without a subject or keyFrom field only if a machine consumes it, and mentions keyFrom in the error", async () => {
     const till = tillProject({ isBroken: false });
     await registerProject(
       fromPgPool(database.pool),
@@ -311,7 +311,7 @@ describe("ingesting events of the kinds that real producers send", () => {
     expect(await stored()).toBe(3);
   });
 
-  it("answers the webhook handshake", () => {
+  it("answers the CloudEvents webhook validation request (OPTIONS) with the allowed origin and rate", () => {
     const headers = { "WebHook-Request-Origin": "emitter.example.com" };
     const answer = serveHandshake(new Request("http://x/", { method: "OPTIONS", headers }), 120);
     expect(Object.fromEntries(answer.headers)).toEqual({

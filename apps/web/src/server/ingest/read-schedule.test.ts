@@ -8,7 +8,7 @@ describe("readSchedule", () => {
     expect(read("")).toBeUndefined();
   });
 
-  it("reads a delay, a time and a key [OBX-35]", () => {
+  it("parses the delayMs, deliverAt and key query parameters [OBX-35]", () => {
     expect(read("delayMs=1500")).toEqual({ delayMs: 1500 });
     expect(read("deliverAt=2026-03-01T10:00:00%2B01:00&key=remind")).toEqual({
       deliverAt: new Date("2026-03-01T09:00:00Z"),

@@ -22,7 +22,7 @@ describe("rate-limit permits", () => {
     expect(taken.reduce((sum, { granted }) => sum + granted, 0)).toBe(20);
   });
 
-  it("are granted in batches, the last of which may be partial", async () => {
+  it("are granted in the requested batch size, or fewer when the limit is nearly reached", async () => {
     const sql = fromPg(database.pool);
     const limit = { key: "handful", max: 25, windowMs: HOUR_MS };
     const granted = [];
@@ -42,12 +42,14 @@ describe("rate-limit permits", () => {
     expect((await takePermits(sql, limit)).granted).toBe(1);
   });
 
-  it("are shared between two processes", { timeout: 600_000 }, async () => {
+  it("stay within one shared limit when two processes request them", {
+    timeout: 600_000,
+  }, async () => {
     const outcomes = await Promise.all([takeInProcess(30), takeInProcess(30)]);
     expect(outcomes.reduce((sum, each) => sum + each, 0)).toBe(40);
   });
 
-  it("have their expired rows deleted even if no request was refused", async () => {
+  it("are deleted from the database after they expire, even if no request was ever refused", async () => {
     const { pool } = database;
     await pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('sign-in:long-ago', 1, clock_timestamp() - interval '2 hours')",

@@ -17,7 +17,7 @@ function sharedCount(max: number) {
 }
 
 describe("createIngestRateReservation", () => {
-  it("fetches once per batch of permits", async () => {
+  it("queries the shared rate-limit counter once per batch of permits, not once per request", async () => {
     const count = sharedCount(100);
     const reservation = createIngestRateReservation(count.fetch, 10, () => 0);
     for (let each = 0; each < 10; each += 1)
@@ -36,7 +36,7 @@ describe("createIngestRateReservation", () => {
     expect(takes.filter(({ refusedMs }) => refusedMs === 0)).toHaveLength(25);
   });
 
-  it("refuses without fetching until the window ends, then fetches again", async () => {
+  it("refuses requests without querying the shared counter once the limit is reached, until the window ends", async () => {
     let now = 0;
     const count = sharedCount(1);
     const reservation = createIngestRateReservation(count.fetch, 10, () => now);

@@ -61,8 +61,8 @@ async function watching(names: readonly string[]) {
 
 const run = (text: string, ...values: unknown[]) => database.pool.query(text, values);
 
-describe("the cost of watching instances", () => {
-  it("is one statement per check for 200 pages, and none once they have closed", async () => {
+describe("watching instances for changes", () => {
+  it("costs one SQL statement per poll for 200 open instance pages, and none once they have closed", async () => {
     const names = await Promise.all(
       Array.from({ length: 200 }, async () => (await newInstance()).name),
     );
@@ -137,7 +137,7 @@ const CHANGES: Record<string, (one: Instance) => (() => Promise<unknown>)[]> = {
   ],
 };
 
-describe("a change without a notification", () => {
+describe("polling for changes that sent no notification", () => {
   it.each(Object.entries(CHANGES))(
     "refreshes only the affected instance's page when the change concerns %s",
     async (_what, stepsOf) => {
@@ -151,13 +151,13 @@ describe("a change without a notification", () => {
     },
   );
 
-  it("refreshes an open page when its instance is created", async () => {
+  it("refreshes an open instance page once that instance is created", async () => {
     const { changed } = await watching(["m/new", "unknown/new"]);
     await seedInstance(database.prisma, { machineId: "m", subject: "new", chartId });
     expect(await changed()).toEqual(["m/new"]);
   });
 
-  it("refreshes a page when a worker starts, reports the instance as held or dies, but not on a heartbeat", async () => {
+  it("refreshes an instance page when its worker starts, lacks the instance's code or dies, but not on a heartbeat", async () => {
     const { key, name, subject } = await newInstance();
     const { changed } = await watching([name]);
     await seedWorker(database.prisma);
@@ -178,7 +178,7 @@ describe("a change without a notification", () => {
     expect(await changed()).toEqual([name]);
   });
 
-  it("refreshes a page when another subject in its conversation changes, but only once a route takes its key from another field", async () => {
+  it("refreshes an instance page when another subject in its conversation changes, provided that a route uses keyFrom", async () => {
     const { name, subject } = await newInstance();
     const related = { machineId: "other", subject: "parcel-1", correlationId: `c-${subject}` };
     await seedInstance(database.prisma, { ...related, chartId: otherChartId });
@@ -193,8 +193,8 @@ describe("a change without a notification", () => {
   });
 });
 
-describe("the passing of time", () => {
-  it("refreshes a page when its timer is due, and when it is overdue", async () => {
+describe("an open instance page", () => {
+  it("is refreshed when the instance's timer becomes due, and again when it becomes overdue", async () => {
     const { key, name } = await newInstance();
     await seedTimer(database.prisma, { ...key, label: "t", state: "idle", dueAt: later(60_000) });
     const { changed } = await watching([name]);
@@ -204,7 +204,7 @@ describe("the passing of time", () => {
     expect(await changed(600_000)).toEqual([]);
   });
 
-  it("refreshes a page when a call's lease expires, and when a retry is overdue", async () => {
+  it("is refreshed when a service call's lease expires, and again when its retry becomes overdue", async () => {
     const { key, name } = await newInstance();
     const times = { leasedUntil: later(60_000), dueAt: later(120_000) };
     await seedEffect(database.prisma, { ...key, src: "charge", ...times });
@@ -214,7 +214,7 @@ describe("the passing of time", () => {
     expect(await changed(126_000)).toEqual([name]);
   });
 
-  it("refreshes a page when the instance exceeds its machine's time budget", async () => {
+  it("is refreshed when the instance exceeds its machine's time budget", async () => {
     const { name } = await newInstance();
     await run("UPDATE sagascope.machine_version SET time_budget_ms = 60000 WHERE id = $1", chartId);
     const { changed } = await watching([name]);
@@ -223,7 +223,7 @@ describe("the passing of time", () => {
   });
 });
 
-describe("a failed digest check", () => {
+describe("a failed poll for instance changes", () => {
   it("refreshes every page, and refreshes them again when the database is back", async () => {
     const { name } = await newInstance();
     const { changed } = await watching([name]);

@@ -15,7 +15,7 @@ const notify = (payload: string) =>
   database.pool.query("SELECT pg_notify($1, $2)", [CHANGE_CHANNEL, payload]);
 
 describe("listenForChanges", () => {
-  it("forwards workers' notifications, and reports everything as changed after each connect", async () => {
+  it("forwards workers' change notifications, and reports everything as changed whenever it connects or reconnects", async () => {
     const changes: Change[] = [];
     const listening = listenForChanges(database.url, (change) => changes.push(change));
     await vi.waitFor(() => expect(changes).toMatchObject([{ everything: true }]), WAIT);

@@ -16,7 +16,7 @@ describe("createReadCache", () => {
     expect(await cache.share("b", async () => 2)).toBe(2);
   });
 
-  it("reads again after a change, even while an older read is in flight", async () => {
+  it("starts a new read after the cache is cleared, even while an older read is in flight", async () => {
     const cache = createReadCache();
     const old = cache.share(
       "a",
@@ -74,7 +74,7 @@ describe("createReadCache", () => {
     expect(await cache.share("a", async () => 3, { everyMs: 20 })).toBe(3);
   });
 
-  it("caches neither failures nor results that isKept rejects", async () => {
+  it("caches neither failures nor results for which the isKept option returns false", async () => {
     const cache = createReadCache();
     await expect(cache.share("a", () => Promise.reject(new Error("down")))).rejects.toThrow("down");
     expect(await cache.share("a", async () => 2, { isKept: () => false })).toBe(2);

@@ -31,7 +31,7 @@ async function nextOf<T>(hints: AsyncGenerator<T>): Promise<T> {
 }
 
 describe("watchChanges", () => {
-  it("asks a new client to refetch without reporting a change, then sends only watched changes", async () => {
+  it("tells a newly connected browser to refetch, then sends only changes to the instances that it watches", async () => {
     const hub = createLiveHub();
     const { hints } = watch(hub, ["fulfil/order-42"]);
     expect((await nextOf(hints)).hint).toMatchObject({ again: true, everything: false });
@@ -44,7 +44,7 @@ describe("watchChanges", () => {
     });
   });
 
-  it("resumes after the last id without a gap or a repetition", async () => {
+  it("resumes after the browser's last event id without missing or repeating a change", async () => {
     const hub = createLiveHub();
     const first = watch(hub, ["a/1", "a/2", "a/3"]);
     await nextOf(first.hints);
@@ -62,7 +62,7 @@ describe("watchChanges", () => {
     expect((await nextOf(second.hints)).hint.instances).toEqual(["a/3"]);
   });
 
-  it("reports everything as changed when resuming from another process", async () => {
+  it("reports everything as changed when the browser's last event id came from another server process", async () => {
     const { hints } = watch(createLiveHub("new"), ["a/1"], "old.7");
     expect((await nextOf(hints)).hint.everything).toBe(true);
   });
@@ -74,7 +74,7 @@ describe("watchChanges", () => {
     expect((await nextOf(hints)).hint.everything).toBe(true);
   });
 
-  it("asks for a resync only when changes to an instance may have been missed", async () => {
+  it("tells a connecting browser to reload an instance only if changes to it may have been missed", async () => {
     const hub = createLiveHub("e");
     const resyncs = async (lastId?: string) =>
       (await nextOf(watch(hub, ["a/resync"], lastId).hints)).hint.resync;
@@ -84,7 +84,7 @@ describe("watchChanges", () => {
     expect(await resyncs("old.7")).toBe(true);
   });
 
-  it("merges a burst into one notification", async () => {
+  it("merges a burst of changes into one notification", async () => {
     const hub = createLiveHub("e");
     const { hints } = watch(hub, ["a/1", "a/2"], "e.0");
     await nextOf(hints);
@@ -94,7 +94,7 @@ describe("watchChanges", () => {
     expect((await nextOf(hints)).hint.instances).toEqual(["a/1", "a/2"]);
   });
 
-  it("forwards a periodic refetch, and does not replay it after a reconnect", async () => {
+  it("forwards the periodic request to refetch, but does not repeat it after the browser reconnects", async () => {
     const hub = createLiveHub("e");
     const { hints, stop } = watch(hub, ["a/1"], "e.0");
     await nextOf(hints);

@@ -16,7 +16,7 @@ function stream(later: () => Promise<Actor | undefined>, request = new AbortCont
   return { signal, end, findActor, request };
 }
 
-describe("whileEntitled", () => {
+describe("whileEntitled, which rechecks a user's access during a live stream,", () => {
   it.each<[string, Actor | undefined]>([
     ["the session has ended", undefined],
     ["the user has changed", { ...ADA, id: "user-bo" }],
@@ -25,7 +25,7 @@ describe("whileEntitled", () => {
     ["the role lost a permission", { ...ADA, permissions: [] }],
     ["the role is now limited to some machines", { ...ADA, machines: ["order"] }],
     ["a second factor must be set up", { ...ADA, mustEnrol: true }],
-  ])("aborts once %s", async (_what, actor) => {
+  ])("aborts the stream once %s", async (_what, actor) => {
     const { signal } = stream(async () => actor);
     await vi.advanceTimersByTimeAsync(EVERY_MS - 1);
     expect(signal.aborted).toBe(false);
@@ -33,13 +33,13 @@ describe("whileEntitled", () => {
     expect(signal.aborted).toBe(true);
   });
 
-  it("continues while the user's rights are unchanged, even after a rename", async () => {
+  it("keeps the stream open while the user's rights are unchanged, even if the user is renamed", async () => {
     const { signal } = stream(async () => ({ ...ADA, name: "Ada Lovelace" }));
     await vi.advanceTimersByTimeAsync(EVERY_MS * 10);
     expect(signal.aborted).toBe(false);
   });
 
-  it("continues while the actor lookup fails, and retries the lookup", async () => {
+  it("keeps the stream open while looking up the user fails, and retries the lookup", async () => {
     let isAway = true;
     const { signal } = stream(async () => {
       if (isAway) throw new Error("away");
@@ -75,7 +75,7 @@ describe("whileEntitled", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("aborts when the request is aborted", () => {
+  it("aborts the stream when the HTTP request is aborted", () => {
     const { signal, request } = stream(async () => ADA);
     request.abort();
     expect(signal.aborted).toBe(true);

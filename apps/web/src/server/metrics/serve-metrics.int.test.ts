@@ -82,7 +82,7 @@ describe("metrics", () => {
     expect([...new Set(asked)].filter((name) => !shown.has(name))).toEqual([]);
   });
 
-  it("omit the backlog of a failing source, and report a killed worker as down", async () => {
+  it("omit the backlog of a dead-letter source that cannot be read, and report a killed worker as down", async () => {
     const scrape = async () => (await get(await tokenFor("metrics"))).text();
     await seedInputs(database.pool, [{ name: "billing", state: "failing", failingMs: 40_000 }]);
     text = await scrape();

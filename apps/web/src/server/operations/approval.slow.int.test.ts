@@ -128,7 +128,7 @@ it("an approver must be a different person who has the action's permission for t
 });
 
 it.each([{ banned: true }, { role: "viewer" }])(
-  "a request needs a new approval after its approver's account is changed to %j",
+  "an approved request needs a new approval if the approver is then disabled or demoted (%j)",
   async (change) => {
     const name = `cleo-${Object.keys(change)}`;
     const user = { id: name, name, email: `${name}@example.com`, role: "responder" };
@@ -163,7 +163,7 @@ it("a withdrawn or expired approval does not start a job", async () => {
   await requested(as("ada").replayJobs.resolve(run));
 });
 
-it("approval is also required of the CLI with direct database access, and of an earlier release", async () => {
+it("a bulk job needs approval even when started by the CLI with direct database access or by an older Sagascope version", async () => {
   await stuckOrder("direct");
   const { id, hash } = await as("ada").instanceJobs.preview({
     machine: "order",
@@ -204,7 +204,7 @@ it("approval is also required of the CLI with direct database access, and of an 
   expect(started).toMatchObject({ code: 0, stdout: expect.stringMatching(/approved by\s+bob@/) });
 });
 
-it("failed sagas are restarted only after approval, and only with the approved canary size", async () => {
+it("a bulk restart of failed sagas runs only after approval, and only with the approved size of its trial batch (canary)", async () => {
   let calls = 0;
   const saga = sagaBuilder("booking", { startEvent: "BOOK" })
     .step("book", {
@@ -247,7 +247,7 @@ it("failed sagas are restarted only after approval, and only with the approved c
   expect(calls).toBe(2);
 });
 
-it("an erasure runs after approval, and removes the erased name from all approval requests", async () => {
+it("erasing a subject's data runs only after approval, and also removes the subject from all approval requests", async () => {
   const name = "zebulon-quist";
   await requested(as("ada").replayJobs.start({ ...(await selected(name)), reason: `for ${name}` }));
   const { id, hash } = await as("ada").erasure.dryRun({ subjects: [name], endRunning: true });
@@ -266,7 +266,7 @@ it("an erasure runs after approval, and removes the erased name from all approva
   });
 });
 
-it("with approvals turned off, a job starts at once, and a call that only requests approval is refused", async () => {
+it("with approvals turned off, a job starts at once and an explicit request for approval is refused", async () => {
   await as("ada").approvals.setRequired({ required: false });
   const run = await selected("off", "resolve");
   await expect(as("ada").replayJobs.resolve({ ...run, requestOnly: true })).rejects.toThrow(

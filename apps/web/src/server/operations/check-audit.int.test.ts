@@ -26,7 +26,7 @@ afterAll(() => database.drop());
 const audit = () => callerAs("viewer", database).audit;
 
 describe("audit.check", () => {
-  it("reports who last checked the chain, and the result", async () => {
+  it("records who last verified the audit log's hash chain, and the result", async () => {
     expect(await audit().lastCheck()).toBeNull();
 
     expect(await audit().check()).toMatchObject({ checked: 3, brokenSeq: undefined });
@@ -48,7 +48,7 @@ describe("audit.check", () => {
     expect(await audit().lastCheck()).toMatchObject({ checked: 2, isPartial: true });
   });
 
-  it("records where the chain is broken", async () => {
+  it("records the first audit row that was tampered with", async () => {
     await database.pool.query("ALTER TABLE sagascope.audit DISABLE TRIGGER audit_append_only");
     await database.pool.query("UPDATE sagascope.audit SET reason = 'another' WHERE seq = 2");
 

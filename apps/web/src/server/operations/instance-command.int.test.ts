@@ -45,7 +45,7 @@ async function payment(subject: string, state: "capturing" | "captured"): Promis
 const instanceOf = (subject: string) =>
   database.prisma.instance.findFirstOrThrow({ where: { subject } });
 
-describe("actions on an instance", () => {
+describe("operator actions on an instance", () => {
   it("are dry runs by default, which change nothing and show no secret", async () => {
     await payment("o-1", "capturing");
     const before = await instanceOf("o-1");
@@ -68,7 +68,7 @@ describe("actions on an instance", () => {
     expect(await caller().command({ id: answer.commandId })).toEqual(answer);
   });
 
-  it("skip a call, auditing the user and the reason", async () => {
+  it("can skip a failed service call, and audit the user and the reason", async () => {
     await payment("o-2", "capturing");
 
     const order = { ...keyOf("o-2"), dryRun: false, reason: ` ${REASON} ` };
@@ -87,7 +87,7 @@ describe("actions on an instance", () => {
     );
   });
 
-  it("resume a dead-lettered call", async () => {
+  it("can resume a dead-lettered service call", async () => {
     await payment("o-3", "capturing");
     shop.cardIsDown = false;
     const order = { ...keyOf("o-3"), dryRun: false, reason: REASON };
@@ -98,7 +98,7 @@ describe("actions on an instance", () => {
     expect(await instanceOf("o-3")).toMatchObject({ states: ["captured"] });
   });
 
-  it("send, cancel, rewind and migrate with the results that the engine plans", async () => {
+  it("report the engine's result for send, cancel, rewind and migrate, including refusals", async () => {
     await payment("o-4", "captured");
     const order = { ...keyOf("o-4"), dryRun: false, reason: REASON };
     expect(await caller().send({ ...order, event: "PAY" })).toMatchObject({
@@ -135,7 +135,7 @@ describe("actions on an instance", () => {
     ).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
-  it("are refused without a reason, for unknown instances, with malformed input, and to viewers", async () => {
+  it("are refused if the reason is missing, the instance is unknown, the input is malformed or the user is a viewer", async () => {
     await payment("o-6", "captured");
     const key = keyOf("o-6");
     await expect(caller().cancel({ ...key, dryRun: false })).rejects.toMatchObject({

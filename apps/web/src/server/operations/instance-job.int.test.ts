@@ -60,7 +60,7 @@ const named = ({ id, hash }: { readonly id: string; readonly hash: string }) => 
 });
 
 describe("a bulk action on instances", () => {
-  it("resumes instances after a dry run that changes nothing, and pauses when the canary fails", async () => {
+  it("resumes the selected instances after a dry run, and pauses if the first trial batch (canary) fails", async () => {
     const subjects = await stuckOrders("resume", 4);
     const selection = await api().instanceJobs.preview({
       machine: "payment",
@@ -148,7 +148,7 @@ describe("a bulk action on instances", () => {
     ]);
   });
 
-  it("cancels only instances that were selected and have not changed since", async () => {
+  it("cancels only the selected instances, skipping any that changed after being selected", async () => {
     const subjects = await stuckOrders("cancel", 2);
     const selection = await api().instanceJobs.preview({
       machine: "order",
@@ -186,7 +186,7 @@ describe("a bulk action on instances", () => {
     ]);
   });
 
-  it("requires the operate permission, and restricts a limited role to its machines", async () => {
+  it("requires the operate permission, and a role that covers the instances' machine", async () => {
     const subjects = await stuckOrders("role", 1);
     const request = { machine: "order", subjects, action: { kind: "cancel" as const } };
     const own = apiWith({ machines: ["order"] });

@@ -37,7 +37,7 @@ async function letterOf(subject: string, type: string, data = {}): Promise<strin
   return row.id;
 }
 
-describe("dead-letter commands", () => {
+describe("the dead-letter API", () => {
   it("shows a dead letter with its error and masked envelope, but not its sealed original", async () => {
     shop.cardIsDown = true;
     const id = await letterOf("o-1", "shop.pay", { total: 5, card: CARD });
@@ -98,7 +98,7 @@ describe("dead-letter commands", () => {
     expect(history.commands).toMatchObject([{ id: answer.commandId, outcome: "processed" }]);
   });
 
-  it("keeps a single history for a dead letter that fails again", async () => {
+  it("adds a failed replay to the same dead letter's history instead of creating a new dead letter", async () => {
     const id = await letterOf("o-4", "shop.spoil");
 
     expect(await responder().deadLetters.get({ id })).toMatchObject({ event: "SPOIL" });

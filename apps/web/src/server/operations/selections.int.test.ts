@@ -36,7 +36,7 @@ afterAll(() => database.drop());
 const responder = () => callerAs("responder", database);
 
 describe("dead-letter selections", () => {
-  it("contain only the dead letters that suit their purpose, and report that purpose", async () => {
+  it("contain only the dead letters that their action (such as replay or resolve) applies to", async () => {
     const { replayJobs } = responder();
     const replay = await replayJobs.preview({ purpose: "replay" });
     expect(replay).toMatchObject({ letters: 2, subjects: 1, leftOut: { state: 1 } });
@@ -54,7 +54,7 @@ describe("dead-letter selections", () => {
     await expect(replayJobs.selection({ id: "none" })).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
-  it("can exclude dead letters by id, and list a sample of their contents and the excluded dead letters", async () => {
+  it("can exclude dead letters by id, and list both a sample of the included ones and the excluded ones", async () => {
     const { replayJobs } = responder();
     const { id } = await replayJobs.preview({ purpose: "resolve", exceptIds: ["open-2"] });
     expect(await replayJobs.selection({ id })).toMatchObject({
@@ -86,7 +86,7 @@ describe("dead-letter selections", () => {
     expect(await deadLetters.restore(restored)).toEqual(["done-2"]);
   });
 
-  it("assign all causes of their dead letters to a person, with a reason", async () => {
+  it("can be assigned to a person, which assigns every cause (group of dead letters) in the selection", async () => {
     const { replayJobs, deadLetters } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "assign" });
     const request = { selectionId, hash, assignee: "Jonas", reason: "on call" };
@@ -102,7 +102,7 @@ describe("dead-letter selections", () => {
     ).rejects.toMatchObject({ code: "BAD_REQUEST" });
   });
 
-  it("start only one job despite concurrent requests, and the job's pace can be changed while it runs", async () => {
+  it("start only one replay job despite concurrent requests, and that job's limits can be changed while it runs", async () => {
     const { replayJobs } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "replay" });
     const request = { selectionId, hash, reason: "the mail is back", ratePerSecond: 1 };
@@ -137,7 +137,7 @@ describe("dead-letter selections", () => {
     });
   });
 
-  it("cannot be replayed if they were frozen for resolving, and vice versa", async () => {
+  it("cannot be replayed if they were created for resolving, and vice versa", async () => {
     const { replayJobs } = responder();
     const resolve = await replayJobs.preview({ purpose: "resolve" });
     const which = { selectionId: resolve.id, hash: resolve.hash, reason: "by hand" };

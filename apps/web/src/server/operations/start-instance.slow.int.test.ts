@@ -51,7 +51,7 @@ const reaches = (subject: string, state: string) =>
       undefined,
   );
 
-it("operations.start starts a saga with the prefilled example, and audits the user and the reason", async () => {
+it("operations.start starts a saga with the example input that the console suggests, and audits the user and the reason", async () => {
   const [offered] = await callerAs("viewer", database).machines.starts({ machineId: "booking" });
   expect(offered).toMatchObject({ takes: "input", event: "booked", route: { topic: "in" } });
   await start("b-1", JSON.stringify(offered?.example.value));
@@ -71,7 +71,7 @@ it("operations.start starts a chart that takes no input by sending its first eve
   );
 });
 
-it("operations.start reports the invalid field and stores nothing", async () => {
+it("operations.start names the invalid field and stores nothing when the input is invalid", async () => {
   expect(await start("b-2", '{"amount":"5"}')).toEqual({
     outcome: "invalid",
     field: "data",

@@ -89,7 +89,7 @@ describe("an invitation", () => {
     }
   });
 
-  it("is refused for an existing address or an unknown role", async () => {
+  it("is refused for an email address that already has an account, or for an unknown role", async () => {
     const { email } = await invited();
     const person = { name: "X", email: email.toUpperCase(), role: "viewer" };
     await expect(inviteUser(database.prisma, ADA, person)).rejects.toThrow("already exists");
@@ -115,7 +115,7 @@ describe("a password reset by an admin", () => {
   });
 });
 
-describe("a one-time link", () => {
+describe("a one-time invitation or password reset link", () => {
   const deputy = { name: "deputy", description: "", machines: [] };
 
   async function linkBy(creator: typeof ADA): Promise<string> {
@@ -155,14 +155,14 @@ describe("a one-time link", () => {
     },
   );
 
-  it("stays invalid when its disabled user is enabled again", async () => {
+  it("stays invalid after its recipient is disabled and then enabled again", async () => {
     const { token, userId } = await invited();
     await changeUser(database.prisma, ADA, userId, { kind: "disable" });
     await changeUser(database.prisma, ADA, userId, { kind: "enable" });
     expect(await findLink(database.prisma, token)).toBeUndefined();
   });
 
-  it("stored by version 0.2.0 gets its creator from the audit log, and is invalid if no creator is found", async () => {
+  it("created by Sagascope 0.2.0 stays valid after the upgrade only if the audit log identifies a creator who still has access", async () => {
     const { prisma, pool } = database;
     const gone = await invited("admin");
     await prisma.apiToken.createMany({

@@ -53,7 +53,7 @@ describe("tokens of a user who loses the administer permission", () => {
   }
 
   it.each([{ kind: "disable" }, { kind: "role", role: "viewer" }] as const)(
-    "are revoked together with the tokens created through them, except service tokens: %o",
+    "are revoked along with the tokens that they created, but ingest tokens stay valid (change: %o)",
     async (change) => {
       const { pool, prisma } = database;
       const { boss, own, till, child, actors } = await adminWithTokens();
@@ -74,7 +74,7 @@ describe("tokens of a user who loses the administer permission", () => {
     },
   );
 
-  it("are revoked when their creator's role loses the permission", async () => {
+  it("are revoked when the permission is removed from the user's custom role", async () => {
     const { prisma } = database;
     const { boss, actors } = await adminWithTokens();
     const keeper = { name: "keeper", description: "", machines: [] };
@@ -85,7 +85,7 @@ describe("tokens of a user who loses the administer permission", () => {
     expect(await actors()).toEqual([undefined, undefined]);
   });
 
-  it("are revoked without affecting tokens created through another admin's token of the same name", async () => {
+  it("are revoked without affecting tokens that were created with another admin's token of the same name", async () => {
     const { pool, prisma } = database;
     const { boss, child } = await adminWithTokens();
     const namesake = await createToken(pool, ADA, {
@@ -100,7 +100,7 @@ describe("tokens of a user who loses the administer permission", () => {
     expect(await findTokenActor(fromPg(pool), child.token)).toBeUndefined();
   });
 
-  it("cannot be created by a request that was admitted before the change", async () => {
+  it("cannot be created by a request that was authorized just before the user was disabled", async () => {
     const { pool, prisma } = database;
     const { boss, own } = await adminWithTokens();
     const admitted = [boss, await actorOf(own)];
@@ -111,7 +111,7 @@ describe("tokens of a user who loses the administer permission", () => {
     }
   });
 
-  it("are traced to their owner by the creator's name, which is all that earlier releases recorded", async () => {
+  it("are traced to the user by creator name when an older Sagascope version recorded no creator id", async () => {
     const sql = fromPg(database.pool);
     const { boss } = await adminWithTokens();
     const byName = (createdBy: string) =>
@@ -135,7 +135,7 @@ describe("tokens of a user who loses the administer permission", () => {
     expect(await ownersOfChild()).toEqual([ADA.id]);
   });
 
-  it("stay valid while their creator is still an admin", async () => {
+  it("stay valid if only the user's sessions are ended and the permission is kept", async () => {
     const { prisma } = database;
     const { boss, actors } = await adminWithTokens();
     await changeUser(prisma, ADA, boss.id, { kind: "endSessions" });

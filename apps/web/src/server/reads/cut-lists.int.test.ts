@@ -12,7 +12,7 @@ const run = (text: string) => database.pool.query(text);
 const caller = () => callerAs("admin", database);
 
 describe("a truncated list", () => {
-  it("reports the total number of machines", async () => {
+  it("of machines includes the total number of machines", async () => {
     const put = (from: number, upTo: number) =>
       run(`WITH version AS (
              INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
@@ -27,7 +27,7 @@ describe("a truncated list", () => {
     expect([cut.machines.length, cut.count]).toEqual([500, 620]);
   });
 
-  it("reports the total number of views", async () => {
+  it("of saved views includes the total number of views", async () => {
     const put = (from: number, upTo: number) =>
       run(`INSERT INTO sagascope.saved_view (id, owner_id, owner_name, page, name, query, shared)
            SELECT 'v-' || n, 'somebody', 'Somebody', 'instances', 'view ' || n, 'q=' || n, true
@@ -40,7 +40,7 @@ describe("a truncated list", () => {
     expect([cut.views.length, cut.count]).toEqual([200, 230]);
   });
 
-  it("reports that the audit log has more actors and actions", async () => {
+  it("of the audit log's actors or actions indicates that more exist", async () => {
     const put = (from: number, upTo: number, action: string) =>
       run(`INSERT INTO sagascope.audit (seq, at, actor, action, target, outcome, detail, prev_hash, hash)
            SELECT n, clock_timestamp(), 'actor ' || n, ${action}, 't', 'done', '{}', 'h', 'h'
@@ -54,7 +54,7 @@ describe("a truncated list", () => {
     expect([cut.actions.length, cut.moreActions]).toEqual([100, true]);
   });
 
-  it("reports, for each step, how many published envelopes are omitted", async () => {
+  it("of a step's published envelopes includes the number omitted", async () => {
     const put = (revision: number, envelopes: number) =>
       run(`INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, machine_id, revision, envelope)
            SELECT 'p-${revision}-' || n, '/shop', 'sent', 'order-1', 'events', 'c', 'published', 'fulfil', ${revision}, '{}'

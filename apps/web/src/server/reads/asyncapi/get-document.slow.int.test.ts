@@ -128,7 +128,7 @@ describe("asyncapi.get", () => {
     expect(answer.messages.map(({ type }) => type)).toEqual(["shop.pay"]);
   });
 
-  it("returns the whole system, with each message's producers and consumers", async () => {
+  it("returns a project-wide document with the machines that produce and consume each message", async () => {
     const { messages, title } = await asyncapi().get({ kind: "system", name: "shop" });
     expect(title).toBe("shop system");
     expect(messages.map(({ type, direction, parties }) => [type, direction, parties])).toEqual([
@@ -139,7 +139,7 @@ describe("asyncapi.get", () => {
     ]);
   });
 
-  it("reports an unknown document or version", async () => {
+  it("throws a not-found error for an unknown document or version", async () => {
     await expect(asyncapi().get({ ...payment, name: "nobody" })).rejects.toMatchObject({
       code: "NOT_FOUND",
     });
@@ -150,7 +150,7 @@ describe("asyncapi.get", () => {
 });
 
 describe("asyncapi.changes", () => {
-  it("compares with the previous version, or with a given one", async () => {
+  it("lists a document's changes since the previous version, or since a given version", async () => {
     const { since, counts, changes } = await asyncapi().changes(payment);
     expect(since).toMatchObject({ version: "1" });
     expect(counts).toMatchObject({ breaking: 0 });
@@ -191,7 +191,7 @@ describe("asyncapi.traffic", () => {
     expect(letters).toEqual([{ type: "shop.pay", open: 1 }]);
   });
 
-  it("counts both directions for a system", async () => {
+  it("counts an event between two machines as both sent and received in the project-wide document", async () => {
     const { types, letters } = await asyncapi().traffic({ kind: "system", name: "shop" });
     expect(types.map(({ direction, type, count }) => [direction, type, count])).toEqual([
       ["receives", "payment.captured", 1],

@@ -21,8 +21,8 @@ const requiring = (properties: JsonObject): JsonObject => ({
 });
 const IMPOSSIBLE = { type: "string", not: { type: "string" } };
 
-describe("a message's example", () => {
-  it("is an envelope whose data satisfies types, bounds, patterns and references", () => {
+describe("the generated example of an AsyncAPI message", () => {
+  it("is an envelope whose data satisfies the schema's types, bounds, patterns and references", () => {
     const schema = {
       ...requiring({
         amount: { type: "integer", exclusiveMinimum: 9 },
@@ -45,13 +45,13 @@ describe("a message's example", () => {
     });
   });
 
-  it("leaves out an optional field that cannot be made valid", () => {
+  it("omits an optional field for which no valid value exists", () => {
     const example = exampleFor({ type: "object", properties: { odd: IMPOSSIBLE } });
     expect(example?.problem).toBeUndefined();
     expect(example?.value).toHaveProperty("data", {});
   });
 
-  it("names a required field that cannot be made valid", () => {
+  it("reports a problem that names a required field for which no valid value exists", () => {
     expect(exampleFor(requiring({ odd: IMPOSSIBLE }))?.problem).toMatch(/^data\.odd must/);
   });
 

@@ -10,7 +10,7 @@ const document = asyncapiDocument(
 
 describe("validateDocument", () => {
   it(
-    "names the field of each problem, and validates the same document only once",
+    "names the invalid field of each problem, and caches the result for an identical document",
     async () => {
       const broken = JSON.stringify({ ...document, channels: { inbound: { address: 5 } } });
 

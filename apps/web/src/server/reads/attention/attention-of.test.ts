@@ -35,14 +35,14 @@ describe("attentionOf", () => {
     expect(attentionOf(each, now)).toBeUndefined();
   });
 
-  it("flags a late timer as overdue since its due time", () => {
+  it("flags an instance with a late timer as overdue since the timer's due time", () => {
     expect(attentionOf({ ...facts, timers: [{ dueAt: at(-40) }] }, now)).toEqual({
       kind: "overdue",
       since: at(-40),
     });
   });
 
-  it("flags a call as overdue if its lease expired and no worker reclaimed it", () => {
+  it("flags an instance as overdue if its service call's lease expired and no worker took the call over", () => {
     const abandoned = { ...call, dueAt: at(-60), leasedUntil: at(-30) };
     expect(attentionOf({ ...facts, effects: [abandoned] }, now)?.kind).toBe("overdue");
   });

@@ -33,7 +33,7 @@ async function register(maxAttempts: number): Promise<number> {
 }
 
 describe("an instance older than the sum of its timeouts", () => {
-  it("is overdue under the saga's current retry policy, unless it is compensating", async () => {
+  it("counts as overdue unless it is compensating, and stops counting when a new retry policy allows more time", async () => {
     const { prisma } = database;
     const chartId = await register(3); // three 5 s attempts, three 1 s backoffs and 8 s for shipping: 26 s
     const inAnHour = new Date(Date.now() + 3_600_000);

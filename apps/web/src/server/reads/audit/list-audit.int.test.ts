@@ -78,7 +78,7 @@ describe("audit.list", () => {
     expect(JSON.stringify(rows)).not.toContain("hunter2");
   });
 
-  it("lists the distinct actors and actions", async () => {
+  it("lists the distinct actors and actions for the filter menus", async () => {
     expect(await audit().facets()).toEqual({
       actors: ["ada@example.com", "jonas@shop.example", "mara@shop.example"],
       moreActors: false,
@@ -114,8 +114,8 @@ describe("audit.verification", () => {
   });
 });
 
-describe("free text entered by users", () => {
-  it("is masked in the list as it is in an export", async () => {
+describe("a secret in an audit entry's free text", () => {
+  it("is masked both in the audit list and in an export", async () => {
     const secret = `Bearer ${"a1B2".repeat(10)}`;
     await fromPgPool(database.pool).transaction("seed audit", (sql) =>
       appendAudit(sql, [

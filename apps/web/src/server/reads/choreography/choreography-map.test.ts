@@ -70,7 +70,7 @@ describe("the choreography map", () => {
     expect(link).toMatchObject({ count: 0, lastAt: null });
   });
 
-  it("derives external producers from observed events", () => {
+  it("adds an external producer for the source of events that no machine published", () => {
     expect(linkOf("machine:order", "shop.place")).toMatchObject({
       from: "outside:/till",
       count: 7,
@@ -78,7 +78,7 @@ describe("the choreography map", () => {
     expect(map().nodes.map(({ id, said }) => [id, said])).toContainEqual(["outside:/till", 7]);
   });
 
-  it("reports a route without a producer until one is observed", () => {
+  it("reports a route as having no producer until a matching event is seen", () => {
     expect(map().unsaid).toEqual([{ machine: "mail", topic: "parcels", type: "parcel.lost" }]);
     expect(map({ seen: [seen("outside:/van", "parcel.lost", 1, "parcels")] }).unsaid).toEqual([
       { machine: "order", topic: "commands", type: "shop.place" },
@@ -118,7 +118,7 @@ describe("the choreography map", () => {
     ]);
   });
 
-  it("marks an endless cycle, and a route whose event the chart does not handle", () => {
+  it("marks an endless event cycle between machines, and a route whose event the chart does not handle", () => {
     const cycle = map({
       routes: [
         ...FACTS.routes,
@@ -167,7 +167,7 @@ describe("the choreography map", () => {
   });
 });
 
-describe("the choreography map's findings", () => {
+describe("the choreography map's warnings", () => {
   const saga = sagaBuilder("trip", { startEvent: "BOOK" })
     .step("hotel", { invoke: async () => null, compensate: async () => null })
     .request("flight", {
@@ -182,7 +182,7 @@ describe("the choreography map's findings", () => {
   const trip = (changes: Partial<ChoreographyFacts> = {}) =>
     map({ machines, routes: [route], seen: [], ...changes });
 
-  it("report a saga's command that has no consumer, but not its progress events", () => {
+  it("include a saga's command that has no consumer, but not its unconsumed progress events", () => {
     expect(trip().unheard.map(({ type }) => type)).toEqual(["seat.book"]);
   });
 
@@ -198,11 +198,11 @@ describe("the choreography map's findings", () => {
       "the route is a default",
       { routes: [{ ...route, topic: "shop.commands", type: "xsm.trip.BOOK" }] },
     ],
-  ])("report no missing producer if %s", (_case, changes) => {
+  ])("do not include a missing producer for a route if %s", (_case, changes) => {
     expect(trip(changes).unsaid).toEqual([]);
   });
 
-  it("report a missing producer if schedules and clients serve only other machines or events", () => {
+  it("include a missing producer when the only schedules and clients target other machines or events", () => {
     const others = [
       seen("outside:client", "sagascope.start", 1, "@mail"),
       seen("outside:client", "OTHER", 1, "@trip"),

@@ -92,7 +92,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("choreography.get", () => {
-  it("combines charts, routes, observers, imported documents, relays and a day's envelopes", async () => {
+  it("builds the map from charts, routes, observers, imported AsyncAPI documents, relays and the last 24 hours of envelopes", async () => {
     const map = await callerAs("viewer", { prisma: database.prisma }).choreography.get();
 
     expect(map.nodes.map(({ id, active, openLetters }) => [id, active, openLetters])).toEqual([

@@ -12,7 +12,7 @@ const group = (source: string, count: number, machineId: string | null = null) =
 const nobody = () => null;
 
 describe("an envelope's producer", () => {
-  it("is its machine, or else its observed service, or else its source", () => {
+  it("is the machine that published it, or else the observed service that it came from, or else its source attribute", () => {
     const seen = attributeEnvelopes(
       [group("", 1, "order"), group("/carrier", 2), group("/till", 3)],
       ({ source }) => (source === "/carrier" ? "carrier" : null),

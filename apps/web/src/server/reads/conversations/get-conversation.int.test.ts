@@ -76,14 +76,14 @@ describe("getConversation", () => {
     expect(conversation).toMatchObject({ waitingCount: 1, letterCount: 1, participantCount: 1 });
   });
 
-  it("reports an unknown correlation id", async () => {
+  it("throws a not-found error for an unknown correlation id", async () => {
     await expect(getConversation(database.prisma, "c-9")).rejects.toMatchObject({
       code: "ENVELOPE_NOT_FOUND",
     });
   });
 });
 
-describe("getSkeleton", () => {
+describe("getSkeleton (a conversation's envelopes in compact form)", () => {
   it("returns each envelope's producer and cause, without its data", async () => {
     const page = await getSkeleton(database, { correlationId: "c-1", after: "0" });
     expect(page.more).toBe(false);
@@ -94,7 +94,7 @@ describe("getSkeleton", () => {
     expect(JSON.stringify(page)).not.toContain("example.com");
   });
 
-  it("names the observed services that take part, by topic and source", async () => {
+  it("attributes envelopes to observed services by their topic and source", async () => {
     const { prisma } = database;
     const observed = { project: "shop", topic: "parcels" };
     await prisma.observer.createMany({
@@ -223,7 +223,7 @@ describe("listEnvelopeActivity", () => {
 });
 
 describe("getEnvelope", () => {
-  it("returns the masked data, and the envelope's consumers, effects and dead letters", async () => {
+  it("returns the envelope's masked data, its consumers, the envelopes that it caused and its dead letters", async () => {
     const envelope = await getEnvelope(database.prisma, "e1");
     expect(envelope.data).toEqual({ value: { total: 3, email: "***" }, masked: 1 });
     expect(envelope.effects).toEqual([{ id: "e2", type: "stock.reserved" }]);

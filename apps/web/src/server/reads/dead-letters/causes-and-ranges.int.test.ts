@@ -46,8 +46,8 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-describe("dead-letter causes", () => {
-  it("show a real message, masked by the current rules, even if they were stored with placeholders", async () => {
+describe("dead-letter causes (groups of similar failures)", () => {
+  it("are titled with a real error message, masked by the current rules, even if the stored title has placeholders", async () => {
     const [newest, ...older] = (await causesOf()).map(({ title }) => title);
     expect(older).toEqual(["Error: card answered 503", "Error: card answered 503"]);
     expect(newest).toMatch(/^Error: card answered 429, password=(?!hunter2)/);
@@ -56,7 +56,7 @@ describe("dead-letter causes", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("inherit the notes and assignee of the group they were split from", async () => {
+  it("inherit the notes and assignee of the broader cause that they were split from", async () => {
     const sql = fromPgPool(database.pool);
     const actor = "ops@example.com";
     await noteLetterGroup(sql, { fingerprint: "family", note: "ticket 7", actor });
@@ -74,21 +74,24 @@ describe("dead-letter causes", () => {
   });
 });
 
-describe("a time filter", () => {
+describe("a time filter on dead letters", () => {
   it.each([
     [{ since: "15m" }, ["new-429"]],
     [{ from: minutesAgo(16).toISOString(), before: minutesAgo(5).toISOString() }, ["new-503"]],
     [{ before: minutesAgo(17).toISOString(), q: "sto" }, ["stored"]],
-  ])("lists, counts and groups exactly the dead letters of %j", async (input, ids) => {
-    const filter = letterFilterSchema.parse(input);
-    const page = await listLetters(database.pool, filter, { cursor: undefined, limit: 10 });
-    expect(page.rows.map(({ id }) => id)).toEqual(ids);
-    expect((await listFacets(database, filter, now)).letters).toBe(1);
-    expect((await causesOf(input)).map(({ letters }) => letters)).toEqual([1]);
-  });
+  ])(
+    "selects the same dead letters in the list, the count and the causes, given %j",
+    async (input, ids) => {
+      const filter = letterFilterSchema.parse(input);
+      const page = await listLetters(database.pool, filter, { cursor: undefined, limit: 10 });
+      expect(page.rows.map(({ id }) => id)).toEqual(ids);
+      expect((await listFacets(database, filter, now)).letters).toBe(1);
+      expect((await causesOf(input)).map(({ letters }) => letters)).toEqual([1]);
+    },
+  );
 });
 
-describe("the default range of the charts", () => {
+describe("the default time range of the charts", () => {
   it("grows with the age of the data", async () => {
     const count = (minutes: number) =>
       database.pool.query(
@@ -132,7 +135,7 @@ describe("the dead letters of an outage", () => {
     }
   });
 
-  it("have cause titles that name the service and omit the individual order's id, wherever causes are listed", async () => {
+  it("are grouped under titles that name the failed service but not an individual order", async () => {
     const { replayJobs } = callerAs("responder", database);
     const { kinds = [] } = await replayJobs.selection(
       await replayJobs.preview({ machine: "card" }),
@@ -143,7 +146,7 @@ describe("the dead letters of an outage", () => {
     }
   });
 
-  it("count as recent only while their cause keeps producing new dead letters", async () => {
+  it("count as recent only for a cause that is still producing new dead letters", async () => {
     const spans = { since: minutesAgo(120), bucketMs: 3_600_000 };
     const { causes } = await measureOpenLetters(fromPgPool(database.pool), spans, 2);
     expect(causes.map(({ title, lately }) => [title, lately])).toEqual([
@@ -159,7 +162,7 @@ describe("the dead letters of an outage", () => {
     ["order-3-", 0],
     ["(", 0],
   ])(
-    "match identically in the list, its count, a selection and an export when the subject filter is %s",
+    "are filtered the same way in the list, its count, a selection and an export when searching for the subject %s",
     async (q, count) => {
       const { deadLetters, replayJobs } = callerAs("responder", database);
       const { rows } = await deadLetters.list({ filter: { q } });

@@ -102,7 +102,7 @@ describe("listLetters", () => {
 });
 
 describe("listCauses", () => {
-  it("groups by cause, with repeat failures and a 24-hour trend", async () => {
+  it("groups dead letters by cause, with each group's count of repeat failures and its 24-hour trend", async () => {
     const { causes, more } = await causesOf();
 
     expect(more).toBe(false);
@@ -146,7 +146,7 @@ describe("listCauses", () => {
     });
   });
 
-  it("applies every filter except the cause", async () => {
+  it("applies every dead-letter filter but ignores the filter by cause", async () => {
     const list = async (filter: object) =>
       (await causesOf(filter)).causes.map(({ fingerprint, letters }) => [fingerprint, letters]);
 
@@ -182,7 +182,7 @@ describe("listFacets", () => {
     });
   });
 
-  it("still lists the alternatives to a selected filter value", async () => {
+  it("still lists the other machines as options when one machine is selected", async () => {
     const { letters, machines, types } = await facetsOf({ machine: "payment" });
     expect(letters).toBe(1);
     expect(machines.map(({ value }) => value)).toEqual(["mail", "payment"]);
@@ -190,7 +190,7 @@ describe("listFacets", () => {
     expect(await facetsOf({ q: "order-9" })).toMatchObject({ letters: 1 });
   });
 
-  it("counts correctly through every state change, before and after pending changes are folded into the tallies", async () => {
+  it("keeps correct counts as a dead letter changes state, both before and after the cached counts are compacted", async () => {
     const { prisma, pool } = database;
     const count = async () => {
       const states = ["open", "resolved", "archived", "all"];

@@ -173,7 +173,7 @@ describe("failed sagas", () => {
     await expect(other.operations.restart({ machineId: "fulfil", subject })).rejects.toThrow();
   });
 
-  it("are diagnosed with their step, error chain and compensations", async () => {
+  it("get a diagnosis that names the failed step, the error with its causes, and the compensated steps", async () => {
     const failed = (subject: string) =>
       `fulfil failed at step ship (fetch failed for ${subject}: carrier answered 503)`;
     expect(await summaryOf("order-1")).toBe(`${failed("order-1")}. Compensated: charge.`);
@@ -188,7 +188,7 @@ describe("failed sagas", () => {
     );
   });
 
-  it("stay ungrouped when grouping fails, and are grouped by the next attempt", async () => {
+  it("are grouped on the next attempt if the query that groups them fails", async () => {
     const sql = fromPgPool(database.pool);
     const before = await groups();
     await sql.transaction("regroup", async (tx) => {
@@ -261,7 +261,7 @@ describe("failed sagas", () => {
     await api().instanceJobs.change({ id, change: "cancel", reason });
   });
 
-  it("pause a restart job that has no canary once the job reaches its failure limit", async () => {
+  it("stop being restarted when a bulk restart without a trial batch (canary) reaches its failure limit", async () => {
     const run = { ...(await selectOutage()), reason: "too early", canary: 0, parallel: 1 };
     const { id } = await api().instanceJobs.start(run);
     const job = await ended({ id });
@@ -315,7 +315,7 @@ describe("failed sagas", () => {
     expect(rows).toEqual([{ count: 11 }]);
   });
 
-  it("leave their group when their subject is erased", async () => {
+  it("are removed from their failure group when their subject's data is erased", async () => {
     const { id, hash } = await api().erasure.dryRun({ subjects: ["declined"] });
     await api().erasure.run({ id, hash, reason: "the customer asked" });
     expect(JSON.stringify(await database.prisma.sagaFailure.findMany())).not.toContain("declined");

@@ -12,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("describeInstances", () => {
-  it("finds a row's due work even if another machine has many timers for the same subject", async () => {
+  it("returns an instance's next timer even if another machine has thousands of timers for the same subject", async () => {
     const { prisma } = database;
     const dueAt = new Date(Date.now() + 60_000);
     for (const machineId of ["loud", "quiet"]) {
