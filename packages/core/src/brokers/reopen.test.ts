@@ -3,7 +3,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { BrokerDriver } from "./broker-driver.ts";
 import { createBroker } from "./create-broker.ts";
 
-it("an output made before a broker was closed publishes through its reopened driver", async () => {
+it("a broker output created before close() can still publish afterwards, using a new driver", async () => {
   const calls: string[] = [];
   let drivers = 0;
   const broker = createBroker(() => {

@@ -26,7 +26,7 @@ describe("the browser entry point", () => {
     expect(packagesLoadedBy("../asyncapi/asyncapi-document.ts")).toEqual([]);
   });
 
-  it("import scan does find packages and Node built-ins in modules that are not browser-safe", () => {
+  it("is checked by an import scan that detects packages and Node built-ins in server-only modules", () => {
     expect(packagesLoadedBy("./compile-chart.ts")).toContain("xstate");
     expect(packagesLoadedBy("./structure-hash.ts")).toContain("node:crypto");
   });

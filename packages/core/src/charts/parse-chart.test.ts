@@ -217,7 +217,7 @@ describe("malicious charts", () => {
     expect(() => parseChart(chart)).toThrow(InvalidChartError);
   });
 
-  it("are copied, so that changing the input later does not affect the parsed chart", () => {
+  it("cannot alter the parsed chart by mutating the input after parsing", () => {
     const context = { items: [1] };
     const chart = parseChart({ ...BASE, context });
 

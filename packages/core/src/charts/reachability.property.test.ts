@@ -134,7 +134,7 @@ function expectPredicted(findMispredictions: FindMispredictions): void {
 }
 
 describe("reachabilityOf on random charts", () => {
-  it("predicts every state that a walk later enters", { timeout: TIMEOUT_MS }, () => {
+  it("predicts every state that a random run later enters", { timeout: TIMEOUT_MS }, () => {
     expectPredicted(({ reachable, unreachable }, { entered, states }) => [
       ...entered.filter((path) => path !== "" && !reachable.includes(path)),
       ...states.filter((path) => unreachable.includes(path)),
@@ -196,7 +196,7 @@ describe("reachabilityOf on random charts", () => {
     );
   });
 
-  it("is tested on non-trivial charts, with many transitions taken and many unreachable states", () => {
+  it("is exercised by charts that take many transitions and have many unreachable states", () => {
     let taken = 0;
     let unreachable = 0;
     fc.assert(

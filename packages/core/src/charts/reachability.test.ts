@@ -56,7 +56,7 @@ describe("reachabilityOf", () => {
     ]);
   });
 
-  it("omits a parent's transition that a child's transition shadows, unless the child's is guarded", () => {
+  it("omits a parent state's transition if the active child handles the same event without a guard", () => {
     const chart = (guard: string | undefined) =>
       parseChart({
         id: "m",

@@ -17,13 +17,13 @@ const hashOf = (chart: unknown) => structureHashOf(parseChart(chart));
 
 describe("structureHashOf", () => {
   it.each(golden.cases)(
-    "returns the same hash after the change '$mutation': $equal_to_base [RPL-06]",
+    "ignores only non-structural changes ('$mutation' keeps the hash: $equal_to_base) [RPL-06]",
     ({ chart, equal_to_base }) => {
       expect(hashOf(chart) === hashOf(golden.base)).toBe(equal_to_base);
     },
   );
 
-  it("does not depend on key order or list shorthand [RPL-06]", () => {
+  it("does not depend on key order, or on whether a single transition is written as a list [RPL-06]", () => {
     const one = { id: "m", initial: "a", states: { a: { on: { E: "b", F: "b" } }, b: {} } };
     const other = {
       states: { b: {}, a: { on: { F: [{ target: ["b"] }], E: { target: "b" } } } },

@@ -30,7 +30,7 @@ describe("timeBudgetMs", () => {
     expect(timeBudgetMs(graph, NONE)).toBe(18_000);
   });
 
-  it("excludes the initial idle state, compensation and transient states", () => {
+  it("does not count the initial idle state, compensation states or transient states", () => {
     const graph = graphOf({
       idle: { on: { START: "pay" } },
       pay: { after: { 1000: "check" }, on: { FAIL: "compensating" } },

@@ -75,7 +75,7 @@ describe("choreographyOf", () => {
     expect(found.unhandled).toEqual([route("order.placed", "order", "NEVER")]);
   });
 
-  it("finds machines that trigger each other endlessly [CHO-07] [TRB-29] [LIM-09]", () => {
+  it("reports an endless cycle when two machines keep triggering each other [CHO-07] [TRB-29] [LIM-09]", () => {
     expect(choreographyOf(pingPong()).cycles).toEqual([
       {
         isEndless: true,
@@ -91,7 +91,7 @@ describe("choreographyOf", () => {
     expect(choreographyOf(pingPong("off")).cycles).toMatchObject([{ isEndless: false }]);
   });
 
-  it("treats a finished instance as handling no events, even at its root", () => {
+  it("does not count a root-level transition as an endless cycle if it moves the machine to a final state", () => {
     const once = {
       chart: parseChart({
         id: "once",
@@ -107,7 +107,7 @@ describe("choreographyOf", () => {
     ]);
   });
 
-  it("links an observed service as the producer of its declared types", () => {
+  it("treats an external service declared as an observer as the producer of the event types that it lists", () => {
     const routes = [
       ...shop.routes,
       route("parcel.lost", "order", "PLACE", "parcels"),
@@ -122,7 +122,7 @@ describe("choreographyOf", () => {
     expect(unheard).toEqual(choreographyOf(shop).unheard);
   });
 
-  it("assumes that an observed service without declared types publishes the types that have no other producer", () => {
+  it("assumes that an external service that lists no event types produces all types that have no other producer", () => {
     const routes = [...shop.routes, route("parcel.lost", "order", "PLACE")];
     const carrier = { name: "carrier", topic: "events" };
     const { links, unsaid } = choreographyOf({ ...shop, routes, observers: [carrier] });
@@ -171,7 +171,7 @@ describe("choreographyOf", () => {
     expect(unhandled).toEqual([]);
   });
 
-  it("distinguishes topics, and ignores routes of unknown machines", () => {
+  it("does not link a producer to a route on a different topic, and ignores routes to unknown machines", () => {
     const { links, unsaid } = choreographyOf({
       machines: [order, payment],
       routes: [

@@ -90,7 +90,7 @@ const found = (machine: string, subject: string) =>
   eventually("the instance", () => client.get(machine, subject));
 
 describe("a client connected directly to the database", () => {
-  it("keeps a dead letter for each instance that was sent an event with the same id", async () => {
+  it("gets a separate dead letter per subject when undeliverable events for different subjects share an id", async () => {
     const subjects = Array.from({ length: 12 }, (_, n) => `absent-${10 + n}`);
     await Promise.all(
       subjects.map((by) => client.send(booking, by, { type: "APPROVE", by }, { id: "shared" })),
@@ -135,7 +135,7 @@ describe("a client connected directly to the database", () => {
     void (() => client.send(booking, "b-1", { type: "APPROVE" }));
   });
 
-  it("reports from start whether the subject already had an instance or a pending start", async () => {
+  it("returns alreadyKnown from start() if the subject already has an instance or a pending start", async () => {
     const start = (subject: string) => client.start(booking, subject, { nights: 1 });
     expect(await start("b-known")).toEqual({ alreadyKnown: false });
     expect(await start("b-known")).toEqual({ alreadyKnown: true });
@@ -159,7 +159,7 @@ describe("a client connected directly to the database", () => {
     );
   });
 
-  it("orders an event after a start that was not awaited, and accepts the machine's types without the machine object", async () => {
+  it("delivers an event after the preceding start even if the start was not awaited", async () => {
     await Promise.all([
       client.start<typeof booking>("booking", "b-eager", { nights: 1 }),
       client.send<typeof booking>("booking", "b-eager", { type: "APPROVE", by: "desk" }),
@@ -183,7 +183,7 @@ describe("a client connected directly to the database", () => {
     expect(await result).toMatchObject({ total: 90 });
   });
 
-  it("joins the caller's transaction", async () => {
+  it("starts an instance only if the caller's transaction commits", async () => {
     const transaction = await database.pool.connect();
     for (const [subject, end] of [
       ["b-undone", "ROLLBACK"],
@@ -223,7 +223,7 @@ describe("a client connected directly to the database", () => {
     await expect(client.result(booking, "b-no-input")).rejects.toThrow("could not start");
   });
 
-  it("rejects requests that it cannot deliver unchanged", async () => {
+  it("rejects invalid requests, such as an unknown machine, a blank subject or input that is not JSON", async () => {
     await expect(client.start("bokking", "b")).rejects.toMatchObject({ code: "UNKNOWN_MACHINE" });
     await expect(client.start("booking", " ")).rejects.toThrow(
       "subject must be a string that is not blank",
@@ -247,7 +247,7 @@ describe("a client connected directly to the database", () => {
 describe("two workers", () => {
   const subjects = Array.from({ length: 12 }, (_, at) => `s-${at}`);
 
-  it("move callback actors along with their shards, so that events still reach the callbacks", async () => {
+  it("keep delivering events to XState callback actors after shards are rebalanced between them", async () => {
     for (const subject of subjects) await client.start(echo, subject);
     for (const subject of subjects) await found("echo", subject);
     engines.push(await startTestEngine(database, project));
@@ -261,7 +261,7 @@ describe("two workers", () => {
       await eventually(subject, async () => (await client.get(echo, subject))?.context.heard === 1);
   });
 
-  it("together respect a service's concurrency limit, and use all of it", async () => {
+  it("together run exactly as many concurrent calls as a service's concurrency limit allows", async () => {
     for (const subject of subjects) await client.start(limited, subject, undefined);
     for (const subject of subjects) await found("limited", subject);
     for (let left = subjects.length; left > 0; left--) {

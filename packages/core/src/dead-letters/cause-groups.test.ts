@@ -13,7 +13,7 @@ function purityOf(groups: ReadonlyMap<string, ReadonlyMap<number, number>>): num
 }
 
 describe("grouping by cause", () => {
-  it("sorts thousands of dead letters with 50 causes, from eight programming languages, into 50 to 60 groups that are at least 98% pure", () => {
+  it("sorts thousands of dead letters with 50 distinct causes into 50 to 60 groups, and places at least 98% in a group dominated by their own cause", () => {
     const random = seededRandom(42);
     const noise = textNoise(random);
     const groups = new Map<string, Map<number, number>>();

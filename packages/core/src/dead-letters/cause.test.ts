@@ -102,7 +102,7 @@ describe("causeOf", () => {
       "rental 'r' ended in 'compensationFailed': the compensation of step 'deposit' failed: 503",
     ],
   ])(
-    "keeps the error %j in the same group after the engine reworded it, also under a project's custom rule",
+    "groups the old error text %j together with its reworded version, also when the project has a custom cause rule",
     (former, current) => {
       expect(of(current)).toBe(of(former));
       const now = { ...letter, error: { name: "Error", message: current } };
@@ -120,7 +120,7 @@ describe("causeOf", () => {
     expect(of("card answered 503 after 120 ms")).not.toBe(of("card answered 429 after 120 ms"));
   });
 
-  it("groups errors separately by event type, unless a relay fails all types with the same error", () => {
+  it("groups errors separately per event type, except for identical relay errors", () => {
     expect(of("no route", { eventType: "a.b" })).not.toBe(of("no route", { eventType: "a.c" }));
     const relay = (eventType: string, message: string) =>
       of(message, { source: "relay", eventType });
@@ -128,7 +128,7 @@ describe("causeOf", () => {
     expect(relay("a.b", "no schema 'a.b'")).not.toBe(relay("a.c", "no schema 'a.c'"));
   });
 
-  it("starts the fingerprint with the one that earlier releases stored, so that existing notes still apply", () => {
+  it("prefixes the fingerprint with the one that older Sagascope versions stored, so that existing notes on a cause still apply", () => {
     expect(of("card answered 503")).toMatch(/^d875c1a48a6ac63d4fd219cf29e8b402\.[0-9a-f]{8}$/);
   });
 
@@ -179,7 +179,7 @@ describe("an error's cause chain", () => {
     ]);
   });
 
-  it("follows an AggregateError, which fetch throws for a host with several addresses", () => {
+  it("includes the inner error of an AggregateError, which fetch throws for a host with several addresses", () => {
     const cause = new AggregateError([new Error("connect ECONNREFUSED")], "");
     expect(causesOf(new TypeError("fetch failed", { cause }))).toEqual([
       { name: "Error", message: "connect ECONNREFUSED" },

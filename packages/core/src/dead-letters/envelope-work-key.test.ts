@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { envelopeWorkKey } from "./envelope-work-key.ts";
 
-describe("the work key of a dead-lettered envelope", () => {
+describe("envelopeWorkKey, which identifies an envelope's dead letter,", () => {
   it("combines the envelope's id and source, because another source may use the same id", () => {
     const one = envelopeWorkKey({ id: "1", source: "/orders" });
     expect(envelopeWorkKey({ id: "1", source: "/orders" })).toBe(one);
@@ -15,7 +15,7 @@ describe("the work key of a dead-lettered envelope", () => {
     expect(envelopeWorkKey({ id: "e-1", source: "/größe" })).toBe("envelope:e-1@59e7eb6a9caec45d");
   });
 
-  it("is short enough for an index, however long the source is", () => {
+  it("stays short enough for a database index no matter how long the source is", () => {
     const source = `/${"ab".repeat(511)}`;
     expect(envelopeWorkKey({ id: "e-1", source }).length).toBeLessThan(64);
   });

@@ -38,7 +38,7 @@ function imported(
   );
 }
 
-it("a replay marker links a message to its dead letter only if the body and destination are unchanged", () => {
+it("importedLetter matches a replayed message that fails again to its dead letter only if the body and destination are unchanged", () => {
   const first = imported("a");
   const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }) };
   expect(imported("a", marked).workKey).toBe(first.workKey);
@@ -47,7 +47,7 @@ it("a replay marker links a message to its dead letter only if the body and dest
   expect(new Set([first, ...others].map(({ workKey }) => workKey)).size).toBe(4);
 });
 
-it("secrets from the body, a header or an edit are masked when an exception or the broker quotes them", async () => {
+it("a replay report masks secrets from the message's body, headers or edits that appear in error messages", async () => {
   const text = "rejected Zq-body and Zq-header";
   const letter = imported(
     '{"password":"Zq-body"}',
@@ -82,7 +82,7 @@ it("secrets from the body, a header or an edit are masked when an exception or t
   expect(JSON.stringify([letter, report, commit])).not.toContain("Zq-");
 });
 
-it("a secret from the message body is masked where an exception quotes it", () => {
+it("importedLetter masks a secret from the message body that also appears in the exception text", () => {
   const text = "cannot log in with hunter22";
   const letter = imported(
     '{"password":"hunter22"}',
@@ -104,7 +104,7 @@ it.each([
   ["no body", ""],
   ["bytes", Buffer.from([0xff, 0])],
 ])(
-  "importedLetter seals a message with %s intact, and displays only text that PostgreSQL can store",
+  "importedLetter encrypts a message with %s without altering it, and keeps its displayed copy storable in PostgreSQL",
   (_, body) => {
     const error = { name: "E\0", message: "\ud800" };
     const { sealed = Buffer.alloc(0), ...shown } = imported(
@@ -140,7 +140,7 @@ it("importedLetter reads the subject and correlation id from the configured fiel
   });
 });
 
-it("an edited replay's marker links a message to its dead letter only with the body and destination that were sent", () => {
+it("importedLetter matches an edited replay that fails again to its dead letter only if it has the edited body and destination", () => {
   const first = imported("a", {}, { origin: undefined });
   const sent = { body: Buffer.from("b"), destination: "billing" };
   const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }, sent) };
@@ -149,14 +149,14 @@ it("an edited replay's marker links a message to its dead letter only with the b
   expect(imported("b", marked, { origin: "mail" }).workKey).not.toBe(first.workKey);
 });
 
-it("an unedited replay uses the marker format that 0.2.0 workers recognise", () => {
+it("markerOf uses the replay marker format of Sagascope 0.2.0 for an unedited replay", () => {
   const letter = { ...imported("a"), occurrences: 3 };
   expect(markerOf(letter, { body: Buffer.from("a"), destination: "billing" })).toMatch(
     /^([0-9a-f]{24}\.){3}3$/,
   );
 });
 
-it("importedLetter displays and masks gzipped JSON, finds its subject, and seals the compressed bytes", () => {
+it("importedLetter decompresses a gzipped JSON body for display and masking, but encrypts the original compressed bytes", () => {
   const body = gzipSync('{"id":42,"password":"hunter22"}');
   const error = { name: "Error", message: "cannot log in with hunter22" };
   const { sealed = Buffer.alloc(0), ...shown } = imported(
@@ -210,7 +210,7 @@ it("importedLetter keeps the broker's error and origin when errorFrom and destin
   });
 });
 
-it("importedLetter uses idFrom to recognise a redelivery, and distinguishes it from a new failure or another message", () => {
+it("importedLetter uses the id from idFrom to tell a redelivery apart from a repeated failure or a different message", () => {
   const read = (headers: Record<string, string>) =>
     imported("a", headers, {}, { idFrom: { header: "task" } });
   const first = read({ task: "1" });

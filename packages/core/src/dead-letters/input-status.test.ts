@@ -46,11 +46,11 @@ it.each<[string, WorkerInputs[], object]>([
     [worker({ state: "missing", isOptional: true, failingMs: 9, readAgoMs: 20 })],
     { state: "missing", failingMs: 9 },
   ],
-])("inputStatusesOf derives the status from %s", (_, workers, expected) => {
+])("inputStatusesOf derives a dead-letter source's status from %s", (_, workers, expected) => {
   expect(statusOf(...workers)).toMatchObject(expected);
 });
 
-it("inputStatusesOf lists a stopped project's intakes, but omits an intake that the live workers no longer have", () => {
+it("inputStatusesOf lists an intake reported only by a stopped worker, unless a live worker runs without that intake", () => {
   const stopped = worker({ kind: "intake" }, false);
   expect(inputStatusesOf([], [stopped])).toMatchObject([{ kind: "intake", state: "no-worker" }]);
   expect(inputStatusesOf([], [worker(null), stopped])).toEqual([]);

@@ -19,7 +19,7 @@ const LETTER = {
 };
 
 describe("maskLetter", () => {
-  it("applies rules added after the capture, and lists each masked path once", () => {
+  it("applies redaction rules that were added after the dead letter was stored, and lists each masked path once", () => {
     const masked = maskLetter(LETTER, createRedactor({ extraKeys: ["lot"], emails: true }));
     expect(masked).toEqual({
       ...LETTER,

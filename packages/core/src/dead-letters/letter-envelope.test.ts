@@ -41,7 +41,7 @@ describe("letterTopic", () => {
 });
 
 describe("letterEnvelope", () => {
-  it("builds a redacted announcement with the dead letter's subject, and the failed envelope as causation id", () => {
+  it("builds an xsm.deadletter event with the dead letter's subject, and the failed envelope's id as its causation id", () => {
     const announced = letterEnvelope(letter);
 
     expect(announced).toMatchObject({
@@ -57,7 +57,7 @@ describe("letterEnvelope", () => {
     expect(decodeEnvelope(encodeEnvelope(announced))).toStrictEqual(announced);
   });
 
-  it("never carries the sealed original", () => {
+  it("never includes the encrypted original payload", () => {
     expect(dataOf({})).not.toHaveProperty("sealed");
     expect(dataOf({})).not.toHaveProperty("sealKeyId");
   });
@@ -66,7 +66,7 @@ describe("letterEnvelope", () => {
     expect(letterEnvelope({ ...letter, subject: "" }).subject).toBe("order");
   });
 
-  it("replaces a part that is too deep or too large with a marker, and stays encodable", () => {
+  it("replaces a field that is too deeply nested or too large with a placeholder, so that the envelope can still be encoded", () => {
     let deep: JsonObject = { x: 1 };
     for (let level = 0; level < 63; level += 1) deep = { a: deep };
     const large = { blob: "x".repeat(1_000_000) };

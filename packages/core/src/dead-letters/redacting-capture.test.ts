@@ -16,7 +16,7 @@ const captureOf = (settings: Partial<ProjectDefinition>, ...machines: MachineDef
 const DATA = { pin: "1", shipping: "DHL", buyer: "mara@shop.example", lot: "L-1" };
 
 describe("createLetterCapture", () => {
-  it("masks nested secrets in an error's text in substring mode too", () => {
+  it("masks a nested secret that appears in an error message, also with the redaction mode 'substrings'", () => {
     const { scrub } = captureOf({ redaction: { mode: "substrings" } });
     const known = [{ data: { password: "hunter22" } }];
     expect(scrub("rejected hunter22", undefined, known)).toBe("rejected ***");
@@ -36,7 +36,7 @@ describe("createLetterCapture", () => {
     expect(shown()).toEqual(shown("plain"));
   });
 
-  it("matches key substrings and ignores value patterns in substring mode [RED-04]", () => {
+  it("masks by substrings of key names, and not by value patterns such as card numbers, with the redaction mode 'substrings' [RED-04]", () => {
     const capture = captureOf({}, machine("old", { redaction: { mode: "substrings" } }));
     const data = { ...DATA, note: "card 4111 1111 1111 1111" };
     expect(capture.redact(data, "old").value).toEqual({ ...data, pin: "***", shipping: "***" });
@@ -72,7 +72,7 @@ describe("createLetterCapture", () => {
   });
 });
 
-it("omits the snapshot for a machine with includeSnapshot: false [DLQ-06]", () => {
+it("a dead letter omits the instance's snapshot if its machine sets includeSnapshot: false [DLQ-06]", () => {
   const capture = captureOf({}, machine("private", { includeSnapshot: false }), machine("plain"));
   const snapshotOf = (machineId: string) =>
     buildLetter(

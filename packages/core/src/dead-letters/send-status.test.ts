@@ -11,7 +11,7 @@ it.each<[string, SourceWatch["state"], number, string, string | null]>([
   ["the broker is unreachable", "failing", 119, "Sent", "source 'billing' cannot be read"],
   ["the source was removed", undefined, 119, "Sent", "source 'billing' is no longer declared"],
 ])(
-  "sendStatusOf reports the right status two minutes after a replay, when %s",
+  "sendStatusOf reports whether a replayed message has stayed out of the dead-letter queue for long enough when %s",
   (_what, state, caughtUp, label, unwatched) => {
     const facts = {
       sentAt: at(0),

@@ -3,7 +3,7 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { packMessage, unpackMessage } from "./stored-message.ts";
 
 it.each(["", "00ff80", "efbbbf7b7d", "eda080", "e282ac"])(
-  "a stored message keeps the body 0x%s and the order and types of its headers",
+  "packMessage and unpackMessage preserve the body 0x%s and the order and types of the headers",
   (hex) => {
     const body = Buffer.from(hex, "hex");
     const origin = { broker: "rabbitmq", from: "orders" };

@@ -15,9 +15,12 @@ it.each([
   ["order-42", "order-4-2", false],
   ["order-4-", "order-42", false],
   [".*", "order-42", false],
-])("the subject filter %s matches %s: %s", (text, subject, expected) => {
-  expect(matches(text, subject)).toBe(expected);
-});
+])(
+  "subjectPattern decides whether the search text %s matches the subject %s: %s",
+  (text, subject, expected) => {
+    expect(matches(text, subject)).toBe(expected);
+  },
+);
 
 it("a subject filter matches every subject that contains its text literally", () => {
   fc.assert(fc.property(fc.string(), (text) => matches(text, `a${text}b`)));

@@ -46,7 +46,7 @@ describe.each([
   ["an XState machine", billMachine],
   ["a JSON chart", billParts],
 ] as const)("definitions listed under 'previous' for %s", (_kind, bill) => {
-  it("run the instances of their version, even if the charts differ in start-up values, tags or descriptions", async () => {
+  it("run the instances of their version, even if the stored chart differs in tags, descriptions or values computed at startup", async () => {
     const edited = bill("1", 1, { tags: ["late"], description: "edited" });
     const next = { ...bill("3", 100), previous: [bill("2", 10), edited] };
     expect(await charged(bill("1", 1), next)).toEqual({ charged: 5 });
@@ -70,7 +70,7 @@ describe.each([
     });
   });
 
-  it("hold an instance that they cannot run, instead of passing it to newer code", async () => {
+  it("leave an instance on hold if they cannot run it, instead of passing it to the newer definition", async () => {
     const chart = { id: "m", version: "1" };
     const gutted = bill === billParts ? { chart, logic: {} } : fromXState(createMachine(chart));
     expect(await charged(bill("1", 1), { ...bill("2", 100, LONGER), previous: [gutted] })).toEqual({
@@ -83,7 +83,7 @@ describe.each([
 describe("raising the version without listing the old definition under 'previous'", () => {
   const REMEDY = `list the old definition (with version '1') under 'previous', or set compatibleWith: ["1"]`;
 
-  it("holds the instances of an XState machine with unchanged states, until their code is deployed again", async () => {
+  it("puts the instances of an XState machine with unchanged states on hold until the old definition is deployed again", async () => {
     const first = await started(billMachine("1", 1));
     const raised = billMachine("2", 100);
     expect(objections(raised, first)).toEqual({ problem: expect.stringContaining(REMEDY) });
@@ -95,7 +95,7 @@ describe("raising the version without listing the old definition under 'previous
     expect(await both.client.get("m", "s")).toMatchObject({ context: { charged: 5 } });
   });
 
-  it("does not run a held instance on the code of a different version under 'previous'", async () => {
+  it("does not run an old instance on another version's definition that is listed under 'previous'", async () => {
     const next = { ...billMachine("3", 100), previous: [billMachine("2", 10, LONGER)] };
     expect(await charged(billMachine("1", 1), next)).toMatchObject({ charged: undefined });
   });
@@ -130,7 +130,7 @@ describe("raising the version without listing the old definition under 'previous
   });
 });
 
-describe("a version that was raised before Sagascope was upgraded", () => {
+describe("a machine whose version was raised before Sagascope itself was upgraded", () => {
   async function upgraded(first: MachineDefinition, current: MachineDefinition) {
     const engine = await started(first);
     const chartAtUpgrade = chartVersionOf(current.chart).chart;
@@ -139,7 +139,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     return engine;
   }
 
-  it("keeps old instances on the code that ran them before the upgrade, and passes the project check with a warning", async () => {
+  it("keeps running old instances on the definition that was current at the upgrade, and passes the project check with a warning", async () => {
     const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
     const current = billMachine("2", 100);
     expect(objections(current, engine)).toEqual({
@@ -150,7 +150,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     });
   });
 
-  it("after the next version raise, runs old instances only if the code from the time of the upgrade is under 'previous'", async () => {
+  it("runs old instances after a further version raise only if 'previous' lists the definition that was current at the upgrade", async () => {
     const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
     const next = billMachine("3", 1000);
     expect(objections(next, engine)).toHaveProperty("problem");
@@ -158,7 +158,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     expect(await sent(listed, "CLOSE")).toMatchObject({ context: { charged: 500 } });
   });
 
-  it("does not add a context field that instances already lacked before the upgrade", async () => {
+  it("does not backfill a context field that its instances already lacked before the upgrade", async () => {
     const flow = (version: string, context: object) => ({
       chart: { id: "m", version, context, on: { GO: { actions: "note" } } },
       logic: { actions: { note: assign({ noted: true }) } },
@@ -169,7 +169,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
   });
 });
 
-describe("a changed saga", () => {
+describe("deploying a changed saga definition", () => {
   function saga(version: string, steps: string, ledger: string[] = []) {
     const builder = sagaBuilder("m", { version });
     for (const step of steps.split(" ")) {
@@ -183,19 +183,22 @@ describe("a changed saga", () => {
   it.each([
     ["reserve tax approval charge mail", "step 'charge' may read the result of 'tax'"],
     ["reserve approval mail charge", "step 'charge' may read the result of 'mail'"],
-  ])("holds old instances if a step would lack a result: %s", async (steps, why) => {
-    const ledger: string[] = [];
-    const first = await started(saga("1", FIRST, ledger));
-    const next = saga("2", steps, ledger);
-    expect(objections(next, first)).toEqual({ problem: expect.stringContaining(why) });
-    const held = deploy(next, first);
-    await sent(held, "APPROVE");
-    await held.advance(60_000);
-    expect([ledger, await held.openLetters()]).toEqual([["reserve 1"], []]);
+  ])(
+    "puts old instances on hold if a remaining step might read a result that they never produced: %s",
+    async (steps, why) => {
+      const ledger: string[] = [];
+      const first = await started(saga("1", FIRST, ledger));
+      const next = saga("2", steps, ledger);
+      expect(objections(next, first)).toEqual({ problem: expect.stringContaining(why) });
+      const held = deploy(next, first);
+      await sent(held, "APPROVE");
+      await held.advance(60_000);
+      expect([ledger, await held.openLetters()]).toEqual([["reserve 1"], []]);
 
-    await deploy({ ...next, previous: [saga("1", FIRST, ledger)] }, held).client.result("m", "s");
-    expect(ledger).toEqual(["reserve 1", "charge 1", "mail 1"]);
-  });
+      await deploy({ ...next, previous: [saga("1", FIRST, ledger)] }, held).client.result("m", "s");
+      expect(ledger).toEqual(["reserve 1", "charge 1", "mail 1"]);
+    },
+  );
 
   it("fails the project check for a step inserted before others under the same version, but accepts an appended step", async () => {
     const first = await started(saga("1", FIRST));
@@ -233,7 +236,7 @@ describe("a changed saga", () => {
   );
 });
 
-describe("changed guard params", () => {
+describe("changed guard parameters in a new deployment", () => {
   const refund = (limit: number, more: object = {}) =>
     fromXState(
       setup({
@@ -271,7 +274,7 @@ describe("changed guard params", () => {
   });
 });
 
-describe("an added context field", () => {
+describe("a context field added in a new deployment", () => {
   const count = assign({ tries: ({ context }) => context.tries + 1 });
   const chart = (context: unknown, version = "1") =>
     ({ id: "m", version, context, on: { TRY: { actions: "count" } } }) as never;
@@ -283,12 +286,15 @@ describe("an added context field", () => {
     createMachine(chart(context, version), { actions: { count } } as never);
   const xstate = (context: unknown, version?: string) => fromXState(object(context, version));
 
-  it.each([json, xstate])("gets its initial value once, at any depth", async (job) => {
-    const first = await started(job({ limits: { max: 3 } }));
-    const next = deploy(job({ tries: 0, limits: { max: 9, min: 1 } }), first);
-    await sent(next, "TRY");
-    expect((await sent(next, "TRY")).context).toEqual({ tries: 2, limits: { max: 3, min: 1 } });
-  });
+  it.each([json, xstate])(
+    "is set to its initial value once in running instances, even if it is nested",
+    async (job) => {
+      const first = await started(job({ limits: { max: 3 } }));
+      const next = deploy(job({ tries: 0, limits: { max: 9, min: 1 } }), first);
+      await sent(next, "TRY");
+      expect((await sent(next, "TRY")).context).toEqual({ tries: 2, limits: { max: 3, min: 1 } });
+    },
+  );
 
   it.each([json, xstate])("gets its initial value in a migration", async (job) => {
     const next = deploy(job({ tries: 0 }, "2"), await started(job({})));
@@ -307,7 +313,7 @@ describe("an added context field", () => {
     ]);
   });
 
-  it("keeps its type, also in a child machine", async () => {
+  it("keeps a non-JSON type such as Date, even in a child machine", async () => {
     const years: unknown[] = [];
     const parent = (context: object) => {
       const entry = (args: { context: { since?: Date } }) =>
@@ -345,7 +351,7 @@ describe("an added context field", () => {
   });
 });
 
-describe("inline functions created by the same wrapper", () => {
+describe("inline functions that have identical source because one wrapper function created them", () => {
   const ran: string[] = [];
   let isUp = false;
   const call = (name: string) => void ran.push(isUp || name === "mail" ? name : JSON.parse("down"));
@@ -369,7 +375,7 @@ describe("inline functions created by the same wrapper", () => {
   }
 
   it.each(WRAPPERS)(
-    "cause an instance to be held when promise actors that wrap %s swap places",
+    "put running instances on hold if two promise actors that wrap %s are reordered",
     async (_of, make) => {
       const signup = (work: ReturnType<typeof make>) =>
         fromXState(
@@ -429,7 +435,7 @@ describe("inline functions created by the same wrapper", () => {
   );
 
   it.each(WRAPPERS)(
-    "each run exactly once when actions that wrap %s swap places",
+    "each run exactly once if two actions that wrap %s are reordered",
     async (_of, make) => {
       const signup = (entry: unknown) => fromXState(createMachine({ id: "m", entry } as never));
       const first = await interrupted(signup(make().reverse()));

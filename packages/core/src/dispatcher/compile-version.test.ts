@@ -15,7 +15,7 @@ const stored = (chart: unknown): ChartRecord => ({ id: 1, ...chartVersionOf(char
 const inline = (version: string): MachineDefinition =>
   fromXState(createMachine({ id: "m", version, entry: () => undefined }));
 
-describe("the message that explains why a stored version's instances are held", () => {
+describe("the reason that compileVersion gives for not running a stored machine version", () => {
   it.each<[string, unknown, MachineDefinition]>([
     ["entry[0]: 'greet' is not in logic.actions", CHART, CURRENT],
     ["it is a JSON chart, and this code is an XState machine", CHART, inline("2")],
@@ -24,14 +24,17 @@ describe("the message that explains why a stored version's instances are held", 
       inline("1").chart,
       inline("2"),
     ],
-  ])("blames missing or changed logic, not an invalid chart: %s", (cause, chart, definition) => {
-    expect(compileVersion(stored(chart), definition)).toEqual({
-      kind: "missing",
-      why: `machine 'm' version 1 needs logic that is missing or has changed in this deployment (${cause}): ${REMEDY}`,
-    });
-  });
+  ])(
+    "names the missing or changed logic instead of calling the chart invalid: %s",
+    (cause, chart, definition) => {
+      expect(compileVersion(stored(chart), definition)).toEqual({
+        kind: "missing",
+        why: `machine 'm' version 1 needs logic that is missing or has changed in this deployment (${cause}): ${REMEDY}`,
+      });
+    },
+  );
 
-  it("blames the Sagascope release if the stored chart itself cannot be read", () => {
+  it("says that this Sagascope version cannot read the stored chart if the chart cannot be parsed", () => {
     const record = { ...stored(CHART), chart: { id: "m", type: "future" } };
     expect(compileVersion(record, CURRENT)).toEqual({
       kind: "missing",

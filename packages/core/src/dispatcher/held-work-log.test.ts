@@ -16,7 +16,7 @@ function setUp() {
   return { reasons, time, hold };
 }
 
-it("the held-work log reports each reason immediately and then once per minute, however many subjects are held", () => {
+it("createHeldWorkLog logs each reason for holding work at most once per minute, no matter how many subjects are held", () => {
   const { reasons, time, hold } = setUp();
   for (; time.ms < 60_000; time.ms += 5_000) {
     for (const subject of ["a", "b", "c", "d"]) hold("old version", subject);
@@ -28,7 +28,7 @@ it("the held-work log reports each reason immediately and then once per minute, 
   expect(reasons).toEqual(["old version", "no relay", "old version"]);
 });
 
-it("the held-work log tracks a bounded number of reasons, and evicts the oldest", () => {
+it("createHeldWorkLog remembers a limited number of reasons, and evicts the oldest first", () => {
   const { reasons, hold } = setUp();
   for (let n = 0; n <= THROTTLED_KEYS_MAX; n += 1) hold(`reason ${n}`);
   hold("reason 1");

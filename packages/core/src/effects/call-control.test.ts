@@ -3,7 +3,7 @@ import { CallControl } from "./call-control.ts";
 
 describe("CallControl", () => {
   it.each(["before", "after"])(
-    "keeps the first abort reason when the signal is first read %s the abort",
+    "keeps the first abort reason, even if its signal is first accessed %s the abort",
     (when) => {
       const control = new CallControl();
       const reasons: Error[] = [];

@@ -74,7 +74,7 @@ function setUp(concurrency = 10) {
 }
 
 describe("the effect runner", () => {
-  it("aborts calls that an operator ended, and records their late results", async () => {
+  it("aborts only the requested calls, and records their late results", async () => {
     const { runner, late, results, effect, nextEnd } = setUp();
     runner.start([effect("1"), effect("2")]);
     const end = nextEnd();

@@ -6,7 +6,7 @@ import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 const SECOND_MS = 1_000;
 
-it("a service result that arrives after its attempt's timeout is recorded, but the next attempt decides the outcome", async () => {
+it("a service result that arrives after its attempt timed out is recorded, but the call's outcome comes from the next attempt", async () => {
   const clock = simulatedClock();
   const project = defineProject({
     name: "late",

@@ -131,7 +131,7 @@ describe.skipIf(isMissing)(
       expect(sorted(seen)).toEqual(inOrder(3 * EACH));
     });
 
-    it("hands over a stopping consumer's idle shards immediately", async () => {
+    it("immediately transfers a stopping consumer's idle shards to another consumer", async () => {
       const [leaving, staying] = [open(), open()];
       await leaving.createTopics([topic]);
       await leaving.publish(topic, envelopeOf("order-0", 0));

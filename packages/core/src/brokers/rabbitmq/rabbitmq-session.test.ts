@@ -25,7 +25,7 @@ it("startSession closes the connection without crashing when its channel cannot 
   expect(model.close).toHaveBeenCalledOnce();
 });
 
-it("a source leaks no abort listeners while retrying during an outage", async () => {
+it("a RabbitMQ message source does not leak abort listeners while retrying during an outage", async () => {
   vi.useFakeTimers();
   const added = vi.spyOn(AbortSignal.prototype, "addEventListener");
   const removed = vi.spyOn(AbortSignal.prototype, "removeEventListener");
@@ -47,7 +47,7 @@ it("a source leaks no abort listeners while retrying during an outage", async ()
   await source.close();
 });
 
-it("closing a source and the last ack both wait for the channel's close event, even if channel.close() never resolves", async () => {
+it("closing a RabbitMQ message source finishes on the channel's close event, even if channel.close() never resolves", async () => {
   const pushed: Arrival[] = [];
   const inflow = {
     ...IDLE_INFLOW,
@@ -80,7 +80,7 @@ it("closing a source and the last ack both wait for the channel's close event, e
   expect(ends.sort()).toEqual(["closed", "settled"]);
 });
 
-it("a source requeues a failed message with reject, which RabbitMQ 4.3 counts as a delivery, and an undispatched one with nack", async () => {
+it("a RabbitMQ message source requeues a failed message with reject, so that the delivery is counted, and an unprocessed message with nack", async () => {
   const pushed: Arrival[] = [];
   const message = { content: Buffer.from("{}"), fields: {}, properties: {} };
   const channel = Object.assign(new EventEmitter(), {

@@ -52,7 +52,7 @@ it.each([
   [{}, "emails"],
   [{ Policy: '{"Statement":[{"Principal":{"Service":"sns.amazonaws.com"}}]}' }, undefined],
 ])(
-  "with the queue attributes %j, a message without failure attributes has the origin %s",
+  "an SQS dead-letter queue with the attributes %j reports the origin %s for a message that has no failure attributes",
   async (attributes, origin) => {
     const { queue, send } = await setup(attributes);
     await send();
@@ -62,7 +62,7 @@ it.each([
   },
 );
 
-it("a Lambda message is not replayed to the queue that release 0.2.0 wrongly stored as its origin", async (context) => {
+it("a failed Lambda message is not replayed to the wrong SQS queue that Sagascope 0.2.0 recorded as its origin", async (context) => {
   const { adapter, send, receive, emails, images } = await setup();
   const guessing: DeadLetterAdapter = (consumer) => {
     const queue = adapter(consumer);
@@ -89,7 +89,7 @@ it("a Lambda message is not replayed to the queue that release 0.2.0 wrongly sto
   expect(Object.keys(replayed?.MessageAttributes ?? {})).toEqual(["sagascope-replay"]);
 });
 
-it("a replay sends the body that it is given, and a put-back restores the recorded error attributes", async () => {
+it("an SQS replay sends the edited body, and putting a message back in the dead-letter queue restores its error attributes", async () => {
   const { queue, send, receive, dlq, images } = await setup();
   await send(LAMBDA);
   const reader = closedAfterTest(await queue.open());
@@ -101,7 +101,7 @@ it("a replay sends the body that it is given, and a put-back restores the record
   expect(await receive(dlq)).toMatchObject([{ Body: "{}", MessageAttributes: LAMBDA }]);
 });
 
-it("a reader long-polls for 20 seconds, stops immediately when aborted, and renews a batch's short visibility timeout", async () => {
+it("an SQS dead-letter reader renews the visibility timeout of unacked messages, and ends its long poll immediately when aborted", async () => {
   const { queue, send, requests } = await setup();
   const reader = closedAfterTest(await queue.open());
   await send();
@@ -120,7 +120,7 @@ it("a reader long-polls for 20 seconds, stops immediately when aborted, and rene
   expect(await reading).toEqual([]);
 });
 
-it("checkPermissions names each denied action without sending or receiving a message", async () => {
+it("checkPermissions lists each denied SQS action without sending or receiving a message", async () => {
   const { queue, send, receive, answers, dlq, emails } = await setup();
   await send();
   expect(await queue.checkPermissions?.(["emails"])).toEqual([]);
@@ -136,7 +136,7 @@ it("checkPermissions names each denied action without sending or receiving a mes
   expect(await receive(dlq)).toMatchObject([{ Attributes: { ApproximateReceiveCount: "1" } }]);
 });
 
-it("a dry run rejects sending a message without a message group to a FIFO queue", async () => {
+it("planning an SQS replay to a FIFO queue fails if the message has no message group", async () => {
   const { sqs, queue } = await setup();
   await sqs.createQueue({ QueueName: "orders.fifo", Attributes: { FifoQueue: "true" } });
   const message = { body: Buffer.from("{}"), headers: {}, rawHeaders: [], properties: {} };

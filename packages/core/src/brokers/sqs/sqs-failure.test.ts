@@ -50,16 +50,19 @@ it.each([
     failure({}, SNS_BODY),
     { error: { name: "DeliveryFailed", message: "SNS could not deliver it from orders" } },
   ],
-])("sqsFailure reads the error of a message from %s, and finds no origin", (_, found, expected) => {
-  expect(found).toEqual(expected);
-});
+])(
+  "sqsFailure reads the error from a message dead-lettered by %s, and reports no origin queue",
+  (_, found, expected) => {
+    expect(found).toEqual(expected);
+  },
+);
 
-it("an SNS notification that failed in a queue has that queue as its origin", () => {
+it("sqsFailure reports the source queue as the origin of an SNS notification that was dead-lettered from that queue", () => {
   const properties = { DeadLetterQueueSourceArn: "arn:aws:sqs:us-east-1:000000000000:billing" };
   expect(failure({}, SNS_BODY, properties).origin).toBe("billing");
 });
 
-it("a message with no recorded source or service error is assumed to come from the only source queue", () => {
+it("sqsFailure assumes that a message came from the dead-letter queue's only source queue if nothing indicates another origin", () => {
   expect(failure({ RequestID: "r-1" }).origin).toBe("emails");
 });
 
@@ -69,7 +72,7 @@ it.each([
   ['{"Principal":{"Service":"events.amazonaws.com"}}', true],
   ['{"Condition":{"ArnEquals":{"aws:SourceArn":"arn:aws-cn:sns:cn-north-1:0:orders"}}}', true],
 ])(
-  "admitsServices decides whether the policy %s admits SNS or EventBridge: %s",
+  "admitsServices reports whether the queue policy %s lets SNS or EventBridge send messages: %s",
   (policy, expected) => {
     expect(admitsServices(policy)).toBe(expected);
   },

@@ -20,7 +20,7 @@ describe("Amazon SQS", () => {
     ["345600", "1209600"],
     ["600", "600"],
   ])(
-    "turns a queue's retention of %s seconds into %s, whatever its other attributes",
+    "changes a queue's retention from %s to %s seconds, even if its other attributes differ from the broker's settings",
     async (before, after) => {
       const { sqs, open } = await startSqs();
       if (before !== undefined)
@@ -51,7 +51,7 @@ describe("Amazon SQS", () => {
     });
   });
 
-  it("long-polls an idle queue with a short visibility timeout, extends it on receipt, and stops immediately", async () => {
+  it("long-polls with a short visibility timeout, extends the timeout once a message arrives, and ends the poll immediately on close", async () => {
     const { open, requests } = await startSqs();
     const broker = open({ leaseMs: 600_000 });
     const subscription = broker.subscribe("t");
@@ -83,7 +83,7 @@ describe("Amazon SQS", () => {
     await broker.publish("t", envelopeOf("a", 1));
   });
 
-  it("reports a lease renewal that failed within a batch, and redelivers the message's subject in order", async () => {
+  it("reports a failed entry in a batch of lease renewals, and redelivers that subject's messages in order", async () => {
     const { answers, open } = await startSqs();
     const reported: unknown[] = [];
     const broker = open({ leaseMs: 1_000, onRefused: (error) => reported.push(error) });

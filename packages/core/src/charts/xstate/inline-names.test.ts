@@ -56,7 +56,7 @@ describe("deploying a build with different minification", () => {
     expect(await next.inspect.effects()).toMatchObject(Array(4).fill({ status: "done" }));
   });
 
-  it("continues instances stored without fingerprints, and warns that it could not compare the functions", async () => {
+  it("keeps running instances whose chart was stored without function fingerprints, and warns that the functions could not be compared", async () => {
     const first = await storedByRelease();
     expect(objections(build(true), first)).toEqual({
       warning: expect.stringContaining("'isSigned'"),
@@ -66,7 +66,7 @@ describe("deploying a build with different minification", () => {
     expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
   });
 
-  it("continues instances of a build whose minifier inlined a function, unless the function has changed", async () => {
+  it("keeps instances running if the minifier inlined a function, unless the function's code changed", async () => {
     const inlined = (field: string) =>
       SOURCE.replace("PAY: { guard: isPaid", `PAY: { guard: ({ event }) => event.${field} >= 100`);
     expect(objections(build(false), await started(build(true, inlined("amount"))))).toEqual({});
@@ -80,7 +80,7 @@ describe("deploying a build with different minification", () => {
     expect(objections(build(false, source), await started(build(true, source)))).toEqual({});
   });
 
-  it("can compare functions once the unminified build has stored fingerprints", async () => {
+  it("raises no warning if the unminified build was redeployed first to store its function fingerprints", async () => {
     expect(objections(build(true), deploy(build(false), await storedByRelease()))).toEqual({});
   });
 

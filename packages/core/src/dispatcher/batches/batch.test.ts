@@ -96,7 +96,7 @@ const delivery = (
   },
 });
 
-describe("a batch", () => {
+describe("runBatch", () => {
   let nowMs = 0;
   let scene: ReturnType<typeof makeScene>;
   beforeEach(() => {
@@ -120,7 +120,7 @@ describe("a batch", () => {
     return { ...small, ...deps, run };
   }
 
-  it("does not read the store for a lane whose instance is cached", async () => {
+  it("does not load an instance from the store if it is cached", async () => {
     await scene.run(delivery("1", "a"));
     expect(scene.asked).toEqual({ loads: 1, inbox: 0, commits: 1 });
     expect(await scene.run(delivery("2", "a"))).toEqual(["processed"]);
@@ -131,7 +131,7 @@ describe("a batch", () => {
     });
   });
 
-  it("is replanned on fresh data when another writer changed an instance [RTY-05]", async () => {
+  it("reloads and recomputes its steps when another writer has changed an instance [RTY-05]", async () => {
     await scene.run(delivery("1", "a"), delivery("2", "b"));
     const moved = scene.instances.get("a");
     if (moved) scene.instances.set("a", { ...moved, revision: 7 });
@@ -144,7 +144,7 @@ describe("a batch", () => {
     expect(scene.instances.get("b")).toMatchObject({ revision: 2 });
   });
 
-  it("detects a redelivery by its conflicting receipt, then reads the inbox first for a minute", async () => {
+  it("detects a redelivery when its receipt conflicts on commit, then checks receipts before committing for the next minute", async () => {
     await scene.run(delivery("1", "a"));
     expect(await scene.run(delivery("1", "a"), delivery("2", "b"))).toEqual([
       "duplicate",
@@ -167,7 +167,7 @@ describe("a batch", () => {
     expect(await scene.run(delivery("9", "a"))).toEqual(["dead_lettered"]);
   });
 
-  it("never dead-letters on the basis of a possibly stale cached instance", async () => {
+  it("reloads a cached instance before dead-lettering an event, because the cache may be stale", async () => {
     await scene.run(delivery("1", "a"));
     const open = scene.instances.get("a");
     if (!open) throw new Error("nothing was written");
@@ -176,7 +176,7 @@ describe("a batch", () => {
     expect(await scene.run(delivery("2", "a"))).toEqual(["processed"]);
   });
 
-  it("returns the items that were committed one by one before a store outage, and holds the rest", async () => {
+  it("reports the items already committed, and holds back the rest, when the store fails while committing items one by one", async () => {
     const { commit } = scene.store;
     let commits = 0;
     scene.store.commit = async (steps) => {

@@ -13,8 +13,8 @@ function slowStore() {
 
 const soon = () => new Promise((resolve) => setImmediate(resolve));
 
-describe("a worker's delivery claim", () => {
-  it("is written one write at a time, and each write lists all deliveries being handled", async () => {
+describe("the record of which deliveries a worker is handling (its claim)", () => {
+  it("is saved by one write at a time, and each write lists all deliveries in progress", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const first = claim.begin(["1"]);
@@ -59,7 +59,7 @@ describe("a worker's delivery claim", () => {
     expect(written).toEqual([["1", "2"]]);
   });
 
-  it("is not written again for deliveries that were already claimed when they were read", async () => {
+  it("is not saved again if the query that read the deliveries already claimed them", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const read = claim.beginRead();
@@ -72,7 +72,7 @@ describe("a worker's delivery claim", () => {
     expect(next.alsoIds).toEqual(["1", "2"]);
   });
 
-  it("is rewritten if another write may have overwritten the read's claim", async () => {
+  it("is saved again if a concurrent write may have overwritten the claim made by the read query", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const read = claim.beginRead();

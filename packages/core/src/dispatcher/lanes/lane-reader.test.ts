@@ -146,7 +146,7 @@ describe("the lane reader", () => {
     expect(rowsRead()).toBeLessThan(2 * 2_000);
   });
 
-  it("finds a row that committed late, and processes it before later rows", async () => {
+  it("picks up a lower-id delivery whose transaction committed late, and processes it before newer deliveries", async () => {
     const rows = new Map([
       [0, [1]],
       [1, [5]],

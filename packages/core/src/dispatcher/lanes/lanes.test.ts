@@ -93,7 +93,7 @@ describe("timers in a lane", () => {
     expect(lanes.takeReady(1, 500)).toEqual([timer("timeout")]);
   });
 
-  it("wait for an earlier timer that is retried in isolation", () => {
+  it("wait for an earlier timer that is suspected of crashing a worker", () => {
     const lanes = createLanes();
     lanes.add(timer("first", { deliveries: 2 }));
     lanes.add(timer("second"));
@@ -101,7 +101,7 @@ describe("timers in a lane", () => {
     expect(lanes.findSuspect(0)).toMatchObject({ timer: { ref: "first" } });
   });
 
-  it("are dropped together with an earlier timer that cannot fire", () => {
+  it("are all dropped from the buffer when an earlier timer of the lane cannot fire", () => {
     const lanes = createLanes();
     lanes.add(timer("first"));
     lanes.add(timer("second"));
@@ -110,7 +110,7 @@ describe("timers in a lane", () => {
     expect([lanes.heldTimers(), lanes.takeReady(1, 0)]).toEqual([0, []]);
   });
 
-  it("keep a later delivery in the store, and the lane polls for it with backoff until the timer fires", () => {
+  it("block later deliveries until they fire, while the lane polls the store with backoff", () => {
     const lanes = createLanes();
     const deliveries = [delivery(1, "a", { waitsForTimer: true }), delivery(2, "a")];
     const read = () => lanes.addPage({ deliveries, isCut: false }, 0);
@@ -162,14 +162,14 @@ describe("lanes", () => {
     expect(ids(lanes.takeReady(10, 100))).toEqual(["1"]);
   });
 
-  it("respect the remaining retry delay of a delivery that was read", () => {
+  it("hold back a delivery read from the store until its remaining retry delay has passed", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a", { dueInMs: 100 })]);
     expect(lanes.takeReady(10, 99)).toEqual([]);
     expect(ids(lanes.takeReady(10, 100))).toEqual(["1"]);
   });
 
-  it("let timers and results overtake a delayed delivery, unless they are delayed too", () => {
+  it("let timers and call results overtake a delivery that is waiting to be retried, unless they are also waiting", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a")]);
     lanes.putBack(takeOne(lanes), 1_000);
@@ -202,7 +202,7 @@ describe("lanes", () => {
       expect(subjectsOf(lanes.refillable(0))).toEqual(["a"]);
     });
 
-    it("are refilled by reads of only those lanes, until the backlog is empty", () => {
+    it("are refilled by lane-specific reads until the backlog is empty", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       const done = doNext(lanes, 50);
@@ -216,7 +216,7 @@ describe("lanes", () => {
       expect(done).toEqual(idsFrom(1, 130).map(String));
     });
 
-    it("remain marked as having a backlog if the refill page reached its limit", () => {
+    it("remain marked as having a backlog if a refill read hit its row limit", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       doNext(lanes, 50);
@@ -226,7 +226,7 @@ describe("lanes", () => {
     });
   });
 
-  it("reread a lane in order when one of its deliveries was settled elsewhere", () => {
+  it("drop and reread a lane's buffered deliveries when one of them was already completed elsewhere", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a"), delivery(2, "a"), delivery(3, "b")]);
     const [first] = lanes.takeReady(1, 0);
@@ -240,7 +240,7 @@ describe("lanes", () => {
     expect(doNext(lanes, 9)).toEqual(["3", "2", "4"]);
   });
 
-  it("delay rereading a lane that this worker cannot run", () => {
+  it("wait for the given delay before rereading a lane whose work this worker cannot run", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a"), delivery(2, "b")]);
     const [first] = lanes.takeReady(1, 0);
@@ -253,7 +253,7 @@ describe("lanes", () => {
     expect(subjectsOf(lanes.refillable(5_000))).toEqual(["a"]);
   });
 
-  it("skip a suspected poison delivery, and those behind it, until it is taken explicitly", () => {
+  it("skip a suspected poison delivery and the deliveries queued after it until the suspect is taken explicitly", () => {
     const lanes = createLanes();
     const suspect = delivery(1, "a", { deliveries: 2, attempts: 1 });
     readPage(lanes, [suspect, delivery(2, "a"), delivery(3, "b", { deliveries: 1, attempts: 1 })]);
@@ -286,7 +286,7 @@ describe("lanes", () => {
     expect(lanes.findSuspect(9)).toBeUndefined();
   });
 
-  it("drop a lost shard's queued deliveries, but keep those in flight", () => {
+  it("drop the queued deliveries of a shard that the worker no longer owns, but keep those in flight", () => {
     const lanes = createLanes();
     const lost = { fence: { shard: 7, token: "1" } };
     const kept = { fence: { shard: 8, token: "1" } };

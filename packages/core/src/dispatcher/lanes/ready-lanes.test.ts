@@ -27,8 +27,8 @@ function laneDue(subject: string, notBeforeMs: number): Lane {
 
 const subjectsOf = (lanes: Iterable<Lane>) => [...lanes].map(({ name }) => name.subject);
 
-describe("ready lanes", () => {
-  it("become due at their time, regardless of insertion order", () => {
+describe("the queue of ready lanes", () => {
+  it("returns lanes once they are due, regardless of insertion order", () => {
     const ready = createReadyLanes();
     for (const [subject, dueMs] of [
       ["late", 30],
@@ -44,7 +44,7 @@ describe("ready lanes", () => {
     expect(ready.nextDueMs(10)).toBe(30);
   });
 
-  it("recompute the next due time when the earliest lane is removed", () => {
+  it("recomputes the next due time when the earliest lane is removed", () => {
     const ready = createReadyLanes();
     const soon = laneDue("soon", 10);
     ready.put(soon);
@@ -56,7 +56,7 @@ describe("ready lanes", () => {
     expect(ready.nextDueMs(30)).toBeUndefined();
   });
 
-  it("wait again when their work is postponed", () => {
+  it("stops returning a due lane when its work is postponed", () => {
     const ready = createReadyLanes();
     const lane = laneDue("a", 0);
     ready.put(lane);

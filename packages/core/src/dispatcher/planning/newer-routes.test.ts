@@ -15,7 +15,7 @@ function deliveryOn(topic: string): PreparedWork {
   return { work, decoded: { kind: "decoded", envelope } } as PreparedWork;
 }
 
-describe("routes of a newer revision", () => {
+describe("routes added by a newer deployment", () => {
   it("are looked up in the store for a delivery with an unknown route, but not for an event that a client sent directly", async () => {
     const route = { topic: "orders", type: "placed", sink: "order", kind: "queue", event: null };
     const listSubscriptions = vi.fn(async () => [route]);

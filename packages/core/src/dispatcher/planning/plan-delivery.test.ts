@@ -109,7 +109,7 @@ describe("planDelivery", () => {
     expect(result.step?.context).toEqual({ seen: [1] });
   });
 
-  it("treats a redelivery as a duplicate and only settles it, even after the instance has finished [INB-05]", () => {
+  it("treats a redelivery as a duplicate and only marks the delivery as done, even after the instance has finished [INB-05]", () => {
     const closing = encodeEnvelope(envelope("xsm.counter.CLOSE"));
     const instance = instanceAfter(plan(closing));
     const receipt = { fingerprint: fingerprintOf({ type: "CLOSE", payload: { n: 1 } }) };
@@ -166,7 +166,7 @@ describe("planDelivery", () => {
     expect(unknown).toMatchObject({ outcome: "dead_lettered", reason: "unknown_event" });
   });
 
-  it("retries a failing step with backoff, then dead-letters it with its details, masked and sealed", () => {
+  it("retries a failing step with backoff, then dead-letters it with secrets masked and the original payload encrypted", () => {
     const text = encodeEnvelope(
       envelope("xsm.counter.BREAK", { n: 1, card: "4111 1111 1111 1111" }),
     );
@@ -191,7 +191,7 @@ describe("planDelivery", () => {
     expect(JSON.stringify({ ...letter, sealed: undefined })).not.toContain("4111");
   });
 
-  it("writes only the settlement of a failed step", () => {
+  it("writes only the retry of the delivery when a step fails, and no instance, receipt or events", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.BREAK")));
     expect(result.commit).toMatchObject({ events: [], effects: [], timers: [], deadLetters: [] });
     expect(result.commit?.instance).toBeUndefined();
@@ -208,7 +208,7 @@ describe("planDelivery", () => {
   });
 });
 
-describe("a route that validates", () => {
+describe("a route with schema validation", () => {
   const number = { type: "object", required: ["n"], properties: { n: { type: "number" } } };
   const strict = testPlanEnvironment([counter], "test", {
     routes: [{ topic: "in", type: "xsm.counter.ADD", machine: "counter", validate: true }],

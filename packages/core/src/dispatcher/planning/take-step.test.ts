@@ -26,7 +26,7 @@ const machine = compileChart(
 );
 
 describe("takeStep", () => {
-  it("joins the start and the first event, omitting calls and timers that the event already cancelled", () => {
+  it("combines a new instance's start and first event into one step, omitting the calls and timers that the event cancels", () => {
     const step = takeStep(machine, undefined, { type: "GO" });
 
     expect(step.states).toEqual(["busy"]);
@@ -37,7 +37,7 @@ describe("takeStep", () => {
     expect(step.entered).toContain("idle");
   });
 
-  it("gives each side effect a unique ref when the start and the first event are joined", () => {
+  it("gives each side effect a unique ref when a new instance's start and first event are combined into one step", () => {
     const step = takeStep(machine, undefined, { type: "GO" });
     const refs = step.effects.filter(({ kind }) => kind === "action").map(({ ref }) => ref);
     expect(refs).toEqual(["note#0", "note#1", "note#2"]);
