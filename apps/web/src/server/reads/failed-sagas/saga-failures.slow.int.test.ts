@@ -201,7 +201,7 @@ describe("failed sagas", () => {
     expect(await groups()).toEqual(before);
   });
 
-  it("get a new time budget when restarted, and only the canary is charged again during the outage", async () => {
+  it("get a fresh time budget when restarted, and a bulk restart stops after its trial batch (canary) fails again", async () => {
     await database.pool.query(`
       UPDATE sagascope.instance SET started_at = started_at - interval '1 day';
       UPDATE sagascope.machine_version SET time_budget_ms = 3600000`);
@@ -270,7 +270,7 @@ describe("failed sagas", () => {
     await grouped(OUTAGE.length + 2);
   });
 
-  it("are restarted as a group and each charged once, except for a saga whose outcome is unknown", async () => {
+  it("are each restarted only once by two concurrent bulk restarts, which refuse a saga whose outcome is unknown", async () => {
     const filter = await outageFilter();
     world.isCarrierDown = false;
     const [first, second] = [await selectOutage(), await selectOutage()];
