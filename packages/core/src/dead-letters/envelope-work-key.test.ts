@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { envelopeWorkKey } from "./envelope-work-key.ts";
 
-describe("envelopeWorkKey, which identifies an envelope's dead letter,", () => {
+describe("envelopeWorkKey (the key of an envelope's dead letter)", () => {
   it("combines the envelope's id and source, because another source may use the same id", () => {
     const one = envelopeWorkKey({ id: "1", source: "/orders" });
     expect(envelopeWorkKey({ id: "1", source: "/orders" })).toBe(one);

@@ -20,7 +20,7 @@ describe("Amazon SQS", () => {
     ["345600", "1209600"],
     ["600", "600"],
   ])(
-    "changes a queue's retention from %s to %s seconds, even if its other attributes differ from the broker's settings",
+    "raises only a missing or default queue retention to 14 days (before: %s s, after: %s s)",
     async (before, after) => {
       const { sqs, open } = await startSqs();
       if (before !== undefined)
