@@ -6,11 +6,11 @@ const ROOT = path.join(import.meta.dirname, "..");
 const GENERATED = /^(\..*|node_modules|dist|coverage|test-results|playwright-report)$/;
 const PAGES = pagesIn(".");
 
-it.each(PAGES)("links and anchors resolve: %s", (page) => {
+it.each(PAGES)("all links and anchors in %s resolve", (page) => {
   expect(brokenLinks(page, read(page))).toEqual([]);
 });
 
-it("a page in the npm package links only to files in the package", () => {
+it("Markdown pages shipped in the npm package link only to files in the package", () => {
   const shipped = ["README.md", "LICENSE", ...JSON.parse(read("package.json")).files].map(
     (pattern) => new RegExp(`^${pattern.replaceAll(".", "\\.").replaceAll("*", "[^/]*")}(/|$)`),
   );

@@ -29,7 +29,7 @@ beforeAll(() => {
 afterAll(() => rmSync(dir, { recursive: true }));
 
 describe("the bill of materials", () => {
-  it("is CycloneDX, and the script prints its component count", () => {
+  it("is in CycloneDX format, and the script that writes it prints the number of components", () => {
     expect(bill).toMatchObject({
       bomFormat: "CycloneDX",
       metadata: { component: { type: "application" } },

@@ -10,7 +10,7 @@ describe("makePrisma", () => {
   });
   afterAll(() => database.drop());
 
-  it("reads and writes the schema sagascope through the caller's pool, which stays open", async () => {
+  it("uses the caller's pool to access the sagascope schema, and leaves the pool open on disconnect", async () => {
     const prisma = makePrisma(database.pool);
     await prisma.topic.create({ data: { name: "commands", project: "fulfilment" } });
     await prisma.$disconnect();

@@ -35,7 +35,7 @@ describe("migrate", () => {
     expect(applied.flat()).toEqual(["1_boxes"]);
   });
 
-  it("applies a migration atomically, and names the one that fails", async () => {
+  it("rolls back a failing migration completely, and names it in the error", async () => {
     await writeMigration("2_broken", "CREATE TABLE sagascope.half (id int); SELECT nonsense");
 
     await expect(migrate(database.url, dir)).rejects.toThrow(

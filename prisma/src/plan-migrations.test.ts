@@ -9,7 +9,7 @@ const applied = (name: string) => ({
 });
 
 describe("planMigrations", () => {
-  it("returns every file for a new database", () => {
+  it("returns every migration file for a new database", () => {
     expect(planMigrations([file("1"), file("2")], [])).toEqual([file("1"), file("2")]);
   });
 

@@ -77,7 +77,7 @@ describe("publishing inside prisma.$transaction", () => {
   });
 });
 
-it("the client accepts a Prisma transaction directly, and rejects the root Prisma client", async () => {
+it("the Sagascope client accepts a Prisma transaction as its transaction option, but not the root Prisma client", async () => {
   const order = sagaBuilder("order")
     .step("pay", { invoke: async () => 1 })
     .machine();

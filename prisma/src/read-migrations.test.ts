@@ -10,7 +10,7 @@ const LF = "SELECT 1;\nSELECT 2;\n";
 const CRLF = "SELECT 1;\r\nSELECT 2;\r\n";
 
 it.each([LF, CRLF])(
-  "a migration file %j matches a recorded checksum of either line ending, but not the checksum of different SQL",
+  "a migration file's checksum check ignores LF and CRLF differences but detects changed SQL (file content %j)",
   async (text) => {
     const folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-migrations-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));

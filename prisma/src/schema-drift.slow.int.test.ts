@@ -42,7 +42,7 @@ describe("schema.prisma", () => {
     ],
     ["an index is gone", "DROP INDEX sagascope.timer_due_idx", /CREATE INDEX "timer_due_idx"/],
     ["a type differs", "ALTER TABLE sagascope.worker ALTER pid TYPE bigint", /"pid" SET DATA TYPE/],
-  ])("differs from a database where %s", async (_case, change, expected) => {
+  ])("is reported as different by prisma migrate diff when %s", async (_case, change, expected) => {
     await database.pool.query(change);
 
     expect(await diff(database.url)).toMatch(expected);

@@ -63,7 +63,7 @@ it("the console and the CLI import exports tagged @internal or @deprecated only 
   expect(imports.filter(({ imported }) => internals.includes(imported))).toEqual([]);
 });
 
-it("the package's type declarations keep released exports tagged @internal or @deprecated, with their tags", () => {
+it("the built type declarations still include released exports that are tagged @internal or @deprecated, and keep the tags", () => {
   const dist = mkdtempSync(path.join(os.tmpdir(), "sagascope-declarations-"));
   onTestFinished(() => rmSync(dist, { recursive: true }));
   const marks = {

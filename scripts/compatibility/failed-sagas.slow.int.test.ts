@@ -4,7 +4,7 @@ import { groupFailures } from "../../packages/core/src/stores/postgres/saga-fail
 import { migrate } from "../../prisma/src/migrate.ts";
 import { restoreDatabase, runCommand } from "./released-database.ts";
 
-it("the CLI groups and diagnoses a saga that failed before the upgrade", async () => {
+it("the CLI lists and diagnoses a saga failure that an older Sagascope version recorded", async () => {
   const database = await restoreDatabase("format-2");
   try {
     // The release's database has no fully compensated saga, so finish the compensating one here.

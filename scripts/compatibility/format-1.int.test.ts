@@ -38,12 +38,12 @@ const snapshotOf = async (subject: string) =>
 
 const cli = (...argv: string[]) => runCommand(database, argv);
 
-describe("a database in format 1", () => {
+describe("a database written by an older Sagascope version (format 1)", () => {
   it("migrates to the current schema with every stored value unchanged", async () => {
     await expectLosslessMigration(database);
   });
 
-  it("finishes the running saga under the stored idempotency key, repeating no finished step", async () => {
+  it("has its running saga finished with the stored idempotency key, without repeating a finished step", async () => {
     worker = startWorker(
       database.url,
       "",
@@ -60,7 +60,7 @@ describe("a database in format 1", () => {
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(3);
   });
 
-  it("stores no new AsyncAPI revision, and generates documents identical to the stored ones", async () => {
+  it("gets no new AsyncAPI revision, because the regenerated documents match the stored ones", async () => {
     const stored = await rows("SELECT name, document FROM sagascope.asyncapi_document ORDER BY id");
     expect(stored.map(({ name }) => name)).toEqual(["loan", "ledger", "reminder", "loans"]);
     const generated = [
@@ -73,12 +73,12 @@ describe("a database in format 1", () => {
     }
   });
 
-  it("fires the timer that is due and keeps the one that is not", async () => {
+  it("has its due timer fired and its future timer kept", async () => {
     await expect.poll(() => snapshotOf("reminder-1"), SOON).toMatchObject({ value: "sent" });
     expect(await rows("SELECT subject FROM sagascope.timer")).toEqual([{ subject: "reminder-2" }]);
   });
 
-  it("delivers the pending event, recognises a redelivery, and continues the feed", async () => {
+  it("has its pending event delivered, a redelivery ignored, and its feed resumed", async () => {
     await publish(database.pool, "commands", "book", "account-1", { amount: 10 }, { id: "e-1" });
     await eventually(
       "an empty backlog",
@@ -90,7 +90,7 @@ describe("a database in format 1", () => {
       .toEqual([{ position: "8" }]);
   });
 
-  it("replays the sealed original of its dead letter, and extends the audit chain", async () => {
+  it("has its dead letter replayed from the encrypted original payload, and its audit chain stays valid", async () => {
     expect(await cli("audit", "verify")).toEqual({ rows: 4, intact: true });
     const { dead_letters: letters } = await cli("dlq", "list");
     expect(letters).toHaveLength(1);
@@ -103,7 +103,7 @@ describe("a database in format 1", () => {
     expect(await cli("audit", "verify")).toEqual({ rows: 6, intact: true });
   });
 
-  it("signs its user in with the same password and role", async () => {
+  it("lets an existing user sign in with the same password and role", async () => {
     vi.stubEnv("DATABASE_URL", database.url);
     vi.stubEnv("PORT", "3999");
     vi.stubEnv("BETTER_AUTH_SECRET", "a secret of a test that is long enough");

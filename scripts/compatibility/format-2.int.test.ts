@@ -62,12 +62,12 @@ function callsOf(subject: string, file: string | URL = ledger): string[] {
 const lastCallOfRelease = (subject: string) => callsOf(subject, OLD_LEDGER).at(-1);
 
 // Calls that the release had not yet made must get the same idempotency keys that the release would have given them.
-describe("a database in format 2", () => {
-  it("migrates to the current schema with every stored value unchanged", async () => {
+describe("after upgrading a database written by an older Sagascope version (format 2)", () => {
+  it("the migration leaves every stored value unchanged", async () => {
     await expectLosslessMigration(database);
   });
 
-  it("has stored charts with the same structure hashes as the charts that the current code builds", async () => {
+  it("the stored charts have the same structure hashes as the charts that the current code builds", async () => {
     const built = project.machines
       .flatMap((machine) => [machine, ...(machine.previous ?? [])])
       .map(({ chart }) => parseChart(chart))
@@ -78,7 +78,7 @@ describe("a database in format 2", () => {
     expect(built.toSorted()).toEqual(stored.map(({ text }) => text).toSorted());
   });
 
-  it("passes the deploy check for an outdated chart version only with the code that was current at the upgrade", async () => {
+  it("the deploy check accepts instances of an old chart version only with the code that was current at the upgrade", async () => {
     const inUse = await listVersionsInUse(fromPgPool(database.pool), "travel");
     const verdictWith = (version: string) => {
       const rental = sagaBuilder("rental", { version })
@@ -93,7 +93,7 @@ describe("a database in format 2", () => {
     expect(checkDeploy(project, inUse).filter((one) => one.problem ?? one.risk)).toEqual([]);
   });
 
-  it("reports an instance whose code is missing, and finishes it once that version's code is deployed", async () => {
+  it("an instance whose version's code is missing is reported, and finishes once that code is deployed", async () => {
     await expect(client.result("rental", "held", { timeoutMs: 1 })).rejects.toThrow(
       "'inspect' is not in logic.services",
     );
@@ -108,7 +108,7 @@ describe("a database in format 2", () => {
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(6);
   });
 
-  it("repeats a saga's interrupted call under its idempotency key, and repeats no finished step", async () => {
+  it("a saga repeats its interrupted service call with the same idempotency key, and repeats no finished step", async () => {
     expect(await resultOf("order", "calling")).toMatchObject({
       reserve: "reserve before the upgrade",
       charge: "charge after the upgrade",
@@ -120,7 +120,7 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("resumes a saga between two attempts of a step, with the idempotency key that the earlier release would have used", async () => {
+  it("a saga that was between two attempts of a step resumes with the idempotency key that the older version would have used", async () => {
     await resultOf("order", "retrying");
     expect(callsOf("retrying")).toEqual([
       "charge order/retrying/charge/4",
@@ -129,7 +129,7 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("continues a service policy's retries under the same idempotency key", async () => {
+  it("a service call that was being retried keeps its idempotency key", async () => {
     await resultOf("order", "policy-retrying");
     expect(callsOf("policy-retrying")).toEqual([
       lastCallOfRelease("policy-retrying"),
@@ -137,7 +137,7 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("gives a waiting saga the event that arrived early", async () => {
+  it("a waiting saga still receives an event that arrived early, before the upgrade", async () => {
     await client.send("trip", "waiting", { type: "APPROVE", by: "late" });
     expect(await resultOf("trip", "waiting")).toMatchObject({
       approval: { by: "late" },
@@ -149,7 +149,7 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("repeats only the unfinished branch of a parallel stage, under its idempotency key", async () => {
+  it("a parallel stage repeats only its unfinished branch, with the same idempotency key", async () => {
     expect(await resultOf("trip", "parallel")).toMatchObject({
       flight: "flight before the upgrade",
       hotel: "hotel after the upgrade",
@@ -157,7 +157,7 @@ describe("a database in format 2", () => {
     expect(callsOf("parallel")).toEqual([lastCallOfRelease("parallel")]);
   });
 
-  it("finishes a compensation under its idempotency key, then compensates the step before", async () => {
+  it("a saga finishes its interrupted compensation with the same idempotency key, then compensates the previous step", async () => {
     await expect(resultOf("order", "compensating")).rejects.toMatchObject({ reason: "failed" });
     expect(callsOf("compensating")).toEqual([
       lastCallOfRelease("compensating"),
@@ -165,7 +165,7 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("continues an XState actor tree with its children's state and its dates and bigints", async () => {
+  it("an XState machine resumes with its child actors' state, dates and bigints intact", async () => {
     await expect
       .poll(() => client.get("kitchen", "kitchen-1"), SOON)
       .toMatchObject({ value: "served" });
@@ -179,7 +179,7 @@ describe("a database in format 2", () => {
     expect(callsOf("kitchen-1")).toEqual([lastCallOfRelease("kitchen-1")]);
   });
 
-  it("applies deferred events in order, and restores patched history before and after them", async () => {
+  it("deferred events are applied in order, and history stored as patches stays readable", async () => {
     expect(await rows("SELECT 1 FROM sagascope.history WHERE patch_depth > 0")).toHaveLength(5);
     await client.send("cart", "cart-1", { type: "unlock" });
     await expect
@@ -192,7 +192,7 @@ describe("a database in format 2", () => {
     expect([...items.slice(0, 6), items.at(-1)]).toEqual(["", "a", "ab", "ab", "ab", "ab", "abcd"]);
   });
 
-  it("replays the imported dead letter byte for byte, and contains no other dead letter", async () => {
+  it("the one imported dead letter is replayed byte for byte, and no other dead letter exists", async () => {
     const { dead_letters: letters } = await cli("dlq", "list");
     expect(letters).toHaveLength(1);
     await cli("dlq", "replay", letters[0].id, "--no-dry-run", "--yes", "--reason", "new card");

@@ -12,7 +12,7 @@ it.each([
   ["format-1", first],
   ["format-2", second],
 ])(
-  "a preview reproduces the history in %s with that release's project",
+  "a deploy preview reproduces every step that an older Sagascope version recorded (%s)",
   async (format, project) => {
     const database = await restoreDatabase(format);
     onTestFinished(() => database.drop());

@@ -39,7 +39,7 @@ const CURRENT = {
 };
 
 it.each([...new Set(RELEASED.map((line) => line.split(" ")[0]))])(
-  "every released %s still exists",
+  "no %s from a published Sagascope version has been removed",
   (kind) => {
     const current = new Set(CURRENT[kind]());
     expect(released(kind).filter((name) => !current.has(name))).toEqual([]);

@@ -8,7 +8,7 @@ it("findSamples returns TypeScript samples with their line numbers, and no other
   expect(findSamples(page)).toEqual([{ code: "run();\n", line: 6 }]);
 });
 
-it("findSamples wraps a project fragment after its imports, without changing its line numbers", () => {
+it("findSamples wraps a sample that shows only project options in defineProject(), without changing its line numbers", () => {
   const [{ code }] = findSamples(fenced("ts", 'import { a } from "b";\n\ntopics: [a],'));
   expect(code.split("\n")).toEqual([
     'import { a } from "b";',

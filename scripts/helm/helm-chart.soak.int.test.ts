@@ -135,17 +135,17 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
       "image=shop:1,secretName=shop,worker.autoscaling.enabled=true,worker.autoscaling.maxReplicas=65",
       "at most 64",
     ],
-  ])("rejects the values %s", async (values, message) => {
+  ])("refuses to render with the missing or invalid values %s", async (values, message) => {
     await expect(api.helm("template", CHART, "--set", values)).rejects.toThrow(message);
   });
 
-  it("migrates before it creates any deployment", async () => {
+  it("runs the database migration before it creates any deployment", async () => {
     expect(await release("shop:1", "env.SAGASCOPE_PROXIES=1")).toEqual([]);
     expect((await database.pool.query("SELECT FROM sagascope.instance")).rowCount).toBe(0);
     expect((await list<Workload>(DEPLOYMENTS)).map(({ spec }) => spec.replicas)).toEqual([2, 2]);
   });
 
-  it("selects each component's own pods for its disruption budget, and only consoles for the service", async () => {
+  it("points each disruption budget at its own component's pods, and the service at the console pods only", async () => {
     for (const name of ["console", "worker"]) {
       const { labels } = (await deployment(name)).spec.template.metadata;
       const budget = `/apis/policy/v1/namespaces/shop/poddisruptionbudgets/shop-${name}`;
@@ -166,7 +166,7 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
     expect(await list(DEPLOYMENTS)).toEqual(before);
   });
 
-  it("upgrades to workers that scale on the backlog", async () => {
+  it("adds an autoscaler based on the delivery backlog when an upgrade enables worker autoscaling", async () => {
     await release(
       "shop:3",
       "worker.autoscaling.enabled=true",

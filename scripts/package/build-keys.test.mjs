@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dist, { recursive: true }));
 
-it("removeBuildKeys leaves no generated key in the package", () => {
+it("removeBuildKeys removes the secret keys that the Next.js build generated from the package", () => {
   removeBuildKeys(dist);
   expect(existsSync(file("preview-props.json"))).toBe(false);
   expect(readFileSync(file("server-reference-manifest.json"), "utf8")).toBe('{"encryptionKey":""}');
@@ -28,7 +28,7 @@ it("removeBuildKeys fails if the build put a key in an unexpected file", () => {
   expect(() => removeBuildKeys(dist)).toThrow("chunk.js contains a key");
 });
 
-it("installOwnKeys gives Next.js new keys at each start", () => {
+it("installOwnKeys generates new secret keys for Next.js at each start", () => {
   const program = `
     import { installOwnKeys } from "./apps/web/serve/own-keys.mjs";
     import { loadManifest } from "next/dist/server/load-manifest.external.js";

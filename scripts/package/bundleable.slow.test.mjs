@@ -102,7 +102,7 @@ it.each([
   ]);
 });
 
-it("loads heavy dependencies when they are first used, synchronously", async () => {
+it("importing sagascope does not load ajv, croner or pg, and first use loads them synchronously", async () => {
   const program = `
     const { createClient, defineProject, sagaBuilder } = require("sagascope");
     const loaded = () => ["ajv", "croner", "pg"].filter((name) => Object.keys(require.cache).some((file) => file.split(/[\\\\/]/).includes(name)));
@@ -147,7 +147,7 @@ describe("sagascope/client", () => {
     );
   });
 
-  it("stops waiting when its signal aborts or the client closes", async () => {
+  it("stops waiting for a result when its signal aborts or the client is closed", async () => {
     const aborted = `const controller = new AbortController();
       const waiting = client.result("order", "silent", { signal: controller.signal });
       controller.abort("enough"); waiting`;
@@ -157,11 +157,11 @@ describe("sagascope/client", () => {
     ).rejects.toMatchObject({ code: "CLIENT_REQUEST_FAILED" });
   });
 
-  it("does not follow a redirect with its token", async () => {
+  it("does not follow HTTP redirects, so its token is not sent elsewhere", async () => {
     await expect(onEdge('client.start("order", "moved")')).rejects.toMatchObject({ status: 307 });
   });
 
-  it("names the correct entry point when given a database URL", () => {
+  it("throws an error that points to sagascope/client/postgres when given a database URL", () => {
     expect(() => onEdge('sagascope.createClient({ databaseUrl: "postgres://db" })')).toThrow(
       "sagascope/client/postgres",
     );

@@ -6,7 +6,7 @@ import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs
 
 const [root, core, worker] = [".", "packages/core", "apps/worker"].map(readManifest);
 
-it("the package depends on what the engine and the CLI depend on", () => {
+it("the published package declares the same dependencies as the engine and CLI workspaces", () => {
   const needed = Object.entries({ ...core.dependencies, ...worker.dependencies }).filter(
     ([name]) => !name.startsWith("@sagascope/") && !VENDORED.includes(name),
   );
@@ -18,7 +18,7 @@ it("the package depends on what the engine and the CLI depend on", () => {
   expect(root.peerDependenciesMeta).toEqual(core.peerDependenciesMeta);
 });
 
-it("every workspace and the changelog's top section have the package's version", () => {
+it("every workspace and the changelog's top section have the same version as the published package", () => {
   const versions = root.workspaces.map((folder) => readManifest(folder).version);
   expect(new Set(versions)).toEqual(new Set([root.version]));
   expect(/^## (\S+)/m.exec(readFileSync(fromRoot("CHANGELOG.md"), "utf8"))[1]).toBe(root.version);

@@ -24,7 +24,7 @@ function noticeOf(manifest) {
 }
 
 describe("third-party notices", () => {
-  it("cover bundled packages and copied packages that the console does not depend on, as does the bill of materials", () => {
+  it("list the same bundled and copied packages as the bill of materials, even those that the console does not depend on", () => {
     for (const name of ["denque", "@ioredis/commands"])
       mkdirSync(path.join(dist, "console/node_modules", name), { recursive: true });
     describeContents(dist);
@@ -47,7 +47,7 @@ describe("third-party notices", () => {
     expect(bill).not.toContain(path.resolve(ROOT));
   });
 
-  it("use the SPDX text, with the author, for a package without a licence file", () => {
+  it("use the standard SPDX licence text and the author's name for a package without a licence file", () => {
     expect(noticeOf({ license: "MIT", author: "Ada <ada@example.test>" })).toMatch(
       /Copyright \(c\) Ada\n\nPermission is hereby granted/,
     );
@@ -57,7 +57,10 @@ describe("third-party notices", () => {
     [{}, "left has no licence file"],
     [{ license: "SEE LICENSE IN terms.txt" }, "left has no licence file"],
     [{ license: "EPL-2.0" }, "requires a source address"],
-  ])("fail the build for a package with %j", (manifest, problem) => {
-    expect(() => noticeOf(manifest)).toThrow(problem);
-  });
+  ])(
+    "fail the build if a package's licence terms cannot be met (manifest %j)",
+    (manifest, problem) => {
+      expect(() => noticeOf(manifest)).toThrow(problem);
+    },
+  );
 });

@@ -10,7 +10,7 @@ import {
 } from "./count-results.mjs";
 
 describe("countVitest", () => {
-  it("counts tests, and a file that could not be loaded as one failure", () => {
+  it("counts test results, and counts a test file that failed to load as one failure", () => {
     const report = {
       numPassedTests: 7,
       numFailedTests: 1,
@@ -27,7 +27,7 @@ describe("countVitest", () => {
 });
 
 describe("listVitestFailures", () => {
-  it("names each failed test with the first line of its error, and a file that could not be loaded", () => {
+  it("lists each failed test and each file that failed to load, with the first line of its error", () => {
     const failed = { status: "failed", fullName: "adds up", failureMessages: ["Error: 3\n  at x"] };
     const report = {
       testResults: [
@@ -44,7 +44,7 @@ describe("listVitestFailures", () => {
 });
 
 describe("listPlaywrightFailures", () => {
-  it("names each failed test at any depth, and errors outside tests", () => {
+  it("lists failed tests from nested suites, and errors that occurred outside any test", () => {
     const spec = (title, status) => ({
       title,
       file: "a.spec.ts",
@@ -92,7 +92,7 @@ describe("listVitestSkips", () => {
 });
 
 describe("listPlaywrightSkips", () => {
-  it("names each test that is counted as skipped, at any depth and for each browser", () => {
+  it("lists each skipped test once per browser, including those in nested suites", () => {
     const spec = (title, ...statuses) => ({
       title,
       file: "a.spec.ts",
@@ -121,7 +121,7 @@ describe("countPlaywright", () => {
 });
 
 describe("addTotals", () => {
-  it("sums each count", () => {
+  it("adds up the passed, failed and skipped counts", () => {
     const one = { passed: 1, failed: 2, skipped: 3 };
     expect(addTotals(one, one)).toEqual({ passed: 2, failed: 4, skipped: 6 });
   });

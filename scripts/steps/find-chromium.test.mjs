@@ -29,7 +29,7 @@ describe("findChromium", () => {
 describe("findInstallCommands", () => {
   const debian = 'NAME="Debian GNU/Linux"\nID=debian\n';
 
-  it("installs only on Debian as root", () => {
+  it("returns Chromium install commands only for the root user on Debian", () => {
     expect(findInstallCommands({ uid: 0, osRelease: debian })).toHaveLength(2);
     expect(findInstallCommands({ uid: 1000, osRelease: debian })).toBeUndefined();
     expect(findInstallCommands({ uid: 0, osRelease: "ID=ubuntu\nID_LIKE=debian" })).toBeUndefined();

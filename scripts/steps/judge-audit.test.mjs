@@ -11,14 +11,14 @@ const report = (severity) => ({
 });
 
 describe("judgeAudit", () => {
-  it("lists each high or critical finding once", () => {
+  it("lists each high or critical npm audit finding once", () => {
     const { unargued } = judgeAudit(report("high"), [], "2026-01-01");
     expect(unargued).toEqual([{ package: "left", title: "Bad", url: URL, severity: "high" }]);
     expect(judgeAudit(report("critical"), [], "2026-01-01").unargued).toHaveLength(1);
     expect(judgeAudit(report("moderate"), [], "2026-01-01").unargued).toEqual([]);
   });
 
-  it("honours an exception that has a reason, until it expires", () => {
+  it("ignores a finding only while it has an unexpired exception with a reason", () => {
     const exception = { url: URL, why: "never called", until: "2026-06-30" };
     expect(judgeAudit(report("high"), [exception], "2026-06-30").unargued).toEqual([]);
     expect(judgeAudit(report("high"), [exception], "2026-07-01").unargued).toHaveLength(1);
@@ -27,7 +27,7 @@ describe("judgeAudit", () => {
     ).toHaveLength(1);
   });
 
-  it("lists unused exceptions", () => {
+  it("lists exceptions that no longer match any finding", () => {
     const exception = { url: "https://gone", why: "x", until: "2027-01-01" };
     expect(judgeAudit(report("high"), [exception], "2026-01-01").stale).toEqual([exception]);
   });

@@ -29,7 +29,7 @@ function manifestsBelow(folder) {
   return [...own, ...below];
 }
 
-describe("dependencies", () => {
+describe("npm dependencies", () => {
   it.each(folders)("are pinned to exact versions in %s", (folder) => {
     const manifest = read(path.join(fromRoot(folder), "package.json"));
     const loose = KINDS.flatMap((kind) =>
@@ -38,7 +38,7 @@ describe("dependencies", () => {
     expect(loose).toEqual([]);
   });
 
-  it("are checked for every package.json in the repository", () => {
+  it("have their pinning checked in every package.json of the repository", () => {
     const kept = manifestsBelow(".");
     expect(kept.sort()).toEqual([...folders].sort());
   });
@@ -56,7 +56,7 @@ describe("dependencies", () => {
   });
 
   it.each([".", ...standalone])(
-    "all come from the registry with a checksum, in the lock file of %s",
+    "each have an integrity checksum in the lock file of %s",
     (folder) => {
       const { packages } = read(path.join(fromRoot(folder), "package-lock.json"));
       const unsure = Object.entries(packages).filter(

@@ -17,7 +17,7 @@ function failingOutbox() {
 describe.each([2, 25])("a RetryPolicy with %i attempts", (maxAttempts) => {
   const retry = new RetryPolicy({ maxAttempts, baseMs: 0 });
 
-  it("decides when a relay dead-letters a message", async () => {
+  it("makes a relay dead-letter a failing message after exactly that many attempts", async () => {
     const { outbox, calls, fail } = failingOutbox();
     const relay = createOutboxRelay({ storage: outbox.storage, publish: fail, retry });
     for (let round = 0; round <= maxAttempts; round += 1) await relay.runOnce();
@@ -25,7 +25,7 @@ describe.each([2, 25])("a RetryPolicy with %i attempts", (maxAttempts) => {
     expect(outbox.letters()).toMatchObject([{ reason: "max_attempts" }]);
   });
 
-  it("decides when a queue dead-letters a message", async () => {
+  it("makes a queue dead-letter a failing message after exactly that many attempts", async () => {
     const { outbox, calls, fail } = failingOutbox();
     const queue = createOutboxQueue({ storage: outbox.storage });
     queue.subscribe(["orders"], fail, { retry });
@@ -35,7 +35,7 @@ describe.each([2, 25])("a RetryPolicy with %i attempts", (maxAttempts) => {
   });
 });
 
-it("rejects plain options in place of a RetryPolicy", () => {
+it("createOutboxRelay rejects a plain object in place of a RetryPolicy", () => {
   const { outbox, fail } = failingOutbox();
   const retry = { maxAttempts: 3 } as RetryPolicy;
   expect(() => createOutboxRelay({ storage: outbox.storage, publish: fail, retry })).toThrow(

@@ -14,7 +14,7 @@ beforeEach(async () => {
 afterEach(() => database.drop());
 
 describe("checkSchema", () => {
-  it("uses a description that matches the migrations (regenerate it with vitest -u)", async () => {
+  it("finds that schema-description.json matches the migrations (regenerate it with vitest -u)", async () => {
     const found = await readSchema(database.pool);
     await expect(`${JSON.stringify(found, null, 2)}\n`).toMatchFileSnapshot(DESCRIPTION);
     expect(await checkSchema(database.pool)).toEqual([]);
@@ -116,13 +116,18 @@ describe("checkSchema", () => {
       "extra",
       "column topic.notes",
     ],
-  ])("reports %s [OBX-32] [OBX-37]", async (_case, change, kind, what) => {
-    await database.pool.query(change);
-    const differences = await checkSchema(database.pool);
-    expect(differences).toContainEqual(expect.objectContaining({ kind, what }));
-    const others = differences.filter((difference) => difference.what !== what);
-    expect(others.filter((difference) => !isOnDefaultPartition(difference.what, what))).toEqual([]);
-  });
+  ])(
+    "reports a missing, changed or extra object: %s [OBX-32] [OBX-37]",
+    async (_case, change, kind, what) => {
+      await database.pool.query(change);
+      const differences = await checkSchema(database.pool);
+      expect(differences).toContainEqual(expect.objectContaining({ kind, what }));
+      const others = differences.filter((difference) => difference.what !== what);
+      expect(others.filter((difference) => !isOnDefaultPartition(difference.what, what))).toEqual(
+        [],
+      );
+    },
+  );
 
   it("reports every table as missing in an unmigrated database [OBX-23]", async () => {
     const empty = await createTestDatabase({ migrated: false });

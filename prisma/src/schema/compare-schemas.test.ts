@@ -24,7 +24,7 @@ describe("compareSchemas", () => {
     ]);
   });
 
-  it("reports a missing or extra table once, without its parts", () => {
+  it("reports a missing or extra table once, without listing its columns and indexes", () => {
     expect(compareSchemas(known, { "function f(x text)": "text" })).toMatchObject([
       { kind: "missing", what: "table a" },
     ]);

@@ -21,6 +21,6 @@ test("releases the room when the card is declined", async () => {
 });
 
 // Explores every failure, timeout and cancellation. `npx sagascope verify` lists all findings.
-test("no failure path has a silent defect", () => {
+test("no sequence of failures leaves a booking in a wrong state without a dead letter", () => {
   assertVerified(project);
 });

@@ -36,7 +36,7 @@ const { plain, once, retried, newKeys, undoableNewKeys, onFailure, conditional }
 const saga = () => sagaBuilder("m");
 const wait = { event: "A", rejectEvent: "B", timeoutMs: 1_000 };
 
-describe("the reduced search", () => {
+describe("verify's reduced state-space search", () => {
   it.each<[string, SagaBuilder]>([
     ["three parallel steps", saga().parallel("all", { plain, once, onFailure })],
     ["parallel steps with retries", saga().parallel("all", { retried, newKeys })],
@@ -71,13 +71,16 @@ describe("the reduced search", () => {
         .waitFor("w", { ...wait, when })
         .parallel("all", { conditional, b: { ...undoable, when } }),
     ],
-  ])("has the findings and path lengths of the full search for %s", (_title, builder) => {
-    const project = projectOf(builder.machine());
+  ])(
+    "gives the same findings and path lengths as the full search, in fewer states, for %s",
+    (_title, builder) => {
+      const project = projectOf(builder.machine());
 
-    const [reduced, full] = [verify(project, true), verify(project, false)];
+      const [reduced, full] = [verify(project, true), verify(project, false)];
 
-    expect(reduced.found).toEqual(full.found);
-    expect(reduced.found).not.toEqual([]);
-    expect(reduced.states).toBeLessThan(full.states);
-  });
+      expect(reduced.found).toEqual(full.found);
+      expect(reduced.found).not.toEqual([]);
+      expect(reduced.states).toBeLessThan(full.states);
+    },
+  );
 });

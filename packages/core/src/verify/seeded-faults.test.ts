@@ -43,7 +43,7 @@ async function expectReproduced(project: Project, { id, kind, severity, path }: 
 
 describe("verify", () => {
   it.each(Object.entries(FAULTY))(
-    "finds %s, with a path that the real engine reproduces",
+    "finds %s, and the real engine reproduces the reported sequence of steps",
     async (_title, [project, id, steps]) => {
       const [{ findings = [], bounds } = {}] = verifyProject(project);
 
@@ -57,7 +57,7 @@ describe("verify", () => {
     },
   );
 
-  it("finds the dead letters that failed forEach items cause, with reproducible paths", async () => {
+  it("finds the dead letters caused by failed forEach items, and the real engine reproduces each finding", async () => {
     const items = () => ["a", "b"];
     const saga = sagaBuilder("m", { pauseOn: "programming-error" })
       .forEach("pay", { ...undoable, items })
@@ -83,7 +83,7 @@ describe("verify", () => {
     for (const finding of findings) await expectReproduced(project, finding);
   });
 
-  it("explores requests, their late replies and their compensations, with reproducible paths", async () => {
+  it("finds the failures of request steps, including late replies, and the real engine reproduces each finding", async () => {
     const saga = sagaBuilder("m")
       .request("pay", {
         ...requestOf("pay"),
@@ -107,7 +107,7 @@ describe("verify", () => {
     for (const finding of findings) await expectReproduced(project, finding);
   });
 
-  it("reports only dead-letter findings for a correct saga", async () => {
+  it("reports only failures that end in a dead letter, and no silent ones, for a correct saga", async () => {
     const saga = sagaBuilder("m", { pauseOn: "programming-error" })
       .step("reserve", { ...undoable, timeoutMs: 5_000, retry: twice, keyPerAttempt: true })
       .waitFor("approval", { event: "APPROVE", timeoutMs: 60_000 })

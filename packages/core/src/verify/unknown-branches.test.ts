@@ -198,8 +198,8 @@ describe("verify, on code that branches on unknown data", () => {
   });
 });
 
-describe("a saga's condition on the environment", () => {
-  it("is explored as both true and false", () => {
+describe("verify, on a saga step whose condition reads process.env", () => {
+  it("explores both the true and the false branch", () => {
     const saga = sagaBuilder("m")
       .step("insure", { invoke: never, when: () => process.env.NO_SUCH_SWITCH === "1" })
       .step("ship", undoable)
@@ -212,7 +212,7 @@ describe("a saga's condition on the environment", () => {
   });
 });
 
-describe("verify, on code that it cannot follow", () => {
+describe("verify, on code that it cannot analyse", () => {
   const typed = ({ event }: Args) => ({ type: event.output.status === "review" ? "BAD" : "GOOD" });
   const id = ({ event }: Args) => (event.output.status === "review" ? "a" : "b");
 
@@ -238,7 +238,7 @@ describe("verify, on code that it cannot follow", () => {
       "a spawn()",
     ],
   ])(
-    "reports the search as bounded for %s that depends on a call's result",
+    "marks its search as incomplete (bounded) for %s that depends on a service call's result",
     (_title, actions, reason) => {
       expect(verify({ actions, deciding: byEvent }).bounds).toEqual([
         expect.stringContaining(reason),
@@ -298,8 +298,8 @@ describe("verify, on code that does not branch on unknown data", () => {
   });
 });
 
-describe("a call that is only declared in 'once'", () => {
-  it("is reported if its effect remains, and a note lists the calls that were not checked", () => {
+describe("verify, on a service call listed in the 'once' setting but not in 'undoes'", () => {
+  it("reports the call if a failure leaves its effect in place, and notes which other calls were not checked", () => {
     const { silent, notes } = verify({
       deciding: { always: "failed" },
       verify: { once: ["charge"], successStates: ["done"] },

@@ -144,7 +144,7 @@ describe("verify, on guards with unknown results", () => {
   });
 });
 
-describe("the search of a saga", () => {
+describe("verify's state-space search of a saga", () => {
   const names = Array.from({ length: 10 }, (_, at) => `p${at}`);
   const retried = { ...undoable, retry: twice, timeoutMs: 2_000 };
 
@@ -162,7 +162,7 @@ describe("the search of a saga", () => {
   });
 });
 
-describe("the sources of events", () => {
+describe("verify's analysis of event sources", () => {
   const waiting = sagaBuilder("m").waitFor("approval", { event: "APPROVE" }).machine();
   const routes = [{ topic: "events", type: "approved", machine: "m", event: "APPROVE" }];
   const unanswered = "unanswered_wait:steps.approval";
@@ -190,9 +190,12 @@ describe("the sources of events", () => {
       projectOf(waiting, {}, { routes: routes.map((one) => ({ ...one, topic: "commands" })) }),
       [],
     ],
-  ])("decide whether a wait is reported as unanswered: %s", (_title, project, alarms) => {
-    expect(alarmsOf(project)).toEqual(alarms);
-  });
+  ])(
+    "reports a wait as unanswered only if nothing can send its event (%s)",
+    (_title, project, alarms) => {
+      expect(alarmsOf(project)).toEqual(alarms);
+    },
+  );
 
   function conversation(states: object): Project {
     const bank = chartOf({ idle: { on: { asked: publish("done", "answered") } } }, { id: "bank" });
@@ -208,13 +211,13 @@ describe("the sources of events", () => {
   }
   const awaiting = { on: { answered: "done" } };
 
-  it("a reply is assumed not to arrive before its request", () => {
+  it("assumes that a reply cannot arrive before its request is sent", () => {
     const states = { shipping: call("ship", publish("awaiting", "asked"), "failed"), awaiting };
 
     expect(alarmsOf(conversation(states))).toEqual([]);
   });
 
-  it("a reply that can arrive while a call is still running is reported as lost", () => {
+  it("reports a reply as lost if it can arrive while a service call is still running", () => {
     const states = {
       asking: { always: publish("shipping", "asked") },
       shipping: call("ship", "awaiting", "failed"),
@@ -224,7 +227,7 @@ describe("the sources of events", () => {
     expect(alarmsOf(conversation(states))).toEqual(["silent lost_event:answered"]);
   });
 
-  it("two machines that wait for each other are reported", () => {
+  it("reports a deadlock between two machines that wait for each other", () => {
     const states = { awaiting: { on: { answered: publish("done", "asked") } } };
 
     expect(alarmsOf(conversation(states))).toEqual(["silent unanswered_wait:awaiting"]);
@@ -237,7 +240,7 @@ describe("assertVerified", () => {
     .step("ship", undoable)
     .machine();
 
-  it("throws with the path of a silent finding, unless it is accepted", () => {
+  it("throws with the steps that lead to a silent failure, unless verify.accept lists the finding", () => {
     expect(() => assertVerified(projectOf(faulty))).toThrow(
       /effect_left:charge.*\n.*\n.*'charge' succeeds.*\n.*3\. 'ship' fails -> failed/,
     );
@@ -251,7 +254,7 @@ describe("assertVerified", () => {
     expect(() => assertVerified(accepting, { failOn: "dead_letter" })).toThrow("effect_left:ship");
   });
 
-  it("fails a search that reached its limit, without reporting unexplored states as stuck", () => {
+  it("throws if the search reaches its state limit, and does not report unexplored states as stuck", () => {
     const endless = projectOf(
       chartOf({ counting: { on: { ADD: { actions: "count" }, END: "done" } } }),
       { externalEvents: ["ADD", "END"] },
@@ -263,7 +266,7 @@ describe("assertVerified", () => {
     expect(assertVerified(endless, { statesMax: 50, allowBounded: true })[0]?.findings).toEqual([]);
   });
 
-  it("reports a search as bounded if code branches in a way that it cannot follow, and runs no side effect", () => {
+  it("reports the search as incomplete (bounded) for code that it cannot analyse, and runs none of the machine's side effects", () => {
     const ran: string[] = [];
     const machine = createMachine({
       id: "m",
@@ -304,7 +307,7 @@ describe("assertVerified", () => {
     [{ externalEvents: "PAID" }, "must be an array"],
     [{ accept: ["effect_left:charge"] }, "must map each finding's id to a reason"],
     [{ undo: {} }, "verify.undo of machine 'm' is not a setting"],
-  ])("refuses the settings %j", (settings, message) => {
+  ])("rejects the invalid settings %j", (settings, message) => {
     expect(() => assertVerified(projectOf(chartOf(careful), settings as never))).toThrow(message);
   });
 });

@@ -7,7 +7,7 @@ const envelopeFor = (subject: string, n = 0, filler = "") =>
   createEnvelope({ type: "t", source: "/s", subject, data: { n, filler } });
 
 describe("a fake broker", () => {
-  it("records published, settled and pending envelopes [BRK-16]", async () => {
+  it("records which envelopes were published, acknowledged, rejected or are still pending [BRK-16]", async () => {
     const broker = createFakeBroker();
     const [first, second] = [envelopeFor("a", 1), envelopeFor("b", 2)];
     await broker.publish("orders", first);
@@ -27,14 +27,14 @@ describe("a fake broker", () => {
     expect(broker.pending("orders")).toHaveLength(1);
   });
 
-  it("injects traffic without recording it as published [BRK-17]", async () => {
+  it("deliver() queues an envelope without recording it as published [BRK-17]", async () => {
     const broker = createFakeBroker();
     broker.deliver("orders", envelopeFor("a"));
     expect(broker.published).toEqual([]);
     expect(broker.pending("orders")).toHaveLength(1);
   });
 
-  it("fails the next publishes, in order, on any topic [BRK-10][BRK-18]", async () => {
+  it("failNextPublish() makes the next publishes fail with the given errors in order, on any topic [BRK-10] [BRK-18]", async () => {
     const broker = createFakeBroker();
     broker.failNextPublish(undefined, 2);
     broker.failNextPublish(new RangeError("full"));
@@ -55,7 +55,7 @@ describe("a fake broker", () => {
     }
   });
 
-  it("drains envelopes that handlers publish, and drops the envelope and rethrows when a handler throws [BRK-20]", async () => {
+  it("drain() also delivers envelopes that handlers publish, and rethrows a handler's error without requeuing its envelope [BRK-20]", async () => {
     const broker = createFakeBroker();
     const seen: string[] = [];
     broker.on("in", async ({ envelope }) => {
@@ -74,7 +74,7 @@ describe("a fake broker", () => {
     expect(await broker.drain()).toBe(0);
   });
 
-  it("drains up to the limit, and throws only if more envelopes are pending [BRK-21]", async () => {
+  it("drain() delivers up to its limit, and throws only if more envelopes are pending [BRK-21]", async () => {
     const broker = createFakeBroker();
     let handled = 0;
     const count = () => {
@@ -112,7 +112,7 @@ describe("a fake broker", () => {
     expect(attempts).toEqual([0]);
   });
 
-  it("reports a corrupt envelope ahead of an injected failure, and an injected failure ahead of an oversized envelope [BRK-23]", async () => {
+  it("checks a publish in this order: corrupt envelope, injected failure, oversized envelope [BRK-23]", async () => {
     const broker = createFakeBroker({ maxBytes: 500 });
     broker.failNextPublish(new RangeError("full"));
     await expect(broker.publish("x", { id: "1" } as never)).rejects.toMatchObject({
@@ -125,7 +125,7 @@ describe("a fake broker", () => {
     expect(broker.published).toEqual([]);
   });
 
-  it("clear() resets all state, and settling an earlier in-flight delivery has no effect [BRK-24]", async () => {
+  it("clear() resets all state, and ignores a later nack of a delivery that was in flight [BRK-24]", async () => {
     const broker = createFakeBroker();
     const seen: BrokerDelivery[] = [];
     broker.on("x", (delivery) => {
@@ -142,7 +142,7 @@ describe("a fake broker", () => {
     expect(await broker.drain()).toBe(0);
   });
 
-  it("loses nothing under 32 publishers and one drain, and leaves nothing in flight [BRK-25]", async () => {
+  it("delivers and acknowledges every envelope when 32 publishers run concurrently with drain() [BRK-25]", async () => {
     const broker = createFakeBroker();
     const each = 625;
     let handled = 0;

@@ -118,7 +118,7 @@ describe("createMemoryEngine", () => {
     return { calls, engine: createMemoryEngine(project, { clock }) };
   };
 
-  it("does not wait for a service that sleeps on the simulated clock, and handles its result when it wakes", async () => {
+  it("returns from runUntilQuiet() while a service sleeps on the simulated clock, and handles its result after time advances", async () => {
     const { engine, calls } = slow(20_000);
     await engine.publish("in", command("go"));
 
@@ -137,7 +137,7 @@ describe("createMemoryEngine", () => {
     expect((await engine.findInstance("job", "o-1"))?.states).toEqual(["failed"]);
   });
 
-  it("runForever wakes on a publish and runs until aborted [DSP-05]", async () => {
+  it("runForever() processes events as they are published, until it is aborted [DSP-05]", async () => {
     let handled: () => void = () => undefined;
     const once = new Promise<void>((resolve) => {
       handled = resolve;
@@ -160,7 +160,7 @@ describe("createMemoryEngine", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("fires a timer in isolation if a previous worker started it and never finished", async () => {
+  it("fires a timer separately from other work if a previous worker died while firing it", async () => {
     const project = defineProject({
       name: "clock",
       topics: ["in", "events"],
@@ -204,7 +204,7 @@ describe("createMemoryEngine", () => {
   });
 });
 
-describe("a project's feeds in memory", () => {
+describe("feeds in the memory engine", () => {
   it("deliver published events on runFeeds, and dead-letter those that the sink rejects", async () => {
     const seen: string[] = [];
     const project = defineProject({

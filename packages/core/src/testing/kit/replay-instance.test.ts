@@ -118,7 +118,7 @@ describe("replayInstance", () => {
     expect(steps.at(-1)?.states).toEqual(["paid"]);
   });
 
-  it("detects impure logic and names the step and field [PUB-09]", async () => {
+  it("detects non-deterministic logic, and names the step and field that differ [PUB-09]", async () => {
     let sold = 0;
     const engine = await paidOrder({
       count: assign({
