@@ -102,7 +102,7 @@ it.each([
   ]);
 });
 
-it("importing sagascope does not load ajv, croner or pg, and first use loads them synchronously", async () => {
+it("importing sagascope does not load ajv, croner or pg, and croner and pg load synchronously on first use", async () => {
   const program = `
     const { createClient, defineProject, sagaBuilder } = require("sagascope");
     const loaded = () => ["ajv", "croner", "pg"].filter((name) => Object.keys(require.cache).some((file) => file.split(/[\\\\/]/).includes(name)));

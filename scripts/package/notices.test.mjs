@@ -24,7 +24,7 @@ function noticeOf(manifest) {
 }
 
 describe("third-party notices", () => {
-  it("list the same bundled and copied packages as the bill of materials, even those that the console does not depend on", () => {
+  it("include bundled packages and every package copied into the console, all of which are also in the bill of materials", () => {
     for (const name of ["denque", "@ioredis/commands"])
       mkdirSync(path.join(dist, "console/node_modules", name), { recursive: true });
     describeContents(dist);
