@@ -10,18 +10,18 @@ import {
 
 /** The guarantees of `OutboxStorage.claim`. */
 export function outboxClaimsContract(options: OutboxContractOptions): void {
-  describe("a claim", () => {
+  describe("claiming outbox messages", () => {
     const bench = outboxBench(options);
     const numbers = (count: number) => Array.from({ length: count }, (_n, at) => `m${at}`);
 
-    it("is empty for an empty table or an empty topic list [RLY-11]", async () => {
+    it("returns nothing for an empty table or an empty topic list [RLY-11]", async () => {
       const { first, addTexts } = bench();
       expect(await first.claim(claimOf("a"))).toEqual([]);
       await addTexts(["x"]);
       expect(await first.claim(claimOf("a", { topics: [] }))).toEqual([]);
     });
 
-    it("returns messages unchanged, oldest first, with one delivery counted [LEA-01] [ORD-05] [ORD-10]", async () => {
+    it("returns messages unchanged and oldest first, and increments their delivery count [LEA-01] [ORD-05] [ORD-10]", async () => {
       const { first, add } = bench();
       const isFree = (options.holds ?? "bytes") === "bytes";
       const bytes = isFree ? new Uint8Array([0, 0x72, 0xff]) : Buffer.from('"ä"');
@@ -47,7 +47,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(new Set(rows.map(({ token }) => token)).size).toBe(1);
     });
 
-    it("takes at most its limit, and the next claim continues from there", async () => {
+    it("returns at most `limit` messages, and the next claim returns the following ones", async () => {
       const { first, addTexts } = bench();
       await addTexts(numbers(5));
       const seen: (readonly string[])[] = [];
@@ -57,7 +57,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(seen).toEqual([["m0", "m1"], ["m2", "m3"], ["m4"], []]);
     });
 
-    it("takes only messages of its topics [RLY-11]", async () => {
+    it("returns only messages on the requested topics [RLY-11]", async () => {
       const { first, add } = bench();
       await add(
         contractMessage("a", { topic: "t1" }),
@@ -70,7 +70,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(textsOf(await first.claim(claimOf("a", { topics: ["t2"], order })))).toEqual(["b"]);
     });
 
-    it("hides its messages from other consumers exactly until the lease expires [LEA-02] [LEA-06] [LEA-09] [RLY-09]", async () => {
+    it("hides the messages from other consumers until the lease expires [LEA-02] [LEA-06] [LEA-09] [RLY-09]", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y"]);
       await first.claim(claimOf("a"));
@@ -87,7 +87,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       ]);
     });
 
-    it("reclaims messages that its owner already holds only with `reclaimsOwn`, and gives them a new token [LEA-01] [LEA-05]", async () => {
+    it("returns messages that the same owner already holds only if `reclaimsOwn` is set, with a new token [LEA-01] [LEA-05]", async () => {
       const { first, addTexts } = bench();
       await addTexts(["x"]);
       const [before] = await first.claim(claimOf("a"));
@@ -126,7 +126,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(new Set(taken).size).toBe(40);
     });
 
-    it("skips messages written within the visibility delay [ORD-11]", async () => {
+    it("skips messages that are younger than visibilityDelayMs [ORD-11]", async () => {
       const { first, addTexts, passTime } = bench();
       await addTexts(["x"]);
       const visibilityDelayMs = 5_000;

@@ -14,7 +14,7 @@ const HOUR_MS = 3_600_000;
 
 /** The guarantees of a store that supports delayed messages and timers. */
 export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderTest>): void {
-  describe("a delayed message", () => {
+  describe("a delayed outbox message", () => {
     let under: OutboxLaterUnderTest;
     beforeEach(async () => {
       under = await makeStorage();
@@ -29,7 +29,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       ...fields,
     });
 
-    it("waits for its delay or time by the store's clock, without blocking other messages [OBX-35]", async () => {
+    it("becomes claimable at its due time by the store's clock, and does not block other messages [OBX-35]", async () => {
       const deliverAt = new Date((await under.now()).getTime() + 2 * HOUR_MS);
       await under.add({ ...contractMessage("in an hour"), delayMs: HOUR_MS });
       await under.add({ ...contractMessage("at two"), deliverAt });
@@ -42,7 +42,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
     });
 
     it.each(["loose", "strict"] as const)(
-      "is claimed by topic once it is due, in %s order [OBX-35]",
+      "can be claimed with a topic filter once it is due, in %s order [OBX-35]",
       async (order) => {
         await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
         const request = { order, topics: ["orders"], limit: F_QUEUE.fetchBatchSize };
@@ -52,7 +52,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       },
     );
 
-    it("does not count as overdue: its age starts when it is due", async () => {
+    it("counts towards the oldest pending age only from its due time", async () => {
       await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
       expect(await under.storage().stats()).toEqual({
         pending: 1,
@@ -65,7 +65,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(oldestPendingAgeMs).toBeLessThan(HOUR_MS);
     });
 
-    it("is unique per timer id: setting it again replaces its body and time [INB-21]", async () => {
+    it("has its body and due time replaced when the same timer id is set again [INB-21]", async () => {
       expect(await under.setTimers([timer("first")])).toEqual([
         { topic: "orders", timerId: "remind-42" },
       ]);
@@ -77,7 +77,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect([...(await texts())].sort()).toEqual(["elsewhere", "second"]);
     });
 
-    it("is not replaced under the faststream preset while pending or in flight, but can be set again afterwards [INB-21]", async () => {
+    it("is not replaced while pending or in flight when the faststream-outbox preset is used [INB-21]", async () => {
       await under.setTimers([timer("first", { delayMs: 0 })], F_TIMERS);
       expect(await under.setTimers([timer("again")], F_TIMERS)).toEqual([]);
       const rows = await claim();
@@ -88,7 +88,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(await texts()).toEqual(["anew"]);
     });
 
-    it("can be rescheduled by its handler, and completing the current claim keeps the new timer [INB-21]", async () => {
+    it("stays scheduled if its timer id is set again while the earlier message is being handled [INB-21]", async () => {
       await under.setTimers([timer("tick 1", { delayMs: 0 })]);
       const rows = await claim();
       await under.setTimers([timer("tick 2")]);
@@ -115,7 +115,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(await texts()).toEqual([]);
     });
 
-    it("keeps one timer per id under concurrent sets [INB-21]", async () => {
+    it("is stored once per timer id when that id is set concurrently [INB-21]", async () => {
       const timers = Array.from({ length: 5 }, (_n, at) => timer("x", { timerId: `t${at}` }));
       await Promise.all(
         Array.from({ length: 8 }, (_n, at) =>

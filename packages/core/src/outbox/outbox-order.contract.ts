@@ -8,7 +8,7 @@ import {
 
 /** The guarantees of strict order, compared with loose order. */
 export function outboxOrderContract(options: OutboxContractOptions): void {
-  describe("strict order", () => {
+  describe("strict per-key order in an outbox", () => {
     const bench = outboxBench(options);
     /** Two keys: `k` with three messages, `other` with one. */
     const addKeys = async () => {
@@ -38,7 +38,7 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       expect(textsOf(await first.claim(claimOf("a")))).toEqual(["k1", "k2", "k3"]);
     });
 
-    it("claims other keys' messages, each key in order, even behind a blocked key's long backlog [ORD-07] [ORD-08]", async () => {
+    it("still delivers other keys' messages in order when a blocked key has a long backlog [ORD-07] [ORD-08]", async () => {
       const { first, second, addTexts } = bench();
       await addTexts(["h1", ...Array.from({ length: 60 }, (_n, at) => `h${at + 2}`)], {
         key: "hot",

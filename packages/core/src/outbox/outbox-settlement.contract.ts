@@ -10,7 +10,7 @@ import type { GivenUp } from "./outbox-storage.ts";
 
 /** The ways to settle a claim, each of which requires its token. */
 export function outboxSettlementContract(options: OutboxContractOptions): void {
-  describe("settling a claim", () => {
+  describe("settling claimed outbox messages", () => {
     const bench = outboxBench(options);
     const claimOne = async (text = "x") => {
       const { first, addTexts } = bench();
@@ -36,7 +36,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.renew([], 1)).toEqual([]);
     });
 
-    it("complete() is final, and counts the message only once [OBX-22] [RLY-01]", async () => {
+    it("complete() prevents redelivery, and a second call has no effect [OBX-22] [RLY-01]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       expect(await first.complete([row])).toBe(1);
@@ -46,7 +46,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect((await look(id))?.state ?? "delivered").toBe("delivered");
     });
 
-    it("handBack() counts no attempt or delivery, and makes the message due after the delay [ORD-07]", async () => {
+    it("handBack() makes the message due again after the delay, without counting an attempt or delivery [ORD-07]", async () => {
       const { first, passTime } = bench();
       const { row } = await claimOne();
       expect(await first.handBack([row], 0)).toBe(1);
@@ -94,7 +94,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await look(id)).toMatchObject({ state: "dead", attempts: 1, lastError: "gave up" });
     });
 
-    it("has no effect, by any method, once another consumer has claimed the message [LEA-04] [LEA-08] [LEA-12]", async () => {
+    it("has no effect once another consumer has claimed the message [LEA-04] [LEA-08] [LEA-12]", async () => {
       const { first, second, passTime, look } = bench();
       const { id, row } = await claimOne();
       await passTime(LEASE_MS);
@@ -119,7 +119,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(late && (await first.complete([late]))).toBe(1);
     });
 
-    it("affects only those messages of a batch that are still held", async () => {
+    it("affects only the messages in a batch that the consumer still holds", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y", "z"]);
       const rows = await first.claim(claimOf("a"));

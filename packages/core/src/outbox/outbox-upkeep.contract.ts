@@ -7,10 +7,10 @@ import {
 
 /** The guarantees of `stats` and `purge`. */
 export function outboxUpkeepContract(options: OutboxContractOptions): void {
-  describe("upkeep", () => {
+  describe("outbox maintenance", () => {
     const bench = outboxBench(options);
 
-    it("reports the pending count, the oldest pending age and the dead letter count [OBX-44]", async () => {
+    it("reports the number of pending messages, the age of the oldest one, and the number of dead letters [OBX-44]", async () => {
       const { first, addTexts, passTime } = bench();
       expect(await first.stats()).toEqual({ pending: 0, oldestPendingAgeMs: undefined, dead: 0 });
       await addTexts(["x"]);

@@ -62,7 +62,7 @@ function player() {
 }
 
 describe("an outbox table", () => {
-  it("matches the golden trace of claims, releases and completions [LEA-01] [LEA-02] [LEA-03] [LEA-04] [OBX-22]", async () => {
+  it("gives the same results as the golden file for a sequence of claims, releases and completions [LEA-01] [LEA-02] [LEA-03] [LEA-04] [OBX-22]", async () => {
     const { steps } = readGolden<{ readonly steps: readonly TraceStep[] }>("outbox_lease_trace");
     const play = player();
     for (const [at, step] of steps.entries()) {
@@ -71,7 +71,7 @@ describe("an outbox table", () => {
     expect(steps.length).toBeGreaterThan(20);
   });
 
-  it("delivers each message once across two relays, when one releases its claim [EXA-02] [RLY-08]", async () => {
+  it("delivers each message once when one relay releases its claimed messages to another [EXA-02] [RLY-08]", async () => {
     const { add, outbox, relay, published } = relayBench();
     add(Array.from({ length: 10 }, (_n, at) => at));
     const a = { owner: "A", limit: 4, leaseMs: 30_000, order: "loose" } as const;
@@ -84,17 +84,17 @@ describe("an outbox table", () => {
   });
 });
 
-describe("presets", () => {
-  it("are valid settings", () => {
+describe("outbox settings presets", () => {
+  it("pass settings validation unchanged", () => {
     for (const preset of [X_RELAY, T_RELAY]) expect(relaySettingsOf(preset)).toEqual(preset);
     for (const preset of [F_QUEUE, F_QUEUE_LATER]) expect(queueSettingsOf(preset)).toEqual(preset);
   });
 
-  it("match xstate-statemachine by relaying batches of 100 messages under a 30-second lease [CFG-02]", () => {
+  it("match xstate-statemachine's defaults: batches of 100 messages and a 30-second lease [CFG-02]", () => {
     expect(X_RELAY).toMatchObject({ batchSize: 100, leaseMs: 30_000, onFailure: "stop" });
   });
 
-  it("match the defaults of txoutbox [CFG-08] [RTY-11]", () => {
+  it("match the defaults of the txoutbox library [CFG-08] [RTY-11]", () => {
     const { config_defaults: theirs } = readGolden<{
       readonly config_defaults: Readonly<Record<string, number>>;
     }>("txoutbox_vectors");
@@ -117,7 +117,7 @@ describe("presets", () => {
     expect(Math.max(...delays.map(Number))).toBeLessThanOrEqual(1_250);
   });
 
-  it("match the original and later defaults of faststream-outbox [CFG-06] [CFG-07] [RTY-09]", () => {
+  it("match the defaults of faststream-outbox 0.1.0 and of its later versions [CFG-06] [CFG-07] [RTY-09]", () => {
     const { subscriber_defaults_010: theirs } = readGolden<{
       readonly subscriber_defaults_010: Readonly<Record<string, unknown>>;
     }>("faststream_vectors");

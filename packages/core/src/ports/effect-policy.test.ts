@@ -3,7 +3,7 @@ import { type Jitter, RetryPolicy } from "../sagas/retry-policy.ts";
 import { effectBackoffMs, effectPolicyOf } from "./effect-policy.ts";
 
 describe("effectPolicyOf", () => {
-  it("makes one attempt if the chart handles errors, and five otherwise", () => {
+  it("allows one attempt if the chart handles the call's errors, and five otherwise", () => {
     expect(effectPolicyOf({}, true).attemptsMax).toBe(1);
     expect(effectPolicyOf({}, false).attemptsMax).toBe(5);
   });
@@ -13,14 +13,14 @@ describe("effectPolicyOf", () => {
     expect(effectPolicyOf({ declared }, true)).toEqual(declared);
   });
 
-  it("uses the logic's timeout, unless the project declares one", () => {
+  it("uses the timeout from the machine's logic, unless the project declares one", () => {
     expect(effectPolicyOf({}, true).timeoutMs).toBe(30_000);
     expect(effectPolicyOf({ timeoutMs: 90_000 }, true).timeoutMs).toBe(90_000);
     const declared = { timeoutMs: 7 };
     expect(effectPolicyOf({ declared, timeoutMs: 90_000 }, true).timeoutMs).toBe(7);
   });
 
-  it("uses the logic's retry policy, unless the project declares its own", () => {
+  it("uses the retry policy from the machine's logic, unless the project declares one", () => {
     const retry = new RetryPolicy({ maxAttempts: 4 });
     const own = new RetryPolicy({ maxAttempts: 7 });
     expect(effectPolicyOf({ retry }, true)).toMatchObject({ attemptsMax: 4, retry });
@@ -52,10 +52,13 @@ describe("effectBackoffMs", () => {
     ["decorrelated", 0.5, [200, 300, 300, 300]],
     ["decorrelated", 1, [300, 500, 500, 500]],
     ["decorrelated", 0, [100, 100, 100, 100]],
-  ])("follows a policy with jitter %s for the random value %f", (jitter, draw, waits) => {
-    const retry = new RetryPolicy({ maxAttempts: 9, baseMs: 100, maxMs: 500, jitter });
-    const policy = effectPolicyOf({ retry }, true);
-    const drawn = [1, 2, 3, 4].map((attempts) => effectBackoffMs(policy, attempts, () => draw));
-    expect(drawn).toEqual(waits);
-  });
+  ])(
+    "computes a retry policy's delays with jitter %s and the random value %f",
+    (jitter, draw, waits) => {
+      const retry = new RetryPolicy({ maxAttempts: 9, baseMs: 100, maxMs: 500, jitter });
+      const policy = effectPolicyOf({ retry }, true);
+      const drawn = [1, 2, 3, 4].map((attempts) => effectBackoffMs(policy, attempts, () => draw));
+      expect(drawn).toEqual(waits);
+    },
+  );
 });

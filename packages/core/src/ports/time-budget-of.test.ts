@@ -22,13 +22,16 @@ const GOLDEN =
   readGolden<readonly { name: string; chart: unknown; declaration: SagaGolden }[]>("sagas");
 
 describe("timeBudgetOf", () => {
-  it.each(GOLDEN)("bounds the golden saga $name by its timeouts and retries", (golden) => {
-    const { chart, declaration } = golden;
-    const logic = declareSaga(declaration).logic();
-    expect(timeBudgetOf({ chart, logic })).toBe(GOLDEN_MS[golden.name]);
-  });
+  it.each(GOLDEN)(
+    "returns the sum of the timeouts and retry delays of the golden-file saga $name",
+    (golden) => {
+      const { chart, declaration } = golden;
+      const logic = declareSaga(declaration).logic();
+      expect(timeBudgetOf({ chart, logic })).toBe(GOLDEN_MS[golden.name]);
+    },
+  );
 
-  it("also applies the project's service policies to a built saga", () => {
+  it("includes the project's per-service timeouts and retries in a saga's total time", () => {
     const saga = sagaBuilder("fulfil", { startEvent: "START" })
       .step("reserve", { invoke: "reserveStock", compensate: "release", timeoutMs: 2_000 })
       .step("charge", {
@@ -46,7 +49,7 @@ describe("timeBudgetOf", () => {
     );
   });
 
-  it("has no bound if the chart waits for an external event between steps", () => {
+  it("returns undefined if the chart waits for an external event between steps", () => {
     const states = {
       charge: { invoke: { id: "charge", src: "charge", onDone: "approval" } },
       approval: { on: { APPROVED: "end" } },

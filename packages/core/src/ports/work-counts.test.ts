@@ -36,7 +36,7 @@ describe("countWork", () => {
     expect(countWork([commit]).size).toBe(0);
   });
 
-  it("counts a completed saga with an earlier step failure as a retried run [OPS-02]", () => {
+  it("counts a completed saga in retriedRuns if one of its steps was retried [OPS-02]", () => {
     const counts = countWork([
       endedAs("completed", { attempt_charge: 2 }),
       endedAs("completed", { attempt_charge: 0, attempts: 7 }),
@@ -45,7 +45,7 @@ describe("countWork", () => {
     expect(counts).toEqual({ ...noWork(), completed: 2, compensated: 1, retriedRuns: 1 });
   });
 
-  it("counts the outcomes of deliveries and calls, and new calls", () => {
+  it("counts consumed and retried deliveries, new and failed calls, and dead letters", () => {
     const error = { name: "Error", message: "no", at: "2026-01-01T00:00:00.000Z", attempt: 1 };
     const commit = commitOf(
       "o-1",

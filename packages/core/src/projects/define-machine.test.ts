@@ -86,7 +86,7 @@ describe("a JSON chart", () => {
   }
 
   it.each(["xstate.done.actor.bed", "xstate.done.actor.*", "*"])(
-    "handles the result of a spawnChild with '%s'",
+    "handles a spawned child's result with a transition on '%s'",
     async (key) => {
       const logic = {
         actions: { sow: spawnChild("water", { id: "bed" }) },
@@ -96,7 +96,7 @@ describe("a JSON chart", () => {
     },
   );
 
-  it("passes params to a plain action, and an empty list to a service", async () => {
+  it("passes params to a plain action function, and passes an empty array as a service's input unchanged", async () => {
     const [note, water] = [vi.fn(), vi.fn(async () => 1)];
     await run(
       { entry: { type: "note", params: { n: 2 } }, invoke: { src: "water", input: [] } },
@@ -106,14 +106,14 @@ describe("a JSON chart", () => {
     expect(water.mock.calls[0]?.at(0)).toMatchObject({ input: [] });
   });
 
-  it("does not pass an event to the parent state if the child state forbids it", async () => {
+  it("does not pass an event to the parent state if the child state maps that event to undefined", async () => {
     expect(
       (await run({ on: { SELL: undefined } }, {}, ["GO", "SELL"], { on: { SELL: ".over" } }))
         .states,
     ).toEqual(["busy"]);
   });
 
-  it("publishes an unrouted type without a dead letter, but dead-letters the same type from another producer", async () => {
+  it("can publish an event type that has no route without a dead letter, although the same type from another producer is dead-lettered", async () => {
     const { letters, engine } = await run(
       { on: { SELL: { target: "over", meta: { publish: "sold" } } } },
       {},
@@ -130,7 +130,7 @@ describe("a JSON chart", () => {
     expect([status, letters]).toEqual([undefined, ["no_instance"]]);
   });
 
-  it("may be exported from an editor with `types` and context code, if the logic supplies the context's value", async () => {
+  it("can have an editor's `types` field and context code string, if logic.context supplies the initial context", async () => {
     const root = { types: {}, context: "{{fresh()}}" };
     expect((await run({}, { context: () => ({ n: 1 }) }, ["GO"], root)).context).toEqual({ n: 1 });
     await expect(run({}, {}, ["GO"], root)).rejects.toThrow("give its value in logic.context");

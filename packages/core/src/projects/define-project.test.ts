@@ -14,8 +14,8 @@ const onUnknownOf = (relays: readonly RelayDefinition[], routed: readonly string
     relays,
   }).topics.find(({ name }) => name === "mail")?.onUnknown;
 
-describe("onUnknown of a topic", () => {
-  it("defaults to dead_letter, unless a relay consumes the whole topic and it has no routes", () => {
+describe("a topic's onUnknown setting", () => {
+  it("defaults to dead_letter, or to ignore if the topic has no routes and a relay takes all its events", () => {
     expect(onUnknownOf([])).toBe("dead_letter");
     expect(onUnknownOf([relay])).toBe("ignore");
     expect(onUnknownOf([{ ...relay, types: ["t"] }])).toBe("dead_letter");
@@ -23,7 +23,7 @@ describe("onUnknown of a topic", () => {
   });
 });
 
-describe("consumer names", () => {
+describe("a project's consumers (machines, relays and feeds)", () => {
   const define = (fields: Partial<ProjectDefinition>) => () =>
     defineProject({
       name: "shop",
@@ -45,17 +45,17 @@ describe("consumer names", () => {
       { relays: [relay], feeds: [{ ...feed, name: "mailer" }] },
     ],
     ["feeds[1].name 'copy' is taken by feeds[0]", { feeds: [feed, feed] }],
-  ])("must be unique, or the project is rejected with: %s", (problem, fields) => {
+  ])("must have unique names, or the project is rejected with: %s", (problem, fields) => {
     expect(define(fields)).toThrow(problem);
   });
 
-  it("may equal topic names, since topics are not consumers", () => {
+  it("may have the same name as a topic", () => {
     expect(
       define({ name: "events", relays: [{ ...relay, name: "mail" }], feeds: [feed] }),
     ).not.toThrow();
   });
 
-  it("defineProject rejects a relay that lists a type twice", () => {
+  it("must not list an event type twice in a relay's `types`", () => {
     expect(define({ relays: [{ ...relay, types: ["t", "t"] }] })).toThrow(
       "relays[0].types 't' appears twice",
     );

@@ -32,7 +32,7 @@ it.each([
   expect(() => defineProject({ name: "ops", deadLetterSources })).toThrow(message);
 });
 
-it("defineProject expands a list of queues into sources, and accepts an already defined project", () => {
+it("defineProject expands a dead-letter source's `queues` into one source per queue, and is idempotent", () => {
   const deadLetterSources = [{ name: "eu", url, queues: ["mail.dlq", "jobs:dead"], paused: true }];
   const project = defineProject({ name: "ops", deadLetterSources });
   expect(defineProject(project).deadLetterSources).toEqual([
@@ -62,7 +62,7 @@ it("toBroker and intakes reject an address that is incomplete or that the broker
   ).toThrow(/topic.*is required/);
 });
 
-it("defineProject rejects observing a queue that other consumers need, and consuming a relay's own output", () => {
+it("defineProject rejects an intake that would take messages from another consumer's queue, or loop back a relay's output", () => {
   const observing = (dedicated?: boolean) =>
     defineProject({
       name: "shop",
@@ -81,7 +81,7 @@ it("defineProject rejects observing a queue that other consumers need, and consu
   ).toThrow("would loop forever");
 });
 
-it("decodeJson keeps a message's id across redeliveries, gives equal messages distinct ids, and names a missing field", () => {
+it("decodeJson derives an event id that is stable across redeliveries but differs between identical messages", () => {
   const decode = decodeJson({ typeFrom: { header: "kind" }, subjectFrom: "/id" });
   const read = (body: string, properties = {}) =>
     decode({ body: Buffer.from(body), headers: { kind: "placed" }, rawHeaders: [], properties });

@@ -55,11 +55,14 @@ describe("a feed's settings", () => {
     expect(FEED_DEFAULTS.onPoison).toBe("block");
   });
 
-  it.each(INVALID)("reject '%s', naming %s [CFG-11] [ERR-05]", (title, field, fields) => {
-    expect(golden.options_invalid).toContain(title);
-    expect(() => feedSettingsOf(feed(fields), "feeds[0]")).toThrow(InvalidProjectError);
-    expect(() => feedSettingsOf(feed(fields), "feeds[0]")).toThrow(`feeds[0].${field} `);
-  });
+  it.each(INVALID)(
+    "reject the invalid case '%s' with an error that names %s [CFG-11] [ERR-05]",
+    (title, field, fields) => {
+      expect(golden.options_invalid).toContain(title);
+      expect(() => feedSettingsOf(feed(fields), "feeds[0]")).toThrow(InvalidProjectError);
+      expect(() => feedSettingsOf(feed(fields), "feeds[0]")).toThrow(`feeds[0].${field} `);
+    },
+  );
 
   it.each([
     ["partitions", { partitions: 65 }],
@@ -70,11 +73,11 @@ describe("a feed's settings", () => {
     ["startAt", { startAt: { position: "12a" } }],
     ["startAt", { startAt: { time: new Date("never") } }],
     ["startAt", { startAt: "now" as "latest" }],
-  ] as const)("reject a %s of %j", (field, fields) => {
+  ] as const)("reject an invalid %s: %j", (field, fields) => {
     expect(() => feedSettingsOf(feed(fields), "feed")).toThrow(`feed.${field} `);
   });
 
-  it("keep the batch timeout within the lease time that remains at renewal", () => {
+  it("derive the default renewal interval, batch timeout and retry delays from a short leaseMs", () => {
     expect(feedSettingsOf(feed({ leaseMs: 3_000 }), "feed")).toMatchObject({
       renewMs: 1_000,
       timeoutMs: 1_000,

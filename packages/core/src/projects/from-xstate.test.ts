@@ -61,7 +61,7 @@ const one = (state: object, more: object = {}) =>
     ...more,
   } as never);
 
-describe("the derived chart", () => {
+describe("the chart that fromXState derives from a machine", () => {
   const machine = setup({
     guards: { isOpen: () => true },
     actors: { charge: fromPromise(async () => 1) },
@@ -105,14 +105,14 @@ describe("the derived chart", () => {
       expect(text).toContain(`"${type}"`);
   });
 
-  it("does not modify the user's machine", () => {
+  it("is built without modifying the original machine", () => {
     const before = JSON.stringify(machine.definition);
     fromXState(machine);
     expect(JSON.stringify(machine.definition)).toBe(before);
   });
 });
 
-describe("a construct that cannot be durable", () => {
+describe("fromXState with constructs that cannot be persisted", () => {
   const observable = fromObservable(() => ({ subscribe: () => ({ unsubscribe() {} }) }));
 
   it.each([
@@ -132,11 +132,14 @@ describe("a construct that cannot be durable", () => {
       "states.a.meta.defer: works only in the root machine",
     ],
     [{ id: "m" }, "needs the result of createMachine()"],
-  ])("is rejected at load time with its path: %#", (machine, message) => {
-    expect(() => fromXState(machine as never)).toThrow(message);
-  });
+  ])(
+    "rejects an invalid machine at load time, and says where the problem is (case %#)",
+    (machine, message) => {
+      expect(() => fromXState(machine as never)).toThrow(message);
+    },
+  );
 
-  it("causes only a warning for an XState 5.0 machine without delayed actions", () => {
+  it("only warns about an XState 5.0 machine that has no delayed actions", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
     const old = one({ entry: raise({ type: "GO" }) });
     Reflect.deleteProperty(old, "getPersistedSnapshot");
@@ -145,7 +148,7 @@ describe("a construct that cannot be durable", () => {
     warn.mockRestore();
   });
 
-  it("is rejected for an XState 5.0 machine with a delayed action, even as a child", () => {
+  it("rejects an XState 5.0 machine with a delayed action, even as a child machine", () => {
     const old = one({ entry: raise({ type: "GO" }, { delay: 5 }) });
     Reflect.deleteProperty(old, "getPersistedSnapshot"); // imitates XState 5.0, which does not bind this method to the machine
     for (const machine of [old, one({ invoke: { src: old } })]) {
@@ -153,31 +156,31 @@ describe("a construct that cannot be durable", () => {
     }
   });
 
-  it("is rejected if it is a reducer that has a start()", () => {
+  it("rejects fromTransition logic that has a custom start() method", () => {
     const src = { ...fromTransition((n: number) => n + 1, 0), start: () => undefined };
     expect(() => fromXState(one({ invoke: { src } }))).toThrow("custom actor logic with start()");
   });
 
-  it("causes a warning if it is a machine wrapped with methods that are never called", () => {
+  it("warns when a child machine is wrapped with custom methods that would never be called", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
     const kid = one({});
     fromXState(one({ invoke: { src: { ...kid, start: () => undefined } } }));
     expect(warn.mock.calls).toEqual([[expect.stringContaining("are not called")]]);
   });
 
-  it("is rejected if it is a bigint in an instance's input, which would arrive as a string", async () => {
+  it("rejects a bigint in an instance's input, because it would arrive as a string", async () => {
     await expect(started(one({}), {}, { cents: 5n })).rejects.toThrow(
       "input.cents is of type bigint, which is not JSON; send it as a string",
     );
   });
 
-  it("fromXState rejects a classes option that contains non-classes", () => {
+  it("rejects a `classes` option that contains non-classes", () => {
     expect(() => fromXState(one({}), { classes: [new Error()] } as never)).toThrow(
       "classes must be an array of classes",
     );
   });
 
-  it("fromXState rejects a misspelt option", () => {
+  it("rejects a misspelt option", () => {
     expect(() => fromXState(one({}), { previus: [] } as never)).toThrow("previus is not an option");
   });
 
@@ -194,7 +197,7 @@ describe("a construct that cannot be durable", () => {
     ],
     [enqueueActions(({ enqueue }) => enqueue(() => undefined)), "enqueue it by name"],
   ])(
-    "fails the step if detected at run time, leaving the instance unchanged: %#",
+    "fails the step and leaves the instance unchanged when the construct is only found at run time (case %#)",
     async (actions, message) => {
       const run = await started(one({ on: { GO: { target: "b", actions } } }));
       await run.send({ type: "GO" });
@@ -203,20 +206,20 @@ describe("a construct that cannot be durable", () => {
     },
   );
 
-  it("is not swallowed by a parent's onError", async () => {
+  it("dead-letters a child machine's unstorable context instead of passing the error to the parent's onError", async () => {
     const child = one({ entry: assign({ seen: () => new Set() }) });
     const run = await started(one({ invoke: { id: "kid", src: child, onError: "b" } }));
     expect(await run.errors()).toEqual([expect.stringContaining("context.seen of actor")]);
   });
 
-  it("does not cause a retry or compensation if it is a promise result that cannot be stored", async () => {
+  it("dead-letters a promise result that cannot be stored, without retrying the call or taking onError", async () => {
     const work = vi.fn(async () => new Map());
     const run = await started(one({ invoke: { src: fromPromise(work), onError: "b" } }));
     expect(await run.errors()).toEqual([expect.stringContaining("is a Map")]);
     expect([work.mock.calls.length, (await run.get())?.value]).toEqual([1, "a"]);
   });
 
-  it("is reported if it is an action that changes the context in place", async () => {
+  it("dead-letters a step whose action mutates the context in place", async () => {
     const entry = ({ context }: { context: { n: number } }) => context.n++;
     const run = await started(one({ entry }, { context: { n: 0 } }));
     expect(await run.errors()).toEqual([expect.stringContaining("read only")]);
@@ -224,7 +227,7 @@ describe("a construct that cannot be durable", () => {
 });
 
 describe("values in an XState machine", () => {
-  it("round-trip through storage", async () => {
+  it("survive storage unchanged, including dates, bigints, Infinity, undefined and buffers", async () => {
     const values = {
       at: new Date(5),
       big: 2n ** 70n,
@@ -243,7 +246,7 @@ describe("values in an XState machine", () => {
     expect(await (await started(machine)).result()).toStrictEqual({ ...values, ...lookalike });
   });
 
-  it("keep the values of a result's getters, such as the status of a Response", async () => {
+  it("include the getter properties of a promise's result, such as the status of a Response", async () => {
     const src = fromPromise(async () => new Response("", { status: 201 }));
     const actions = assign(({ event }) => ({ ok: event.output.ok, code: event.output.status }));
     const run = await started(one({ invoke: { src, onDone: { actions } } }));
@@ -266,7 +269,7 @@ describe("values in an XState machine", () => {
     }
   });
 
-  it("pass the thrown error to onError, and keep its fields in the context", async () => {
+  it("include a thrown error, which reaches onError with its class and keeps its fields in the context", async () => {
     class Declined extends Error {
       code = 51;
     }
@@ -282,7 +285,7 @@ describe("values in an XState machine", () => {
     expect([error instanceof Error, error.message, error.code]).toEqual([true, "no", 51]);
   });
 
-  it("keep a `type` field of an event's data under `payload`", async () => {
+  it("include an event's own `data.type` under `payload`, without overwriting the event's type", async () => {
     const run = await started(
       one({ on: { "error.card": { actions: assign({ event: ({ event }) => event }) } } }),
     );
@@ -299,7 +302,7 @@ describe("values in an XState machine", () => {
 });
 
 describe("promise actors", () => {
-  it("are retried with one idempotency key until dead-lettered, and a replay resumes the child", async () => {
+  it("keep one idempotency key across retries and a later replay of their dead letter", async () => {
     const calls: unknown[] = [];
     let isUp = false;
     const bake = fromPromise(async ({ self }) => {
@@ -339,7 +342,7 @@ describe("promise actors", () => {
     expect([await run.errors(), work.mock.calls.length]).toEqual([["void"], 1]);
   });
 
-  it("fan out and join, with references in the context that survive each step", async () => {
+  it("can be spawned in parallel and awaited through actor references stored in the context", async () => {
     const machine = setup({
       actors: { square: fromPromise(async ({ input }: { input: number }) => input ** 2) },
     }).createMachine({
@@ -366,7 +369,7 @@ describe("promise actors", () => {
 });
 
 describe("machine, callback and reducer actors", () => {
-  it("are spawned and sent events by actions of XState 5.18, which have other type names", async () => {
+  it("can be spawned and sent events by XState 5.18 actions, whose internal type names differ", async () => {
     const kid = createMachine({
       id: "kid",
       initial: "a",
@@ -381,7 +384,7 @@ describe("machine, callback and reducer actors", () => {
     expect([await run.errors(), (await run.get())?.status]).toEqual([[], "done"]);
   });
 
-  it("are replaced when XState enters their state a second time through a history state", async () => {
+  it("are stopped and restarted when their state is re-entered through a history state", async () => {
     const cleanup = vi.fn();
     const inner = { invoke: { src: fromCallback(() => () => cleanup()) }, on: { GO: "back" } };
     const run = await started(
@@ -435,7 +438,7 @@ describe("machine, callback and reducer actors", () => {
     expect((await run.get())?.context).toEqual({ pongs: 2, count: 2 });
   });
 
-  it("a callback actor receives and sends events, and is cleaned up and ignored once its state is exited", async () => {
+  it("exchange events with their parent until their state is exited, shown with a callback actor", async () => {
     const cleanup = vi.fn();
     let sendLate = () => {};
     const echo = fromCallback<{ type: "X"; n: number }>(({ receive, sendBack }) => {
@@ -489,7 +492,7 @@ describe("operator actions on an XState machine", () => {
       },
     });
 
-  it("a dry run of an event runs, logs and publishes nothing", async () => {
+  it("a dry run of sending an event makes no calls, logs nothing and publishes nothing", async () => {
     const effects: string[] = [];
     const { engine, get } = await started(make(effects), {
       logger: (line) => effects.push(`log ${line}`),
@@ -529,8 +532,8 @@ describe("operator actions on an XState machine", () => {
   });
 });
 
-describe("a project", () => {
-  it("rejects a bare machine object, and warns about a policy for a service that does not exist", () => {
+describe("a project with an XState machine", () => {
+  it("rejects a machine that is not wrapped in fromXState(), and warns about a policy for an unknown service", () => {
     const machine = one({ invoke: { src: "pay" } }).provide({
       actors: { pay: fromPromise(async () => 1) },
     });
@@ -548,7 +551,7 @@ describe("a project", () => {
     ]);
   });
 
-  it("starts an instance by its default route, and by no other event", async () => {
+  it("starts an instance only on the machine's default start event", async () => {
     const machine = one({ on: { GO: "b" } }, { context: ({ input }: never) => ({ input }) });
     const engine = createMemoryEngine(
       defineProject({ name: "p", machines: [fromXState(machine)] }),

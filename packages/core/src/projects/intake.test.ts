@@ -17,7 +17,7 @@ const projectOf = (intakes: readonly IntakeDefinition[], to?: string) =>
   });
 
 describe("intakes of a project", () => {
-  it("must target a project topic, and consume each source only once", () => {
+  it("must write to one of the project's topics, and must not consume the same broker topic twice", () => {
     expect(() => projectOf([{ broker, from: "nowhere" }])).toThrow(/intakes\[0\].topic 'nowhere'/);
     expect(() => projectOf([{ broker, from: "a b" }])).toThrow(/intakes\[0\].from/);
     const twice = [

@@ -27,17 +27,17 @@ function startsOf(machine: MachineDefinition, ...routes: readonly Omit<Route, "m
   return machineStartsOf(project, machine);
 }
 
-it("a saga's start option takes input, with the schema and route of its start event", () => {
+it("machineStartsOf offers starting a saga with input, using the schema and route of its start event", () => {
   expect(startsOf(saga("ASK"), { ...route, event: "ASK" })).toEqual([
     { takes: "input", event: "ASK", schema, route },
   ]);
 });
 
-it("a saga without a start event has one start option, which takes input with no schema", () => {
+it("machineStartsOf offers only a start with schemaless input for a saga that has no start event", () => {
   expect(startsOf(saga())).toEqual([{ takes: "input" }]);
 });
 
-it("a chart that takes no input can be started by a routed event of its initial state, or with no data", () => {
+it("machineStartsOf offers starting a chart without input by a routed event of its initial state, or with no data", () => {
   const others = ["CLOSE", "ABORT"].map((type) => ({ topic: "in", type }));
   expect(startsOf({ chart, logic: {} }, ...others, { ...route, event: "ASK" })).toEqual([
     { takes: "event", event: "ASK", schema, route },
@@ -45,7 +45,7 @@ it("a chart that takes no input can be started by a routed event of its initial 
   ]);
 });
 
-it("a machine's start options omit routes with starts: false", () => {
+it("machineStartsOf omits routes with `starts: false`", () => {
   expect(startsOf({ chart, logic: {} }, { ...route, event: "ASK", starts: false })).toEqual([
     { takes: "nothing" },
   ]);

@@ -47,7 +47,7 @@ describe("createDisplayRedaction", () => {
     expect(of("open")).toEqual(DATA);
   });
 
-  it("applies every rule to data that belongs to no machine or to an unregistered machine", () => {
+  it("applies all machines' rules to data that belongs to no machine or to an unregistered machine", () => {
     const { value, paths } = redaction.shared.redact(DATA);
     expect(value).toEqual({ pin: "***", lot: "***", note: "ask ***", box: "***" });
     expect([...paths].sort()).toEqual(["/box", "/lot", "/note", "/pin"]);
@@ -55,7 +55,7 @@ describe("createDisplayRedaction", () => {
     expect(redaction.of(undefined).redact(DATA).value).toEqual(value);
   });
 
-  it("applies every rule to text, including known secrets from the context", () => {
+  it("applies all machines' rules to error text, and masks secret values from the context in it", () => {
     const message = "L-1234 of mara@shop.example, Bearer abc123DEF456ghi789";
     const { shared } = redaction;
     expect(shared.redactErrorText(message, { lot: "L-1234" })).toBe("*** of ***, Bearer ***");

@@ -29,7 +29,7 @@ describe("searchable fields", () => {
     expect(() => projectWith(machine)).toThrow(problem);
   });
 
-  it("change the project revision, unless the list is empty", () => {
+  it("change the project's revision hash, unless the list of fields is empty", () => {
     const plain = revisionHashOf(projectWith({}));
     expect(revisionHashOf(projectWith({ searchable: [] }))).toBe(plain);
     expect(revisionHashOf(projectWith({ searchable: ["customer"] }))).not.toBe(plain);
@@ -40,7 +40,7 @@ describe("searchable fields", () => {
     expect(fieldKeyOf("INV-2026/001")).toBe("inv2026001");
   });
 
-  it("index numbers, array elements and the last words of a value", () => {
+  it("index numbers, array elements, and a multi-word value both whole and by its last words", () => {
     expect(keysOf("customer", { customer: "Mara Lindqvist" })).toEqual([
       "maralindqvist",
       "lindqvist",

@@ -5,8 +5,8 @@ import { toBroker } from "../projects/intake.ts";
 import { createFakeBroker } from "../testing/kit/fake-broker.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
-describe("dead letters on a topic", () => {
-  it("are announced, masked, on <topic>.dlq if the project asks for it, and can be relayed to a broker", async () => {
+describe("the announceLetters setting", () => {
+  it("publishes a topic's dead letters, masked, on <topic>.dlq, from where a relay can send them to a broker", async () => {
     const broker = createFakeBroker();
     const project = defineProject({
       name: "shop",
@@ -30,7 +30,7 @@ describe("dead letters on a topic", () => {
     expect(await engine.openLetters()).toHaveLength(2);
   });
 
-  it("require <topic>.dlq to be one of the project's topics", () => {
+  it("requires <topic>.dlq to be one of the project's topics", () => {
     const settings = { name: "shop", machines: [], routes: [], announceLetters: ["orders"] };
     expect(() => defineProject({ ...settings, topics: ["orders"] })).toThrow(
       /announceLetters\[0\] 'orders.dlq' is not among the topics/,

@@ -9,7 +9,7 @@ import type { QueueDelivery } from "./handle-message.ts";
 const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 const never = () => new Promise<never>(() => undefined);
 
-describe("a queue", () => {
+describe("an outbox queue", () => {
   it("passes the decoded body to a handler, and completes the message [EXA-09] [DSP-32]", async () => {
     const { queue, add, outbox } = queueBench();
     const bodies: unknown[] = [];
@@ -47,7 +47,7 @@ describe("a queue", () => {
     expect(lines).toMatchObject([{ level: "warn", fields: { topics: ["b"] } }]);
   });
 
-  it("rejects unsupported operations, and names the alternative [DSP-36] [ERR-03]", () => {
+  it("throws on request() and getOne(), and suggests subscribe() instead [DSP-36] [ERR-03]", () => {
     const one = queueBench().queue();
     expect(() => one.request()).toThrow(NotAQueueOperationError);
     expect(() => one.getOne()).toThrow("subscribe");
@@ -93,7 +93,7 @@ describe("a queue", () => {
     expect(lines.filter(({ level }) => level === "error")).toHaveLength(2);
   });
 
-  it("retries by default, unlike faststream-outbox 0.1.0, which deleted the message [RTY-09]", async () => {
+  it("retries a failed message by default instead of deleting it [RTY-09]", async () => {
     const { queue, add, row } = queueBench();
     const [id] = add(["x"]);
     const one = queue();
@@ -141,7 +141,7 @@ describe("a queue", () => {
     expect(outbox.letters()).toMatchObject([{ reason: "rejected" }]);
   });
 
-  it("rejects a message that its handler left unsettled, and logs an error [DSP-33]", async () => {
+  it("dead-letters a message and logs an error when a manual-ack handler returns without settling it [DSP-33]", async () => {
     const { queue, add, outbox, lines } = queueBench();
     const one = queue();
     one.subscribe(["orders"], () => undefined, { ackPolicy: "manual" });
@@ -166,7 +166,7 @@ describe("a queue", () => {
     expect(row(id)?.lastError).toMatch(/^TimeoutError/);
   });
 
-  it("runs up to `concurrency` handlers, and each key's messages serially [DSP-30]", async () => {
+  it("runs up to `concurrency` handlers at once, but one at a time per key [DSP-30]", async () => {
     const { queue, add } = queueBench();
     const open = new Map<string, number>();
     let most = 0;

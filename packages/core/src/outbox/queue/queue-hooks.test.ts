@@ -24,8 +24,8 @@ function brokenRecorder() {
   return { calls, hooks };
 }
 
-describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
-  it("report fetched, dispatched, completed, retried and dead-lettered messages", async () => {
+describe("an outbox queue whose metrics hooks throw [OPS-06]", () => {
+  it("still reports fetched, dispatched, completed, retried and dead-lettered messages to the hooks", async () => {
     const { calls, hooks } = brokenRecorder();
     const { queue, add, clock, outbox } = queueBench();
     const one = queue({ hooks });
@@ -56,7 +56,7 @@ describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
     expect(outbox.letters()).toHaveLength(1); // written atomically with the message's removal, so the two cannot disagree
   });
 
-  it("report a lease that had expired at settlement", async () => {
+  it("still reports a lease that was lost before the message was completed", async () => {
     const { calls, hooks } = brokenRecorder();
     const { queue, add, outbox } = queueBench();
     outbox.storage.complete = async () => 0; // as if another consumer had claimed the message
@@ -68,7 +68,7 @@ describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
     expect(calls.at(-1)).toEqual(["lease_lost", { phase: "complete", count: 1 }]);
   });
 
-  it("report a failed lease renewal and a stop timeout", async () => {
+  it("still reports a failed lease renewal and a timeout during stop", async () => {
     const { calls, hooks } = brokenRecorder();
     const { queue, add, clock, outbox } = queueBench();
     outbox.storage.renew = async () => [];

@@ -9,7 +9,7 @@ import { type QueueSettings, queueSettingsOf } from "./queue-settings.ts";
 const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 const never = () => new Promise<never>(() => undefined);
 
-describe("a running queue", () => {
+describe("a running outbox queue", () => {
   it("retries a failing store with exponential backoff, up to the maximum delay [DSP-31]", async () => {
     const { queue, add, clock, outbox, lines } = queueBench();
     const seen: unknown[] = [];
@@ -38,7 +38,7 @@ describe("a running queue", () => {
     await one.stop(0);
   });
 
-  it("continues when a retry strategy throws [DSP-34]", async () => {
+  it("keeps handling other messages when a retry strategy throws [DSP-34]", async () => {
     const { queue, add, row } = queueBench();
     const [id, next] = add(["x", "fine"]);
     const one = queue();
@@ -58,7 +58,7 @@ describe("a running queue", () => {
     expect(row(next)).toMatchObject({ status: "delivered" });
   });
 
-  it("starts no timers without subscribers, and is healthy while the store responds [DSP-37]", async () => {
+  it("stays idle without subscribers, and is healthy only while the store responds [DSP-37]", async () => {
     const { queue, clock, outbox } = queueBench();
     const one = queue();
     await one.start();
@@ -134,7 +134,7 @@ describe("a running queue", () => {
     expect(lines).toMatchObject([{ level: "warn", fields: { abandoned: 4 } }]);
   });
 
-  it("batches completions up to `flushSize`, and settles failures immediately [DSP-40]", async () => {
+  it("writes completions in batches of up to `flushSize`, but writes failures immediately [DSP-40]", async () => {
     const { queue, add, outbox } = queueBench();
     const writes: (readonly [string, number])[] = [];
     const { complete, retry } = outbox.storage;
@@ -162,7 +162,7 @@ describe("a running queue", () => {
     ]);
   });
 
-  it("publishes a handler's result, and retries if publishing fails [BRK-38]", async () => {
+  it("publishes a handler's result with forwardResult, and retries the message if publishing fails [BRK-38]", async () => {
     const { queue, add, clock, row } = queueBench();
     const [id] = add([20]);
     const taken: number[] = [];
@@ -209,7 +209,7 @@ describe("a running queue", () => {
     expect(() => queueSettingsOf(given)).toThrow(setting);
   });
 
-  it("has presets for faststream-outbox [CFG-06] [CFG-07]", () => {
+  it("can be configured with presets that match faststream-outbox's defaults [CFG-06] [CFG-07]", () => {
     expect(queueSettingsOf(F_QUEUE)).toMatchObject({
       concurrency: 1,
       fetchBatchSize: 10,

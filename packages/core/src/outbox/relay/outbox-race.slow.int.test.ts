@@ -84,8 +84,8 @@ const relaySettings = {
   deliveriesMax: Number.POSITIVE_INFINITY,
 };
 
-describe("several relays over one table, while slow producers commit out of order and roll back", () => {
-  it("lose nothing, duplicate nothing and keep each key's order when no fault occurs [RLY-08] [EXA-14] [ORD-08]", async () => {
+describe("several relays on one outbox table with slow producers that commit out of order or roll back", () => {
+  it("deliver every message once, in order per key, when no fault occurs [RLY-08] [EXA-14] [ORD-08]", async () => {
     const { seen, take } = createDestination();
     const relays = Array.from({ length: RELAYS }, () =>
       createOutboxRelay<Body>({
@@ -104,7 +104,7 @@ describe("several relays over one table, while slow producers commit out of orde
     expect(judgeSeen(ids, seen)).toEqual({ lost: 0, doubled: 0, outOfOrder: 0 });
   });
 
-  it("lose nothing and keep each key's order, with bounded duplicates, when destinations fail, relays are killed and leases expire [RLY-07] [RLY-08] [RLY-09] [LEA-05] [LIM-02] [LIM-05]", async () => {
+  it("lose no message and keep per-key order when destinations fail, relays are killed and leases expire [RLY-07] [RLY-08] [RLY-09] [LEA-05] [LIM-02] [LIM-05]", async () => {
     const { seen, take } = createDestination();
     let deaths = 0;
     const { logger, lines } = recordingLogger();
@@ -149,7 +149,7 @@ describe("several relays over one table, while slow producers commit out of orde
     expect(verdict.doubled).toBeLessThanOrEqual(deaths * BATCH + countLost(lines));
   });
 
-  it("lose nothing and keep each key's order when their connections are cut repeatedly [RLY-19] [RLY-09]", async () => {
+  it("lose no message and keep per-key order when their database connections are cut repeatedly [RLY-19] [RLY-09]", async () => {
     const { seen, take } = createDestination();
     const { logger, lines } = recordingLogger();
     const claiming = new pg.Pool({
@@ -193,7 +193,7 @@ describe("several relays over one table, while slow producers commit out of orde
     expect(verdict.doubled).toBeLessThanOrEqual(cuts * BATCH + countLost(lines));
   });
 
-  it("give the same guarantees when the consumers are queues instead of relays [RLY-10] [ORD-04] [ORD-08]", async () => {
+  it("can be replaced by queues, which also deliver every message once and in order per key [RLY-10] [ORD-04] [ORD-08]", async () => {
     const { seen, take } = createDestination();
     const queues = Array.from({ length: RELAYS }, () => {
       const queue = createOutboxQueue({ storage: storage() });

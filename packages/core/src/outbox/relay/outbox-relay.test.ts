@@ -52,7 +52,7 @@ describe("a running relay", () => {
     await one.stop();
   });
 
-  it("polls on `wake`, even if it is called before the wait starts [RLY-14]", async () => {
+  it("polls immediately when `wake` is called, even if the call comes before the relay starts waiting [RLY-14]", async () => {
     const { one, add, clock, claims, published } = running();
     one.start();
     await until(() => clock.waitingTimers() === 1);
@@ -97,7 +97,7 @@ describe("a running relay", () => {
     await pollingOnly.one.stop();
   });
 
-  it("backs off after a store failure despite `wake`, and then continues [RLY-19]", async () => {
+  it("ignores `wake` while backing off after a store failure, and then resumes publishing [RLY-19]", async () => {
     const { one, add, clock, outbox, published, lines } = running();
     const { claim } = outbox.storage;
     outbox.storage.claim = async () => {
@@ -115,7 +115,7 @@ describe("a running relay", () => {
     await one.stop();
   });
 
-  it("ends its failure backoff immediately on stop [RLY-19]", async () => {
+  it("stops immediately when stopped during a backoff after a failure [RLY-19]", async () => {
     const { one, outbox, clock } = running();
     outbox.storage.claim = async () => Promise.reject(new Error("down"));
     one.start();
@@ -146,7 +146,7 @@ describe("a running relay", () => {
     expect(outbox.rows().filter(({ status }) => status === "pending")).toHaveLength(2);
   });
 
-  it("settles accepted messages and releases the rest at the stop deadline [RLY-16]", async () => {
+  it("completes published messages and releases the rest when the stop deadline passes [RLY-16]", async () => {
     const aborted: unknown[] = [];
     const publish: PublishMessage<unknown> = async ({ body }, { signal }) => {
       if (body === 1) return;
@@ -168,7 +168,7 @@ describe("a running relay", () => {
     ]);
   });
 
-  it("stops gracefully on the first signal and aborts on the second, keeping other listeners [RLY-15] [LIM-25]", async () => {
+  it("stops gracefully on the first termination signal and aborts on the second, without removing other signal listeners [RLY-15] [LIM-25]", async () => {
     const source = new EventEmitter();
     const others: string[] = [];
     source.on("SIGTERM", () => others.push("heard"));
@@ -191,14 +191,14 @@ describe("a running relay", () => {
     expect(others).toEqual(["heard"]);
   });
 
-  it("drains on demand until nothing is due [RLY-17]", async () => {
+  it("publishes all due messages when drain() is called [RLY-17]", async () => {
     const { one, add, published } = running();
     add([1, 2, 3, 4, 5, 6, 7]);
     expect(await one.drain()).toBe(7);
     expect(published).toHaveLength(7);
   });
 
-  it("has a unique owner name, and reports its health [RLY-22] [RLY-06]", async () => {
+  it("has a unique owner name by default, and is unhealthy when the store fails [RLY-22] [RLY-06]", async () => {
     const { one, relay, outbox } = running();
     expect(one.owner).not.toBe(relay().owner);
     expect(relay({ owner: "pod-1" }).owner).toBe("pod-1");
@@ -228,7 +228,7 @@ describe("a running relay", () => {
     expect(() => relaySettingsOf(settings)).toThrow(setting);
   });
 
-  it("warns when the worst-case round may outlive its lease [LEA-13] [OPS-03]", () => {
+  it("warns when its settings allow a batch to take longer than the lease [LEA-13] [OPS-03]", () => {
     const { config_warns: warns, config_defaults: fine } = readGolden<{
       readonly config_warns: Readonly<Record<string, number>>;
       readonly config_defaults: Readonly<Record<string, number>>;

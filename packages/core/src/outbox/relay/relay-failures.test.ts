@@ -9,8 +9,8 @@ const refuse: PublishMessage<unknown> = () => {
   throw new RangeError("broker down");
 };
 
-describe("a relay's round with failures", () => {
-  it("dead-letters only the corrupt messages [OBX-45]", async () => {
+describe("a relay handling failures in a batch", () => {
+  it("dead-letters corrupt messages and publishes the others [OBX-45]", async () => {
     const { add, relay, published, outbox } = relayBench();
     add(["a", "b"], { key: "k" });
     add([1], { key: "k", headers: ["no object"] });
@@ -31,7 +31,7 @@ describe("a relay's round with failures", () => {
     ]);
   });
 
-  it("runs a suspected poison message alone, after the rest of its round is settled", async () => {
+  it("publishes a suspected poison message last and alone, after the rest of the batch is completed", async () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["bad", "good", "fine"]);
     const claim = { owner: "dying", limit: 1, leaseMs: 1_000, order: "strict" } as const;
@@ -87,7 +87,7 @@ describe("a relay's round with failures", () => {
     },
   );
 
-  it("survives a failure to settle messages, and leaves them claimed until their leases expire [RLY-04] [RLY-19]", async () => {
+  it("leaves messages claimed until their leases expire if the store cannot record their outcome [RLY-04] [RLY-19]", async () => {
     const { add, relay, outbox, lines, row } = relayBench();
     const ids = add(["fails", "ok"]);
     const down = async () => {
@@ -122,7 +122,7 @@ describe("a relay's round with failures", () => {
     expect(handedBack).toHaveLength(2);
   });
 
-  it("with onFailure 'stop', completes accepted messages, releases the rest and rethrows the broker's error [RLY-03] [RLY-05]", async () => {
+  it("stops at the first failure with onFailure 'stop', releases the unpublished messages and rethrows the error [RLY-03] [RLY-05]", async () => {
     const { add, relay, outbox, note, published } = relayBench();
     add(numbers(5));
     const failing: PublishMessage<unknown> = (message, call) =>
@@ -138,7 +138,7 @@ describe("a relay's round with failures", () => {
     expect(await relay(settings).runOnce()).toMatchObject({ claimed: 3, published: 3 });
   });
 
-  it("calls its hooks, and survives hooks that throw [RLY-20]", async () => {
+  it("logs errors thrown by its hooks and continues [RLY-20]", async () => {
     const { add, relay, lines, published } = relayBench();
     add(["x", "bad"]);
     const calls: string[] = [];
@@ -163,7 +163,7 @@ describe("a relay's round with failures", () => {
     expect(failed.map(({ fields }) => fields.hook)).toEqual([...calls, "onRound"]);
   });
 
-  it("logs a message's first failure at info, later ones at debug, and one warning per round [RLY-21]", async () => {
+  it("logs a message's first failure at info level, later failures at debug level, and one warning per batch [RLY-21]", async () => {
     const { add, relay, clock, lines } = relayBench();
     add(["x", "y"]);
     const one = relay({ publish: refuse });
@@ -181,7 +181,7 @@ describe("a relay's round with failures", () => {
     ]);
   });
 
-  it("warns of a round that outlived its lease [RLY-21]", async () => {
+  it("warns when a batch takes longer than its lease [RLY-21]", async () => {
     const { add, relay, clock, lines } = relayBench();
     add(["x"]);
     const publish = () => clock.advance(1_001);

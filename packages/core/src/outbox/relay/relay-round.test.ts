@@ -8,7 +8,7 @@ const refuse: PublishMessage<unknown> = () => {
   throw new RangeError("broker down");
 };
 
-describe("a relay's round", () => {
+describe("a relay publishing claimed messages", () => {
   it("publishes batches in order, and completes each accepted message once [RLY-01] [RLY-13]", async () => {
     const { add, relay, published, outbox } = relayBench();
     add(numbers(7));
@@ -103,7 +103,7 @@ describe("a relay's round", () => {
     ]);
   });
 
-  it("releases a failed message's successors untried with the same delay, and continues with other keys [ORD-07] [RLY-13]", async () => {
+  it("postpones a key's later messages until its failed message is retried, and continues with other keys [ORD-07] [RLY-13]", async () => {
     const { add, relay, row, published, note } = relayBench();
     const ids = add(["k1", "k2", "k3"], { key: "k" });
     add(["other"], { key: "other" });
@@ -149,7 +149,7 @@ describe("a relay's round", () => {
     [false, { retried: 1 }],
     [true, { deadLettered: 1 }],
   ])(
-    "with countsNetworkErrors %s, a timeout of the last attempt gives %o [RLY-18]",
+    "handles a timeout on the last attempt according to countsNetworkErrors (%s gives %o) [RLY-18]",
     async (countsNetworkErrors, result) => {
       const { add, relay, clock } = relayBench();
       add(["x"]);

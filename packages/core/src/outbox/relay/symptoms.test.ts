@@ -6,7 +6,7 @@ import type { PublishMessage } from "./relay-round.ts";
 const LEASE_MS = 1_000;
 
 describe("the symptoms of relay problems", () => {
-  it("a lease shorter than a publish causes 'lease lost' in each round, and duplicates at the destination [OPS-08]", async () => {
+  it("a lease that expires during each publish causes 'lease lost' log lines and duplicates at the destination [OPS-08]", async () => {
     const { add, relay, clock, outbox, lines, published } = relayBench();
     add(["slow"]);
     const storage: OutboxStorage = { ...outbox.storage, renew: async () => [] };
@@ -26,7 +26,7 @@ describe("the symptoms of relay problems", () => {
     expect((await outbox.storage.stats()).pending).toBe(1);
   });
 
-  it("a slow or absent relay lets the backlog grow and age, but loses no lease [OPS-08]", async () => {
+  it("a slow relay causes a growing and aging backlog, but no 'lease lost' log lines [OPS-08]", async () => {
     const { add, relay, clock, outbox, lines } = relayBench();
     const one = relay({ batchSize: 1 });
     const grown: number[] = [];

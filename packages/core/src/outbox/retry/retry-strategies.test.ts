@@ -66,7 +66,7 @@ function secondsOf(strategy: RetryStrategy, tries: number): readonly (number | n
 describe("retry strategies", () => {
   for (const golden of ["faststream_retry_010", "faststream_retry_head"]) {
     for (const one of readGolden<{ cases: readonly FaststreamCase[] }>(golden).cases) {
-      it(`match the delays of ${one.strategy} in ${golden} [RTY-06] [RTY-07] [RTY-10]`, () => {
+      it(`give the same delays as faststream-outbox's ${one.strategy} in the golden file ${golden} [RTY-06] [RTY-07] [RTY-10]`, () => {
         const delays = one.delays ?? one.delays_by_attempt_1_to_7_null_is_terminal ?? [];
         expect(delays.length).toBeGreaterThan(0);
         expect(secondsOf(strategyOf(one), delays.length)).toEqual(delays);
@@ -74,7 +74,7 @@ describe("retry strategies", () => {
     }
   }
 
-  it("apply jitter in both directions, even beyond the maximum delay, and never overflow [RTY-11]", () => {
+  it("apply jitter above and below the delay, even at the maximum delay, as the txoutbox library does [RTY-11]", () => {
     const { defaults, cases } = readGolden<{
       readonly defaults: Readonly<Record<"base_s" | "factor" | "maximum_s" | "jitter", number>>;
       readonly cases: readonly {
@@ -156,7 +156,7 @@ describe("retry strategies", () => {
     expect(make).toThrow(setting);
   });
 
-  it("reject attempt 0, and a random value outside 0 to 1 [RTY-11]", () => {
+  it("throw for attempt number 0, or if `rng` returns a value outside 0 to 1 [RTY-11]", () => {
     const jitter = { kind: "added", share: 0.5 } as const;
     const strategy = exponentialRetry({ initialMs: 1, jitter, rng: () => 1.01 });
     expect(() => strategy({ attempts: 0, error: undefined, failingForMs: 0 })).toThrow("attempts");

@@ -52,14 +52,14 @@ export function callLimitsContract(options: EngineContractOptions): void {
     };
   };
 
-  describe("limits of service calls", () => {
+  describe("rate and concurrency limits on service calls", () => {
     const { bench, effects, queue, claim, report, end } = setUp();
     const finish = async (calls: readonly EffectRecord[]) => {
       await report(calls, "ended");
       await end(calls);
     };
 
-    it("count a call in the rate window from when it was sent, not from its claim", async () => {
+    it("count a call against the rate limit from when it was sent, not from when it was claimed", async () => {
       const limit = service({ rate: { limit: 2, perMs: 10_000 } });
       await queue(limit, "a-1", "a-2", "a-3");
       const first = await claim(limit);
@@ -75,7 +75,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(await claim(limit, "second"))).toEqual(["a-3"]);
     });
 
-    it("count the calls of a crashed worker as sent when their lease ended", async () => {
+    it("count a crashed worker's calls against the rate limit as if they were sent when their lease expired", async () => {
       const limit = service({ rate: { limit: 1, perMs: MINUTE_MS } });
       await queue(limit, "a-1");
       await claim(limit);
@@ -85,7 +85,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(await claim(limit, "second")).toMatchObject([{ subject: "a-1", deaths: 1 }]);
     });
 
-    it("apply to each key, however many workers claim at once", async () => {
+    it("are enforced per key when several workers claim calls at once", async () => {
       const limit = service({
         perKey: { key, concurrency: 2, rate: { limit: 3, perMs: MINUTE_MS } },
       });
@@ -98,7 +98,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(await claim(limit))).toEqual(["a-3"]);
     });
 
-    it("let keys take turns within the service's limit", async () => {
+    it("serve keys round-robin when the keys share the service's concurrency limit", async () => {
       const limit = service({ concurrency: 1, perKey: { key } });
       await queue(limit, "a-1", "a-2", "a-3", "b-1", "b-2", "c-1");
       const served: EffectRecord[] = [];
@@ -111,7 +111,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(served.slice(3))).toEqual(["a-2", "a-3", "b-2"]);
     });
 
-    it("count a cancelled call until its worker reports its end", async () => {
+    it("count a cancelled call against the concurrency limit until its worker reports that it ended", async () => {
       const limit = service({ concurrency: 1 });
       await queue(limit, "a-1", "a-2");
       const running = await claim(limit);
@@ -124,7 +124,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(await claim(limit, "second"))).toEqual(["a-2"]);
     });
 
-    it("leave queued calls to the ordinary claim once their limit is removed or becomes a per-key limit", async () => {
+    it("let claimEffects take queued calls once their limit is removed or replaced by a per-key limit", async () => {
       const [limit, other] = [
         service({ concurrency: 1 }),
         service({ src: "ship", concurrency: 1 }),
@@ -138,7 +138,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(await claimExcept())).toEqual(["a-2"]);
     });
 
-    it("keep the permit of a claim whose response was lost", async () => {
+    it("keep a call's permit when the call is reclaimed after the claim's response was lost", async () => {
       const limit = service({ concurrency: 1 });
       await queue(limit, "a-1");
       const [lost] = await claim(limit);
@@ -149,7 +149,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(found).toMatchObject([{ permitId: lost?.permitId ?? "none" }]);
     });
 
-    it("pause a call's timeout whenever the call is queued, even if the call was stored before its limit was declared", async () => {
+    it("pause a call's timeout while the call is queued, even if the call predates the limit", async () => {
       const limit = service({ concurrency: 1 });
       const { stores, under, shards } = bench();
       const dueAfter = async (ms: number) => {
@@ -183,7 +183,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
     });
   });
 
-  describe("progress of service calls", () => {
+  describe("the saved progress of a service call", () => {
     const { bench, effects, end } = setUp();
     const create = async (revision: number, earlierAttempts?: number) => {
       const write = effectWrite("charge", { revision });
@@ -194,7 +194,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       return written.effects[0] as EffectRecord;
     };
 
-    it("is passed to the next attempt after a crash, and the stale attempt cannot overwrite it", async () => {
+    it("is passed to the next attempt after a crash, and the crashed attempt cannot overwrite it", async () => {
       const stale = await create(1);
       expect(await effects().saveProgress?.(stale, { page: 1 })).toBe(true);
       const takeOver = async () => {
@@ -208,7 +208,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect((await takeOver()).call.progress).toBeNull();
     });
 
-    it("is found in the earlier attempts of a saga step, but not in a previous execution of that step", async () => {
+    it("is visible to retries of the same saga step, but not to a later execution of that step", async () => {
       const first = await create(1);
       await effects().saveProgress?.(first, 7);
       await end([first]);

@@ -25,7 +25,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
     const claim = (limit = 10) => bench().stores.commands.claimCommands(bench().shards, limit);
     const find = (id: string) => bench().under.inspect.findCommand(id);
 
-    it("are claimed once, oldest first, with their request", async () => {
+    it("are claimed only once, oldest first, with all requested fields", async () => {
       const ids = [await request("l-1"), await request("l-2", false), await request("l-3")];
 
       const first = await claim(2);
@@ -45,7 +45,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("carry their instance action, and are refused if the action is malformed", async () => {
+    it("include the requested instance action when claimed, and are refused if that action is malformed", async () => {
       const { under } = bench();
       const send = (action: object, reason = "asked") =>
         under.requestCommand({
@@ -156,14 +156,14 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await find(id)).toMatchObject({ status: "done", result: { outcome: "x" } });
     });
 
-    it("can be refused without a lane's commit", async () => {
+    it("can be marked as refused with finishCommand, without a lane commit", async () => {
       const id = await request("l-1");
       await claim();
       await bench().stores.commands.finishCommand(id, "refused", { refusals: ["no"] });
       expect(await find(id)).toMatchObject({ status: "refused", result: { refusals: ["no"] } });
     });
 
-    it("stay open, without a lease, until the call that they retry ends", async () => {
+    it("stay running, and are not claimed again, until the service call that they retry ends", async () => {
       const { stores, under, shards } = bench();
       const {
         effects: [effect],
@@ -209,7 +209,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("stay open when they create a call, and the call refers to its command", async () => {
+    it("stay running after they create a service call, and that call records the command's id", async () => {
       const { stores, under } = bench();
       const commandId = await request("l-1", false);
       await claim();
@@ -231,7 +231,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await find(commandId)).toMatchObject({ status: "running", result: waits.progress });
     });
 
-    it("finish when their call is cancelled because its state is exited", async () => {
+    it("finish as cancelled when the service call that they wait for is cancelled", async () => {
       const { stores } = bench();
       const {
         effects: [effect],

@@ -12,7 +12,7 @@ const failure = { name: "Error", message: "503", at: "2026-01-01T00:00:00.000Z",
 
 /** The contract of `EffectStore`. */
 export function effectStoreContract(options: EngineContractOptions): void {
-  describe("service calls", () => {
+  describe("stored service calls", () => {
     const bench = contractBench(options);
     const create = async (ref = "charge", kind: "invoke" | "action" = "invoke") => {
       const {
@@ -28,7 +28,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
     const state = async (id: string) =>
       (await bench().under.inspect.effects()).find((effect) => effect.id === id);
 
-    it("are claimed with a new token when their lease expires, which counts a crash but no attempt [LEA-02] [LEA-11]", async () => {
+    it("can be claimed again after their lease expires, which counts as a crash but not as an attempt [LEA-02] [LEA-11]", async () => {
       const effect = await create();
       await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS - 1_000);
       expect(await claim()).toEqual([]);
@@ -47,7 +47,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       await expect(late).rejects.toMatchObject({ code: "COMMIT_CONFLICT" });
     });
 
-    it("count an attempt and record the crash if their lease expires while they run in isolation", async () => {
+    it("use up an attempt and record a WorkerDied error if their lease expires while they run alone", async () => {
       const effect = await create();
       expect(await bench().under.storesOf("second").effects.markAlone(effect.id, true)).toBe(false);
       expect(await bench().stores.effects.markAlone(effect.id, true)).toBe(true);
@@ -61,7 +61,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toMatchObject([{ attempts: 2, deaths: 2, errors: [died] }]);
     });
 
-    it("leave isolation when they are unmarked, rescheduled or released", async () => {
+    it("are no longer marked as running alone once they are unmarked, rescheduled or released", async () => {
       const { stores, under } = bench();
       const [unmarked, rescheduled, released] = [
         await create("a"),
@@ -113,7 +113,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await stores.effects.renewEffects([effect.id])).toEqual([]);
     });
 
-    it("are re-leased when their holder reclaims lost calls, without counting an attempt", async () => {
+    it("get a new lease, without using an attempt, when their worker reclaims them after a lost response", async () => {
       const { stores, under } = bench();
       const known = await create("a");
       const lost = await create("b");
@@ -153,7 +153,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await state(effect.id)).toMatchObject({ errors: [failure] });
     });
 
-    it("can be released only by their holder, and are then claimable immediately without counting the attempt [LEA-03] [LEA-12]", async () => {
+    it("can be claimed again immediately, without using an attempt, when released by the worker that holds them [LEA-03] [LEA-12]", async () => {
       const effect = await create();
       await bench().under.storesOf("second").effects.releaseEffects([effect.id]);
       expect(await claim()).toEqual([]);
@@ -161,13 +161,13 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1 }]);
     });
 
-    it("keep the interruption among their errors when they are released after starting", async () => {
+    it("record an interruption error when they are released after starting", async () => {
       const effect = await create();
       await bench().stores.effects.releaseEffects([effect.id], 0, failure);
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1, errors: [failure] }]);
     });
 
-    it("end once, with their output or errors", async () => {
+    it("store their output or errors when they end, and are never claimed again", async () => {
       const done = await create("a");
       const failed = await create("b");
       const dead = await create("c");
@@ -211,7 +211,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("are cancelled when their state is exited, and record only the first late result", async () => {
+    it("are cancelled when their state is exited, and record only the first result that arrives afterwards", async () => {
       const effect = await create();
       const { stores } = bench();
       await stores.effects.recordLateResult(effect.id, { output: "not late yet" });

@@ -44,7 +44,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
       expect(ids(await store().listOpen({ ...page, afterId: "l-1" }))).toEqual(["l-2"]);
     });
 
-    it("pair with one twin each, even if a batch is repeated or two imports compete", async () => {
+    it("pair each original with at most one copy of the same message, even when imports repeat or run concurrently", async () => {
       const twin = (isCopy: boolean) => ({ content: "c", isCopy, isCertain: true });
       for (const id of ["l-1", "l-2", "l-3"])
         await write(id, { messageKey: "c", twin: twin(true) });
@@ -58,7 +58,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
       expect(unpaired.flat()).toHaveLength(1);
     });
 
-    it("replace their stored message only with a message that is sealed for their own id", async () => {
+    it("have their stored message replaced only by one that was encrypted for the same dead letter id", async () => {
       const workKey = "import:a";
       const sealed = async () => [
         ...((await store().listByWorkKeys("order", [workKey]))[0]?.sealed ?? []),
@@ -70,7 +70,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
       expect(await sealed()).toEqual([3]);
     });
 
-    it("have their message reserved by one command until it finishes", async () => {
+    it("let only one command at a time reserve their message, until that command finishes", async () => {
       const { commands } = bench().stores;
       const both = [await request("l-1"), await request("l-2")];
       await commands.claimCommands(bench().shards, 10);
@@ -83,7 +83,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
       expect(await store().reserveMessage(other, "a")).toBe(true);
     });
 
-    it("are not closed if they have failed again or a command is pending", async () => {
+    it("are not closed automatically if they have failed again or have a pending operator command", async () => {
       for (const id of ["l-1", "l-2", "l-2", "l-3"]) await write(id);
       await request("l-3");
       const audit = {

@@ -17,7 +17,7 @@ const KEY = { machineId: "order", subject: "o-1" };
 
 /** The contract of the `CommandStore` reads that operator actions on an instance use. */
 export function instanceWorkContract(options: EngineContractOptions): void {
-  describe("an instance's state as read by operator actions", () => {
+  describe("the store reads used by operator actions", () => {
     const bench = contractBench(options);
     const commit = (...commits: StepCommit[]) => bench().stores.lanes.commit(commits);
     const step = (revision: number, event: string, extra: Partial<StepCommit> = {}) => {
@@ -30,7 +30,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       });
     };
 
-    it("includes its open calls, timers and dead letters, and the last envelope that it handled", async () => {
+    it("return an instance's open calls, timers and dead letters, and the id of its last event", async () => {
       const { stores } = bench();
       const {
         effects: [a, b, c],
@@ -77,7 +77,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(work.causeEventId).toBe("e-1");
     });
 
-    it("is empty for an instance that does not exist", async () => {
+    it("return no calls, timers or dead letters for an instance that does not exist", async () => {
       expect(await bench().stores.commands.findWork(KEY)).toEqual({
         calls: [],
         timers: [],
@@ -85,7 +85,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       });
     });
 
-    it("is available for an earlier revision, as long as that revision is retained", async () => {
+    it("return an instance's state at an earlier revision, if that revision is stored", async () => {
       const { stores, chartId } = bench();
       await commit(step(1, "GO"));
       await commit(step(2, "GO"));
@@ -100,7 +100,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(await stores.commands.findRevision({ ...KEY, subject: "o-2" }, 1)).toBeUndefined();
     });
 
-    it("distinguishes calls that had ended by a revision from those that had not", async () => {
+    it("report whether each call had ended by a given revision", async () => {
       const { stores } = bench();
       const calls = async (upTo: number) =>
         (await stores.commands.findCalls(KEY, ["a", "b", "none"], upTo))
@@ -125,7 +125,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(await stores.commands.findCalls(KEY, [], 4)).toEqual([]);
     });
 
-    it("includes the late result of any attempt with a call's idempotency key", async () => {
+    it("return a call's late result, even if it came from another attempt with the same idempotency key", async () => {
       const { stores } = bench();
       const attempt = async (revision: number, idempotencyKey: string) => {
         const effects = [effectWrite("a", { revision, idempotencyKey })];
@@ -149,7 +149,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect((await stores.commands.findCalls(KEY, ["a"], 3))[0]).not.toHaveProperty("lateOutput");
     });
 
-    it("chart versions to migrate to can be looked up by name", async () => {
+    it("find a machine's chart version by name", async () => {
       const { stores, chartId, under } = bench();
       const current = under.charts.find(({ machineId }) => machineId === "order");
       const { version = "" } = current ?? {};

@@ -60,10 +60,10 @@ export async function everythingIn({ under }: ContractBench): Promise<unknown> {
 
 /** The contract for the rows that a commit writes. */
 export function laneCommitContract(options: EngineContractOptions): void {
-  describe("committing", () => {
+  describe("a lane commit", () => {
     const bench = contractBench(options);
 
-    it("writes every part of a commit, and settles the work that caused it", async () => {
+    it("writes the instance, history, events and all other rows, and removes the delivery that caused it", async () => {
       const { stores, under, deliver } = bench();
       const delivery = await deliver("o-1");
 
@@ -125,7 +125,7 @@ export function laneCommitContract(options: EngineContractOptions): void {
       expect(await stores.effects.claimEffects(shards, 10)).toHaveLength(3);
     });
 
-    it("stores JSON exactly, as a copy of the caller's objects", async () => {
+    it("stores a snapshot's JSON exactly, unaffected by later changes to the caller's object", async () => {
       const { stores, chartId } = bench();
       const context = { "": 'a "quoted" \\ value', z: 1, a: [1.5, null, { b: "ü\u2028" }] };
       const snapshot = { context: structuredClone(context) };
@@ -139,7 +139,7 @@ export function laneCommitContract(options: EngineContractOptions): void {
       expect(JSON.stringify(stored)).toBe(JSON.stringify({ context }));
     });
 
-    it("accepts an empty commit", async () => {
+    it("succeeds when it has nothing to write", async () => {
       const nothing = { effects: [], hasDeliveries: false };
       expect(await bench().stores.lanes.commit([commitOf("o-1")])).toEqual(nothing);
     });

@@ -21,7 +21,7 @@ const STALE = { shard: 0, token: "999999" };
 
 /** The contract that any conflict rolls back the whole commit. */
 export function laneConflictsContract(options: EngineContractOptions): void {
-  describe("a commit with a conflict", () => {
+  describe("a conflicting lane commit", () => {
     const bench = contractBench(options);
 
     /**
@@ -56,7 +56,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([doneWith(delivery)]);
     });
 
-    it("is rejected if it retries a delivery under a stale token", async () => {
+    it("is rejected if it schedules a delivery's retry with a stale fencing token", async () => {
       const { id } = await bench().deliver("o-1");
       await expectConflict([
         {
@@ -77,13 +77,13 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([], { instance: instanceWrite(chartId, 3) });
     });
 
-    it("is rejected if its receipt's key already exists [INB-09]", async () => {
+    it("is rejected if a receipt with the same key already exists [INB-09]", async () => {
       const { stores } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { receipt: receiptOf("e-1") })]);
       await expectConflict([], { receipt: receiptOf("e-1", { fingerprint: "other" }) });
     });
 
-    it("is rejected when commits race, so that exactly one of them succeeds [INB-09]", async () => {
+    it("is rejected for all but one of many concurrent commits of the same step [INB-09]", async () => {
       const { stores, chartId } = bench();
       const race = Array.from({ length: 20 }, () =>
         stores.lanes.commit([
@@ -94,7 +94,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       expect(outcomes.filter(({ status }) => status === "fulfilled")).toHaveLength(1);
     });
 
-    it("is rejected if its call is no longer pending, or is leased under another token [LEA-08]", async () => {
+    it("is rejected if the service call that it settles is no longer pending, or has a different lease token [LEA-08]", async () => {
       const { stores } = bench();
       const {
         effects: [effect],
@@ -118,7 +118,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("is rejected if its timer was reset or no longer exists", async () => {
+    it("is rejected if the timer that it fires was reset or no longer exists", async () => {
       const { stores } = bench();
       const set = (revision: number) =>
         stores.lanes.commit([commitOf("o-1", [], { timers: [timerWrite("r", { revision })] })]);

@@ -20,7 +20,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       bench().stores.lanes.commit([commitOf("o-1", [], { deadLetters: letters })]);
     const letters = () => bench().under.inspect.letters();
 
-    it("count another occurrence, and reopen, when the same work is dead-lettered again", async () => {
+    it("are reopened with a higher occurrence count when the same work is dead-lettered again", async () => {
       await write(letterOf("l-1"));
       await bench().stores.lanes.commit([
         commitOf("o-1", [{ kind: "letter-resolved", letterId: "l-1", resolution: "replayed" }]),
@@ -54,7 +54,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("ignore a redelivered import, and stay open if they occurred again since a replay read them", async () => {
+    it("do not count a redelivered imported message twice, and stay open if they recur during a replay", async () => {
       const deliver = (id: string, isFirst = false) =>
         write(letterOf("l-1", { source: "external", delivery: { id, isFirst } }));
       const resolve = (occurrences: number) =>
@@ -73,7 +73,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(await letters()).toMatchObject([{ occurrences: 3 }]);
     });
 
-    it("are deleted after their retention period with an audit entry; open dead letters only if that is configured", async () => {
+    it("are purged after their retention period with an audit entry, but open ones only if that is configured", async () => {
       const { stores, under } = bench();
       await write(letterOf("l-1"), letterOf("l-2"), letterOf("l-3", { project: "another" }));
       await stores.lanes.commit([
@@ -105,7 +105,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect((await letters()).map(({ id }) => id).sort()).toEqual(["l-1", "l-2", "l-3", "l-4"]);
     });
 
-    it("are found only within their project, with the sealed original", async () => {
+    it("can be looked up only within their project, and include the encrypted original payload", async () => {
       await write(letterOf("l-1"), letterOf("l-2", { project: "another" }));
       const { commands } = bench().stores;
 
@@ -130,7 +130,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       ["error.platform.undo", []],
       ["after.500", ["the last one"]],
     ])(
-      "carry the errors of the instance's failed calls, oldest first, when a chart state was entered on %s, followed by %j [SAG-24]",
+      "from a dead-letter state entered on %s list the failed calls' errors, oldest first, then their own errors %j [SAG-24]",
       async (eventType, own) => {
         const {
           effects: [first, second],
@@ -164,12 +164,12 @@ export function laneLettersContract(options: EngineContractOptions): void {
       },
     );
 
-    it("carry their own errors when they come from a chart state and the instance has no failed calls", async () => {
+    it("from a dead-letter state list only their own errors when the instance has no failed calls", async () => {
       await write(letterOf("l-1", { source: "state", errors: [error("own")] }));
       expect((await letters())[0]?.errors).toMatchObject([{ message: "own" }]);
     });
 
-    it("are resolved with the given resolution when their call eventually ends", async () => {
+    it("of a service call can be resolved by the call's id, with the given resolution", async () => {
       await write(letterOf("l-1", { workKey: "effect:7", source: "effect" }), letterOf("l-2"));
       await bench().stores.lanes.commit([
         commitOf("o-1", [

@@ -56,7 +56,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       });
     });
 
-    it("omits buffered deliveries and stops at the limit", async () => {
+    it("omits the deliveries listed in exceptIds, and returns at most `limit`", async () => {
       await publishAll(bench());
       const ids = (await read({})).map(({ id }) => id);
       const [first = "", second = "", third = ""] = ids;
@@ -95,7 +95,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(await read({ limit: 0 })).toEqual([]);
     });
 
-    it("reads nothing from a shard under a stale token", async () => {
+    it("returns nothing from a shard when the fencing token is stale", async () => {
       await publishAll(bench());
       const [first] = await read({});
       const { shard = -1, token = "0" } = first?.fence ?? {};
@@ -183,7 +183,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
     });
   });
 
-  describe("loading data for planning", () => {
+  describe("loading data to plan a step", () => {
     const bench = contractBench(options);
 
     it("returns undefined for missing instances, receipts and envelopes", async () => {
@@ -195,7 +195,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(await lanes.findEnvelope("never")).toBeUndefined();
     });
 
-    it("finds the first envelope with an id, as it was sent", async () => {
+    it("returns the earliest of several envelopes with the same id, unchanged", async () => {
       const { under, stores } = bench();
       const first = createEnvelope({ id: "e-1", type: "a", source: "/1", subject: "o-1" });
       await under.publish("events", [first]);
@@ -206,7 +206,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(JSON.parse(found ?? "")).toMatchObject({ id: "e-1", source: "/1" });
     });
 
-    it("distinguishes envelopes with the same id, and finds none if the lookup is ambiguous", async () => {
+    it("picks among envelopes with the same id by the step or dead letter that used them, and finds none if that is ambiguous", async () => {
       const { under, stores } = bench();
       const first = createEnvelope({ id: "e-1", type: "a", source: "/1", subject: "o-1" });
       const second = { ...first, source: "/2" };

@@ -10,7 +10,7 @@ import type { DeliveryRecord } from "../records.ts";
 
 /** The contract for timers, which are due by the store's clock. */
 export function laneTimersContract(options: EngineContractOptions): void {
-  describe("timers", () => {
+  describe("stored timers", () => {
     const bench = contractBench(options);
     const set = (ref: string, delayMs: number, revision = 1) =>
       bench().stores.lanes.commit([
@@ -30,7 +30,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due(1)).toEqual(["soon"]);
     });
 
-    it("are returned with everything needed to fire them", async () => {
+    it("are returned when due with their instance, event, revision and counters", async () => {
       await set("r", 0, 3);
       expect((await bench().stores.lanes.dueTimers(bench().shards, 10)).timers).toEqual([
         {
@@ -59,7 +59,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(again?.traceparent).toBeUndefined();
     });
 
-    it("count one delivery per worker, so that a timer that crashes workers is detected", async () => {
+    it("count one delivery for each worker that reads them, so that a timer that crashes workers can be detected", async () => {
       const { under, stores, shards } = bench();
       await set("r", 0);
       const countIn = async (of: typeof stores) =>
@@ -71,7 +71,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await countIn(under.storesOf("third"))).toEqual([1]);
     });
 
-    it("count a firing attempt that began and never ended, unless the timer was reset or deleted", async () => {
+    it("count an attempt when firing starts but never finishes, unless the timer was reset or deleted", async () => {
       const { stores, shards, under } = bench();
       await set("r", 0);
       const [timer] = (await stores.lanes.dueTimers(shards, 10)).timers;
@@ -99,7 +99,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
         commitOf("o-1", [{ kind: "delivery-done", deliveryId: id, fence }]),
       ]);
 
-    it("wait for an earlier event of their own instance only, without counting as dispatched", async () => {
+    it("are not dispatched while an earlier event for the same instance is pending", async () => {
       const { under, stores, shards, read, deliver } = bench();
       await under.publish("events", [placed()]);
       await deliver("o-2");
@@ -117,14 +117,14 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect((await stores.lanes.dueTimers(shards, 10)).timers).toMatchObject([{ deliveries: 1 }]);
     });
 
-    it("fire before a later event, but hold back only events of their own instance", async () => {
+    it("fire before later events for the same instance, and do not delay other instances' events", async () => {
       await set("r", 0);
       await bench().under.publish("events", [placed(), placed("order.placed", "o-2")]);
       expect(await due()).toEqual(["r"]);
       expect(await waitingSinks()).toEqual(["order"]);
     });
 
-    it("wait for an earlier scheduled event of their instance that is not yet published, unless the event was backdated", async () => {
+    it("wait for an unpublished scheduled event of the same instance that was due earlier, unless that event was backdated", async () => {
       const { under, stores } = bench();
       await set("before", 10_000);
       await set("after", 30_000);
@@ -151,7 +151,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due()).toEqual([]);
     });
 
-    it("do not overtake a timer of their instance that an earlier page left out", async () => {
+    it("are not returned on a later page while an earlier timer of the same instance was skipped on a previous page", async () => {
       const { under, stores, shards, deliver } = bench();
       const earlier = await deliver("o-1");
       await set("first", 10_000);
@@ -163,7 +163,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due()).toEqual(["first", "second"]);
     });
 
-    it("belong to the shard of their subject", async () => {
+    it("are returned only for the requested shards", async () => {
       await set("r", 0);
       expect(await bench().stores.lanes.dueTimers([], 10)).toEqual({
         timers: [],
@@ -171,7 +171,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       });
     });
 
-    it("are paged without repeats, even with equal due times, and count one delivery each", async () => {
+    it("are returned once each across pages, even when their due times are equal", async () => {
       const { stores, shards, under } = bench();
       const refs = ["a", "b", "c", "d", "e"];
       const timers = refs.map((ref) => timerWrite(ref, { delayMs: 0 }));

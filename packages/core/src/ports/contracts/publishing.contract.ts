@@ -27,7 +27,7 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("routes events received by an intake like published events, and returns the counts of rows written", async () => {
+    it("routes events from a broker intake like any other, and returns the number of events and deliveries written", async () => {
       const { stores, under } = bench();
       const counts = await stores.intake.receive([
         { topic: "events", envelope: envelope("order.placed", { id: "a" }) },
@@ -41,17 +41,17 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("delivers an unrouted type to the project itself", async () => {
+    it("creates a delivery for the project itself when no route matches the event's type", async () => {
       await bench().under.publish("commands", [envelope("never.heard.of")]);
       expect(await consumers()).toEqual(["queue contract"]);
     });
 
-    it("does not also deliver a routed type to the project", async () => {
+    it("creates no delivery for the project itself when a route matches the event's type", async () => {
       await bench().under.publish("commands", [envelope("order.place")]);
       expect(await consumers()).toEqual(["queue order"]);
     });
 
-    it("delivers an unknown type on a shared topic only to relays", async () => {
+    it("delivers an event with an unrouted type only to relays when its topic ignores unknown types", async () => {
       await bench().under.publish("events", [envelope("of.somebody.else")]);
       expect(await consumers()).toEqual(["relay copy"]);
     });
@@ -81,7 +81,7 @@ export function publishingContract(options: EngineContractOptions): void {
       expect((await bench().read()).length).toBe(2);
     });
 
-    it("delivers a commit's events in order, marked as published", async () => {
+    it("records a commit's events with the direction `published`, and delivers them in order", async () => {
       const { stores, under } = bench();
       await stores.lanes.commit([
         commitOf("o-1", [], {

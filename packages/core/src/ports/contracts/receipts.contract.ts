@@ -10,7 +10,7 @@ const TTL_MS = 60_000;
 
 /** The contract for receipts and their expiry. */
 export function receiptsContract(options: EngineContractOptions): void {
-  describe("receipts", () => {
+  describe("inbox receipts", () => {
     const bench = contractBench(options);
     const key = { scope: "/contract/order/o-1", key: "e-1" };
     const find = async () => (await bench().stores.lanes.load([], [key])).receipt(key);
@@ -27,7 +27,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toBeUndefined();
     });
 
-    it("never expire if they have no time to live, and upkeep keeps them [INB-10]", async () => {
+    it("never expire and are never deleted if they have no time to live [INB-10]", async () => {
       await write("first", null);
       await bench().under.passTime(1_000 * TTL_MS);
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
@@ -35,7 +35,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       await expect(write("second")).rejects.toThrow(CommitConflictError);
     });
 
-    it("are replaced once they have expired", async () => {
+    it("can be overwritten once they have expired", async () => {
       await write("first");
       await bench().under.passTime(TTL_MS);
       await write("second");
@@ -52,7 +52,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(others.map((other) => loaded.receipt(other))).toEqual([undefined, undefined]);
     });
 
-    it("are deleted by upkeep only after they expire [INB-09]", async () => {
+    it("are deleted by maintenance only after they expire [INB-09]", async () => {
       await write("first");
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
       await bench().under.passTime(TTL_MS);

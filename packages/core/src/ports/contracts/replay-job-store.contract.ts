@@ -55,7 +55,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       return { performed, state: "running" };
     };
 
-    it("freeze the open, replayable dead letters that match a filter into a selection, in capture order", async () => {
+    it("select a fixed set of open, replayable dead letters that match a filter, in the order they were captured", async () => {
       await writeAll("o-1", "o-2", "o-1");
       await write("l-4", "o-4", { source: "state" });
       await write("l-5", "O-5X", { reason: "corrupt", eventType: "order.paid" });
@@ -78,7 +78,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       await expect(jobs.freeze({ ids: tooMany })).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
     });
 
-    it("freeze every open dead letter for a bulk resolve, and resolve them without a replay", async () => {
+    it("select even non-replayable dead letters for a bulk resolve, and resolve them without a replay", async () => {
       await writeAll("o-1", "o-2", "o-1");
       await write("l-4", "o-4", { source: "state" });
       const { jobs } = bench().under;
@@ -98,7 +98,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("refuse a selection that was frozen for another purpose", async () => {
+    it("refuse a selection that was made for another purpose, such as archiving", async () => {
       await writeAll("o-1");
       const { jobs } = bench().under;
       expect(await jobs.freeze({}, "assign")).toMatchObject({ letters: 1, purpose: "assign" });
@@ -110,7 +110,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       ).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
     });
 
-    it("refuse a second start, naming the actor and job of the first", async () => {
+    it("refuse a second job on the same selection, and name the first job and who started it", async () => {
       await writeAll("o-1", "o-2");
       const { id: selectionId, hash } = await bench().under.jobs.freeze({});
       const request = { selectionId, hash, dryRun: false, reason: "mended" };
@@ -125,7 +125,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("replay only the frozen dead letters, not later ones", async () => {
+    it("replay only the selected dead letters, not those created after the selection", async () => {
       await writeAll("o-1", "o-2");
       await start();
       await write("l-9", "o-9");
@@ -140,7 +140,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(rounds).toEqual([["l-1", "l-3"], ["l-2"], ["l-4"]]);
     });
 
-    it("hold back a subject's later dead letters after a failure, except in a dry run", async () => {
+    it("do not replay a subject's later dead letters after an earlier one fails, except in a dry run", async () => {
       await writeAll("o-1", "o-1", "o-2", "o-1");
       const outcomeOf = (id: string) => (id === "l-1" ? "dead_lettered" : "processed");
       await start({ pauseShare: 1 });
@@ -149,7 +149,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect((await run(outcomeOf)).performed).toEqual(["l-1", "l-3", "l-2", "l-4"]);
     });
 
-    it("skip dead letters that were resolved meanwhile", async () => {
+    it("skip dead letters that were resolved after the job started", async () => {
       await writeAll("o-1", "o-1");
       await start();
       await bench().stores.lanes.commit([
@@ -158,7 +158,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(await run()).toEqual({ performed: ["l-2"], state: "done" });
     });
 
-    it("replay the canary first, and pause if any of its dead letters fails", async () => {
+    it("replay a small canary batch first, and pause if any replay in it fails", async () => {
       await writeAll("o-1", "o-2", "o-3", "o-4");
       const id = await start({ canary: 2 });
       const outcomeOf = (letter: string) => (letter === "l-2" ? "refused" : "processed");
@@ -201,7 +201,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(rounds).toEqual([1, 0, 1, 1]);
     });
 
-    it("require a known selection and its hash, and allow one real job per selection at a time", async () => {
+    it("require an existing selection and its hash, and allow only one non-dry-run job per selection at a time", async () => {
       await writeAll("o-1");
       const { jobs } = bench().under;
       const { id: selectionId, hash } = await jobs.freeze({});

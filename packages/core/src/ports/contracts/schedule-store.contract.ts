@@ -41,7 +41,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await events()).toEqual(["a"]);
     });
 
-    it("keep the envelope as it was sent, and its direction", async () => {
+    it("are published with the envelope unchanged and the direction `received`", async () => {
       const { under } = bench();
       const event = of("a", 0);
       await under.schedule([event]);
@@ -75,7 +75,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await events()).toEqual(["b"]);
     });
 
-    it("are reduced to the last event when one call schedules several with the same key", async () => {
+    it("are deduplicated by key within one call, keeping the last", async () => {
       await bench().under.schedule([of("a", 0, { key: "t" }), of("b", 0, { key: "t" })]);
       await promote();
       expect(await events()).toEqual(["b"]);
@@ -94,7 +94,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await promote()).toMatchObject({ promoted: 2 });
     });
 
-    it("are never published once cancelled, and cancelling returns the keys that were pending", async () => {
+    it("are never published once cancelled, and cancelling returns the keys of the events that it removed", async () => {
       const { under } = bench();
       await under.schedule([of("a", 0, { key: "t" }), of("b", 0, { key: "u" })]);
       expect(await under.cancelScheduled("commands", ["t", "never-set"])).toEqual(["t"]);
@@ -117,7 +117,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       );
     });
 
-    it("are promoted up to the limit, and the result reports that more are due", async () => {
+    it("are published up to the limit per promoteDue call, which reports that more are due", async () => {
       const { under, stores } = bench();
       await under.schedule([of("a", 0), of("b", 0), of("c", 0)]);
       await under.passTime(1);
@@ -129,7 +129,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await stores.schedule.promoteDue(2)).toMatchObject({ promoted: 1 });
     });
 
-    it("are published once when several workers promote concurrently", async () => {
+    it("are published only once when several workers call promoteDue concurrently", async () => {
       const { under, stores } = bench();
       const second = (await joinAs(under, "second")).stores;
       const many = Array.from({ length: 40 }, (_event, at) =>
@@ -154,17 +154,14 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       ["an empty key", { key: "" }, "key"],
       ["a key with a control character", { key: "a\0b" }, "key"],
       ["a key too long", { key: "k".repeat(256) }, "key"],
-    ])(
-      "reject %s, and schedule none of the call's events [OBX-35]",
-      async (_case, change, setting) => {
-        const refused = { ...of("b", 0), ...change } as ScheduledEvent;
-        const error = await Promise.resolve()
-          .then(() => bench().under.schedule([of("a", 0), refused]))
-          .catch((thrown: unknown) => thrown);
-        expect(error).toBeInstanceOf(InvalidConfigError);
-        expect(error).toMatchObject({ setting });
-        expect(await promote()).toMatchObject({ promoted: 0 });
-      },
-    );
+    ])("are all rejected if one of them has %s [OBX-35]", async (_case, change, setting) => {
+      const refused = { ...of("b", 0), ...change } as ScheduledEvent;
+      const error = await Promise.resolve()
+        .then(() => bench().under.schedule([of("a", 0), refused]))
+        .catch((thrown: unknown) => thrown);
+      expect(error).toBeInstanceOf(InvalidConfigError);
+      expect(error).toMatchObject({ setting });
+      expect(await promote()).toMatchObject({ promoted: 0 });
+    });
   });
 }

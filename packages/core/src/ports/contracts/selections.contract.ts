@@ -28,7 +28,7 @@ type Letter = ReturnType<typeof letterOf>;
  */
 export function selectionsContract(options: EngineContractOptions, seeds: readonly number[]): void {
   it.each(seeds)(
-    "replay exactly the previewed dead letters for any filter while new ones arrive, seed %i",
+    "a bulk replay with any filter replays exactly the previewed dead letters while new ones arrive (seed %i)",
     async (seed) => {
       const under = await options.makeStores({
         project: CONTRACT_PROJECT,

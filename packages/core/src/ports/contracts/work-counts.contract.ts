@@ -73,7 +73,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ started: 1 });
     });
 
-    it("count a rescheduled call as retried, unless its token is stale", async () => {
+    it("count a rescheduled service call as retried, unless its lease token is stale", async () => {
       const { stores, under } = bench();
       const {
         effects: [effect],
@@ -85,7 +85,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ callsRetried: 1 });
     });
 
-    it("have the same values before and after aggregation", async () => {
+    it("report the same totals before and after foldCounts compacts them", async () => {
       const { stores, under, chartId } = bench();
       const start = (subject: string) =>
         stores.lanes.commit([commitOf(subject, [], { instance: instanceWrite(chartId, 1) })]);

@@ -18,7 +18,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       bench().under.storesOf(workerId).workers.balance({ release });
     const shardsOf = async (workerId: string) => (await balance(workerId)).shards;
 
-    it("hold every shard when they are alone, and keep their tokens while they renew", async () => {
+    it("hold every shard when only one is running, and keep their fencing tokens when they renew", async () => {
       const { fences, under } = bench();
       expect(fences).toHaveLength(SHARDS);
       await under.passTime(CONTRACT_LEASE_MS - 1_000);
@@ -26,7 +26,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect([...renewed].sort(byShard)).toEqual([...fences].sort(byShard));
     });
 
-    it("report the shards beyond their fair share, and other workers take those shards once they are released", async () => {
+    it("release the shards beyond their fair share for other workers to take", async () => {
       const second = await joinAs(bench().under, "second");
       expect(second.fences).toEqual([]);
 
@@ -75,7 +75,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect((await balance("first")).shards).toEqual([]);
     });
 
-    it("have their claimed deliveries counted as dispatched, not as attempted, when they die", async () => {
+    it("that die add a delivery count, but no attempt, to the deliveries they had claimed", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await deliver("o-2");
@@ -95,7 +95,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("have both newly claimed and in-flight deliveries counted as dispatched when they die", async () => {
+    it("that die add a delivery count to both newly claimed and in-flight deliveries", async () => {
       const { stores, under, deliver, fences } = bench();
       const held = await deliver("o-1");
       await deliver("o-2");
@@ -120,7 +120,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("have a delivery counted as an attempt, with an error, when they die while handling it in isolation", async () => {
+    it("that die while handling one delivery alone use up one of its attempts, and a WorkerDied error is recorded", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await stores.lanes.holdDeliveries([held.id], true);
@@ -132,7 +132,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("have only the deliveries of their last claim counted when they die, and only once", async () => {
+    it("that die add a delivery count only to the deliveries in their latest claim, and only once", async () => {
       const { stores, under, deliver } = bench();
       const [first, second] = [await deliver("o-1"), await deliver("o-2")];
       await stores.lanes.holdDeliveries([first.id], true);
@@ -154,7 +154,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect(await second.stores.effects.claimEffects(shards, 10)).toHaveLength(1);
     });
 
-    it("have their running calls counted as crashes, not as attempts, when they die [LEA-11]", async () => {
+    it("that die add a crash count, but no attempt, to their running service calls [LEA-11]", async () => {
       const { stores, under, shards } = bench();
       await stores.lanes.commit([
         commitOf("o-1", [], { effects: [effectWrite("a"), effectWrite("b")] }),
@@ -172,7 +172,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("have only the isolated call counted, as an attempt with an error, when they die while running it", async () => {
+    it("that die while running one service call alone use up an attempt of that call only", async () => {
       const { stores, under } = bench();
       const {
         effects: [alone],
@@ -189,7 +189,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("release everything immediately when they leave, and none of their claimed deliveries is counted as dispatched [LEA-18]", async () => {
+    it("that shut down cleanly release their shards immediately, without adding a delivery count to claimed deliveries [LEA-18]", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await stores.lanes.holdDeliveries([held.id], false);

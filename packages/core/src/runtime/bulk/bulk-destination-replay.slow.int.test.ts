@@ -129,7 +129,7 @@ describe("a bulk replay of relay and feed dead letters", () => {
     expect(open).toHaveLength(LETTERS);
   });
 
-  it("does not redeliver dead letters that were replayed meanwhile, even when forced", async () => {
+  it("does not redeliver dead letters that are also being replayed individually, even when forced", async () => {
     const ids = await deadLetterEvents("race-");
     isRefusing = false;
     const letters = await rows<{ id: string }>(

@@ -117,7 +117,7 @@ describe("a bulk replay", () => {
     );
   });
 
-  it("seals and unseals exactly the bytes that were published [RPL-07]", async () => {
+  it("works from an encrypted original that decrypts to exactly the published bytes [RPL-07]", async () => {
     await deadLetterPayments(["exact-0"], 1);
     const [event] = await rows<{ text: string }>(
       "SELECT envelope::text AS text FROM sagascope.event WHERE subject = 'exact-0'",
@@ -174,7 +174,7 @@ describe("a bulk replay", () => {
     expect(await tableChecksums(database.pool)).toEqual(before);
   });
 
-  it("pauses automatically when the canary fails, and holds back the subjects of failed replays", async () => {
+  it("pauses automatically when the first (canary) replays fail, and does not replay those subjects' later dead letters", async () => {
     await deadLetterPayments(walletsOf("canary", 10), 2);
     till.isBroken = true;
     const job = await replay("canary-");

@@ -116,7 +116,7 @@ it("a bulk dry run loads instances in batches", async () => {
   expect(await openSubjects("dry-")).toHaveLength(100);
 });
 
-it("a replay that fails in the middle of a batch holds back only its own subject", async () => {
+it("a failed replay in a bulk replay blocks only the later dead letters of its own subject", async () => {
   await deadLetter("failing-", "failing-25");
   const { job, sent } = await replay("failing-");
   expect(job).toMatchObject({ state: "done", succeeded: 98, failed: 1, held: 1 });
@@ -125,7 +125,7 @@ it("a replay that fails in the middle of a batch holds back only its own subject
   await expectAudited(job.id, { processed: 98, dead_lettered: 1 });
 });
 
-it("a conflict rolls a batch back, and the other replays then commit once each", async () => {
+it("when one replay's conflict rolls back a shared commit, the other replays in that commit are each applied once", async () => {
   await deadLetter("conflict-");
   await database.pool.query(`
     CREATE FUNCTION conflict() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE unique_violation; END $$;
