@@ -438,7 +438,7 @@ describe("machine, callback and reducer actors", () => {
     expect((await run.get())?.context).toEqual({ pongs: 2, count: 2 });
   });
 
-  it("exchange events with their parent until their state is exited, shown with a callback actor", async () => {
+  it("include callback actors, which exchange events with the parent and are cleaned up when their state is exited", async () => {
     const cleanup = vi.fn();
     let sendLate = () => {};
     const echo = fromCallback<{ type: "X"; n: number }>(({ receive, sendBack }) => {
