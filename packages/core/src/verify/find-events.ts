@@ -123,7 +123,7 @@ function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
         name: state,
         path: () => pathOf(first),
         severity: needed.length > 0 && !isDefault ? "silent" : "warning",
-        message: `${quoted(statesOf(node))} waits for ${quoted(reported)}, which ${why}`,
+        message: `${quoted(statesOf(node)) || "the machine"} waits for ${quoted(reported)}, which ${why}`,
         fix: "route it from its producer; if a client or another system sends it, list it in the machine's 'verify.externalEvents'",
       },
     ];

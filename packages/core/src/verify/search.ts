@@ -4,11 +4,20 @@ import type { Pausable } from "./pausable.ts";
 import { type Outcome, takeMove } from "./take-move.ts";
 import { EMPTY_WORLD, keyOf, type World } from "./world.ts";
 
+/**
+ * Limits the length of paths. A context that grows with each event makes one endless path of ever larger states, so a
+ * limit on their number alone would allow quadratic time and memory. The limit rises with a large `statesMax`.
+ */
+const DEPTH_MAX = 500;
+const STATES_PER_DEPTH = 40;
+
 /** A state of the search. */
 export interface Node {
   readonly world: World;
   /** The last edge of a shortest path to this node; undefined for the root. */
   readonly via: Edge | undefined;
+  /** The length of that path. */
+  readonly depth: number;
   /** The outgoing edges; undefined if the search stopped before expanding this node. */
   edges?: readonly Edge[];
 }
@@ -30,7 +39,8 @@ export function* search(
   alphabet: Alphabet,
   { statesMax, timeMaxMs = Number.POSITIVE_INFINITY, isReduced }: SearchOptions,
 ): Pausable<readonly Node[]> {
-  const nodes = new Map<string, Node>([["", { world: EMPTY_WORLD, via: undefined }]]);
+  const nodes = new Map<string, Node>([["", { world: EMPTY_WORLD, via: undefined, depth: 0 }]]);
+  const depthMax = Math.max(DEPTH_MAX, Math.floor(statesMax / STATES_PER_DEPTH));
   const untilMs = performance.now() + timeMaxMs;
   for (const from of nodes.values()) {
     if (performance.now() > untilMs) {
@@ -43,13 +53,17 @@ export function* search(
       );
       break;
     }
+    if (from.depth >= depthMax) {
+      model.choices.bounds.add(`it stopped at paths of ${depthMax.toLocaleString("en-US")} steps`);
+      break;
+    }
     const edges: Edge[] = [];
     for (const move of listMoves(model, from.world, alphabet, isReduced)) {
       for (const [outcome, world] of takeMove(model, from.world, move)) {
         const key = keyOf(model, world);
         const known = nodes.get(key);
         const edge = { ...outcome, from, to: known ?? from };
-        if (known === undefined) edge.to = { world, via: edge };
+        if (known === undefined) edge.to = { world, via: edge, depth: from.depth + 1 };
         nodes.set(key, edge.to);
         edges.push(edge);
       }

@@ -162,6 +162,26 @@ describe("verify's state-space search of a saga", () => {
   });
 });
 
+it("verify stops the search of a machine whose context grows with every event after 500 steps", () => {
+  const collector = createMachine({
+    id: "m",
+    context: { items: [] as unknown[] },
+    on: {
+      ADD: { actions: assign({ items: ({ context, event }) => [...context.items, event.item] }) },
+    },
+  });
+
+  const [result] = verifyProject(
+    defineProject({ name: "shop", machines: [fromXState(collector)] }),
+  );
+
+  expect(result).toMatchObject({
+    bounds: ["it stopped at paths of 500 steps"],
+    findings: [{ message: expect.stringMatching(/^the machine waits for 'ADD'/) }],
+  });
+  expect(result?.states).toBeLessThan(1_100);
+});
+
 describe("verify's analysis of event sources", () => {
   const waiting = sagaBuilder("m").waitFor("approval", { event: "APPROVE" }).machine();
   const routes = [{ topic: "events", type: "approved", machine: "m", event: "APPROVE" }];
