@@ -100,7 +100,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       const fifth = await acquire("fifth");
       expect(fifth?.suspectTries).toBe(0); // the count restarts at the new position
       if (fifth !== undefined) await leases.release(all, fifth);
-      expect((await acquire("sixth"))?.suspectTries).toBe(0); // still suspected, since nothing was delivered meanwhile
+      expect((await acquire("sixth"))?.suspectTries).toBe(0); // 0, not undefined: the next event is still a suspected poison message
     });
 
     it("resets suspectTries (the crash count) when the leader survives to record a delivery failure", async () => {

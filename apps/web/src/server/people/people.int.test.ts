@@ -245,7 +245,7 @@ describe("a custom role", () => {
     expect(await findRole(prisma, "guest")).toBeUndefined();
   });
 
-  it("cannot both administer and be limited to machines", async () => {
+  it("cannot have the administer permission if it is limited to specific machines", async () => {
     const role = { ...clerk, permissions: ["administer" as const] };
     await expect(saveRole(database.prisma, ADA, role)).rejects.toThrow("cannot be limited");
   });

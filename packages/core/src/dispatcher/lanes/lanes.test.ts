@@ -169,7 +169,7 @@ describe("lanes", () => {
     expect(ids(lanes.takeReady(10, 100))).toEqual(["1"]);
   });
 
-  it("let timers and call results overtake a delivery that is waiting to be retried, unless they are also waiting", () => {
+  it("let timers and call results overtake a delivery that is waiting to be retried, except those that are waiting for a retry themselves", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a")]);
     lanes.putBack(takeOne(lanes), 1_000);

@@ -59,7 +59,7 @@ async function countStatusGroups(
 
 /**
  * Count instances with one index range per version, status and phase. Completed instances are counted from the index
- * alone. For other instances the oldest rows are read, because stuck instances are among the oldest.
+ * alone. Telling whether an instance is stuck needs its row, so the oldest rows of the other statuses are read too.
  */
 async function countRanges(
   prisma: PrismaClient,

@@ -4,8 +4,8 @@ import { hasSagaShape } from "../../../operations/diagnosis/cancellation.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * Lists the chart versions that have active or cancelled instances, the only ones for which traits matter. Each version
- * costs one entry of `instance_list_idx`.
+ * Lists the chart versions that have active or cancelled instances, the only ones whose traits are needed. The query
+ * reads one entry of `instance_list_idx` per version.
  */
 const VERSIONS_IN_USE = `
   SELECT v.id, v.content_hash AS hash FROM sagascope.machine_version v

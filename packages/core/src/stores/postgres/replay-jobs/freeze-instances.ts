@@ -54,8 +54,8 @@ const FIND = `
   FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NOT NULL AND purpose <> 'preview'`;
 
 /**
- * Freeze instances and an action for a job. Only the selection is written. The job skips an instance that has taken a
- * step since.
+ * Store a selection for a job: a fixed list of instances and the action to apply. No instance is changed. The job skips
+ * an instance that has taken a step since it was selected.
  *
  * @param request.filter - the filter that found the targets, stored for display
  * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, the action or the filter names an

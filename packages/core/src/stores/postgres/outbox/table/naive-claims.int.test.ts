@@ -167,7 +167,7 @@ describe("a late acknowledgement from an expired outbox claim", () => {
   const expire = () =>
     database.pool.query("UPDATE plain_outbox SET available_at = clock_timestamp()");
 
-  it("wrongly completes a message that is being retried if the fencing token is only the worker's name", async () => {
+  it("would wrongly complete a retried message if the worker's name were the only fencing token (counterexample)", async () => {
     await add(["x"]);
     const naiveAck = "UPDATE plain_outbox SET status = 'delivered' WHERE id = 1 AND owner = 'w'";
     await storage().claim(claimOf("w"));
