@@ -96,3 +96,27 @@ describe("reviewFailure for a saga that failed on an older Sagascope version", (
     expect(reviewFailure(chart, { context }, [call])?.unknown).toEqual(unknown);
   });
 });
+
+describe("reviewFailure after an operator replayed a step's unknown outcome", () => {
+  const chart = parseChart(
+    sagaBuilder("pay").step("hold", { invoke: "hold", compensate: "release" }).build(),
+  );
+  const context = { results: {}, compensated: [], error: { step: "hold", reason: "error" } };
+  const call = { deaths: 0, hasSucceededLate: false, errors: [], stepIdempotencyKey: undefined };
+  const hold = { ...call, ref: "hold", status: "failed", idempotencyKey: "k", deaths: 1 };
+  const release = {
+    ...call,
+    ref: "compensate_hold#7",
+    idempotencyKey: "r",
+    stepIdempotencyKey: "k",
+  };
+
+  it.each([
+    ["done", { compensated: ["hold"], unknown: [] }],
+    ["pending", { compensated: [], unknown: ["hold"] }],
+    ["failed", { compensated: [], unknown: ["hold"] }],
+  ])("lists the step as compensated only if the compensation is done: %s", (status, review) => {
+    const calls = [hold, { ...release, status }];
+    expect(reviewFailure(chart, { context, stepCalls: {} }, calls)).toMatchObject(review);
+  });
+});

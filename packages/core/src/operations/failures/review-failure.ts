@@ -68,12 +68,26 @@ export function reviewFailure(
   const doubtful = (call: PastCall) =>
     mayHaveTakenEffect(call) || (isOld && call.errors.some(looksUndecided));
   const unsettled = unsettledSteps(saga, calls, [...completed, ...compensated], doubtful);
+  const byReplay = compensatedByReplay(calls).filter((step) => !completed.includes(step));
   return {
-    compensated,
+    compensated: [...new Set([...compensated, ...byReplay])],
     irreversible: bare.filter(tookEffect),
     outstanding: completed.filter((step) => hasCompensation(step) && !compensated.includes(step)),
     unknown: [...new Set([...unsettled, ...(isUnanswered ? [failure.step] : [])])],
   };
+}
+
+/**
+ * The steps and items that were compensated by replaying an unknown outcome's dead letter. Such a compensation has the
+ * ref `<compensation>#<command>`, and is not recorded in the snapshot.
+ */
+function compensatedByReplay(calls: readonly PastCall[]): readonly string[] {
+  const keys = new Set(
+    calls
+      .filter(({ ref, status }) => status === "done" && ref.includes("#"))
+      .map(({ stepIdempotencyKey }) => stepIdempotencyKey),
+  );
+  return calls.filter(({ idempotencyKey }) => keys.has(idempotencyKey)).map(({ ref }) => ref);
 }
 
 /** The steps that call a service or send a command, and have no compensation. */
