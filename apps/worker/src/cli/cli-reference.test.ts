@@ -11,7 +11,7 @@ const INTRODUCTION = `# CLI reference
 <!-- Generated from the commands' help. To update: ${UPDATE} -->
 
 Run commands as \`npx sagascope <command>\`. Each takes \`--help\`, and \`--json\` for one line of JSON.
-See also the [environment variables](settings.md).
+In the \`instances\` commands, \`KEY\` is \`MACHINE/SUBJECT\`. See also the [environment variables](settings.md).
 
 The exit code is 0 on success, 1 if the operation failed, and 2 if it was invalid or refused.
 [\`project check --history\`](deploy-preview.md) exits with 3 if it finds a difference.
