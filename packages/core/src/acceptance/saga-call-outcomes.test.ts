@@ -131,7 +131,7 @@ describe("the retries of a step", () => {
     const bank = fakeBank("late", "ok");
     const bench = await run(bank, { retry, timeoutMs: 1_000, keyPerAttempt: true });
     const { charge } = (await bench.client.result("order", "o-1")) as { charge: { id: string } };
-    expect([bank.charges.size, (await bench.reported()).length]).toEqual([2, 1]);
+    expect([bank.charges.size, await bench.openLetters()]).toMatchObject([2, [{ attempts: 1 }]]);
 
     await bench.replay();
 
@@ -154,6 +154,8 @@ describe("a saga step that fails permanently", () => {
     ["exceeds the default call timeout", ["silent"], {}],
     ["loses its connection", ["reset"], {}],
     ["lost an answer before its retries were refused", ["reset", "refuse"], { retry }],
+    ["times out on every attempt", ["silent"], { retry, timeoutMs: 1_000 }],
+    ["succeeds after the timeout of every attempt", ["late"], { retry, timeoutMs: 1_000 }],
   ] as const)(
     "is dead-lettered when it %s, and replaying the dead letter runs its compensation",
     async (_, answers, options) => {
@@ -163,6 +165,7 @@ describe("a saga step that fails permanently", () => {
       expect(await bench.reported()).toEqual([
         expect.stringMatching(/^unknown_outcome: step 'charge'/),
       ]);
+      expect(letter?.attempts).toBe(bank.requests.length);
       await expect(bench.client.result("order", "o-1")).rejects.toMatchObject({
         reason: "failed",
         deadLetterId: letter?.id,
@@ -175,6 +178,19 @@ describe("a saga step that fails permanently", () => {
       expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
     },
   );
+
+  it("counts the attempts that the machine's `services` setting makes in its dead letter", async () => {
+    const bank = fakeBank("reset");
+    const bench = sagaBench((clock) => ({
+      ...sagaBuilder("order")
+        .step("charge", { invoke: bank.charge(clock), compensate: bank.refund })
+        .machine(),
+      services: { charge: { retry } },
+    }));
+    await bench.client.start("order", "o-1");
+    await bench.advance(MINUTE_MS);
+    expect([bank.requests.length, await bench.openLetters()]).toMatchObject([3, [{ attempts: 3 }]]);
+  });
 
   it.each([
     ["was refused", ["refuse"], { retry }],

@@ -2,7 +2,7 @@ import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { abandonedItemLetter, isItem } from "../dispatcher/planning/item-groups.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
-import { isKept, stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
+import { attemptsOf, isKept, stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
 import { unknownOutcomeLetter } from "../dispatcher/planning/unknown-outcome-letter.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
@@ -48,7 +48,10 @@ export async function reportLateSuccess(
   const isLatest =
     idempotencyKeyOf(machineId, subject, step.name, latest) === effect.idempotencyKey;
   if (isTerminated || (isLatest && isKept(step, instance))) return;
-  const call = { step, revision: isLatest ? latest : effect.revision, error };
+  const attempts = isLatest
+    ? attemptsOf(lookup.runtime, step, instance, effect.attempts)
+    : effect.attempts;
+  const call = { step, revision: isLatest ? latest : effect.revision, attempts, error };
   const position = positionOf(instance);
   const letter = unknownOutcomeLetter(env, lookup.runtime, position, call, effect.causeEventId);
   await lanes.commit([settleOnly(instance, [], { deadLetters: [letter] })]);

@@ -44,9 +44,9 @@ export function itemEnded(
 export function abandonedItemLetter(
   env: PlanEnvironment,
   runtime: MachineRuntime,
-  { subject, revision, ref, src, causeEventId }: EffectRecord,
+  { subject, revision, ref, src, causeEventId, attempts }: EffectRecord,
   error: Pick<ErrorRecord, "name" | "message">,
 ): NewDeadLetter {
-  const call = { step: { name: ref, src }, revision, error };
+  const call = { step: { name: ref, src }, revision, attempts, error };
   return unknownOutcomeLetter(env, runtime, { subject, revision }, call, causeEventId);
 }

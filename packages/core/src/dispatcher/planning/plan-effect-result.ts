@@ -20,6 +20,7 @@ import { instanceLetter, positionOf } from "./instance-letter.ts";
 import { pausesSaga, wasPaused } from "./pause-saga.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import type { CallFacts } from "./saga-calls.ts";
 
 export interface EffectResultWork {
   readonly effect: EffectRecord;
@@ -142,10 +143,13 @@ export function isUnstorable(error: unknown): boolean {
 }
 
 /** Why one of a failed call's attempts may have taken effect, or undefined if every attempt definitely failed. */
-export function unconfirmedOf({ ref, deaths }: EffectRecord, errors: readonly ErrorRecord[]) {
+export function unconfirmedOf(
+  { ref, attempts, deaths }: EffectRecord,
+  errors: readonly ErrorRecord[],
+): CallFacts["unconfirmed"] {
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
-  if (lost !== undefined) return { ref, message: lost.message };
-  return deaths === 0 ? undefined : { ref, message: "a worker crashed during the call" };
+  if (lost !== undefined) return { ref, attempts, message: lost.message };
+  return deaths === 0 ? undefined : { ref, attempts, message: "a worker crashed during the call" };
 }
 
 function sentOf({ outcome: { sent } }: EffectResultWork) {

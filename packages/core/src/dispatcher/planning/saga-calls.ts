@@ -28,7 +28,11 @@ type StepCalls = Readonly<Record<string, StepCall>>;
 export interface CallFacts {
   readonly revision: number;
   /** The failed call that led to the step, if it may have taken effect. */
-  readonly unconfirmed?: { readonly ref: string; readonly message: string };
+  readonly unconfirmed?: {
+    readonly ref: string;
+    readonly attempts: number;
+    readonly message: string;
+  };
   /** The refs of calls that repeat an earlier call and reuse its idempotency key. */
   readonly repeatedRefs?: readonly string[];
 }
@@ -106,20 +110,48 @@ export function trackCalls(
     const isOpen = hasSameKey && isKept(declared, step) && !hasResult(step.snapshot, name);
     if (hasSameKey) calls.set(name, isOpen ? { revision, unconfirmed } : { revision });
     if (hasSameKey && (isKept(declared, step) || compensation.isOnFailure)) continue;
-    abandoned.push({ step: declared, revision, error: mayHaveTakenEffect(name, unconfirmed) });
+    const running = facts.unconfirmed?.ref === name ? facts.unconfirmed.attempts : 1;
+    const attempts = instance ? attemptsOf(runtime, declared, instance, running) : running;
+    const error = mayHaveTakenEffect(name, unconfirmed);
+    abandoned.push({ step: declared, revision, attempts, error });
   }
   if (calls.size === 0) return { snapshot: step.snapshot, abandoned };
   const stepCalls = Object.fromEntries(calls);
   return { snapshot: { ...(step.snapshot as JsonObject), stepCalls }, abandoned };
 }
 
+/**
+ * The number of attempts that a step has made with its latest idempotency key.
+ *
+ * @param running - the attempts of the step's current or last call, which the machine's `services` may have retried
+ */
+export function attemptsOf(
+  runtime: MachineRuntime,
+  declared: OutlineStep,
+  { snapshot, states }: Pick<InstanceRecord, "snapshot" | "states">,
+  running: number,
+): number {
+  if (!sharesKey(runtime, declared)) return running;
+  const failures = failuresOf(declared, snapshot);
+  return states.includes(declared.state) ? failures + running : Math.max(failures, running);
+}
+
+function failuresOf(declared: OutlineStep, snapshot: JsonValue): number {
+  const failures = (snapshot as { readonly context: JsonObject }).context[attemptField(declared)];
+  return typeof failures === "number" ? failures : 0;
+}
+
+function sharesKey({ compiled }: MachineRuntime, { name }: OutlineStep): boolean {
+  return compiled.logic.keyPerAttempt?.includes(name) !== true;
+}
+
 function isRetryWithSameKey(
-  { compiled }: MachineRuntime,
+  runtime: MachineRuntime,
   declared: OutlineStep,
   { exited }: StepResult,
 ): boolean {
   if (declared.retryState === undefined || !exited.includes(declared.retryState)) return false;
-  return compiled.logic.keyPerAttempt?.includes(declared.name) !== true;
+  return sharesKey(runtime, declared);
 }
 
 function newDoubt(name: string, step: StepResult, { unconfirmed }: CallFacts): string | undefined {
@@ -157,7 +189,6 @@ export function lineageOf(runtime: MachineRuntime, snapshot: JsonValue, ref: str
     return step === undefined ? {} : { compensates: { step, revision: revisionOf(step) } };
   }
   if (declared.retryState === undefined) return {};
-  const failures = (snapshot as { readonly context: JsonObject }).context[attemptField(declared)];
-  const earlierAttempts = typeof failures === "number" && failures > 0 ? failures : undefined;
-  return { keyRevision: revisionOf(ref), earlierAttempts };
+  const failures = failuresOf(declared, snapshot);
+  return { keyRevision: revisionOf(ref), earlierAttempts: failures > 0 ? failures : undefined };
 }

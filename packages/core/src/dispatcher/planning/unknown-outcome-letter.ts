@@ -13,6 +13,8 @@ export interface AbandonedCall {
    * while that attempt was running.
    */
   readonly revision: number;
+  /** The number of attempts that were made with the call's idempotency key. */
+  readonly attempts: number;
   readonly error: Pick<ErrorRecord, "name" | "message" | "causes">;
 }
 
@@ -24,7 +26,7 @@ export function unknownOutcomeLetter(
   env: PlanEnvironment,
   runtime: MachineRuntime,
   position: LetterPosition | Pick<LetterPosition, "subject" | "revision">,
-  { step, revision, error }: AbandonedCall,
+  { step, revision, attempts, error }: AbandonedCall,
   causeEventId: string,
 ): NewDeadLetter {
   const at = env.clock.now().toISOString();
@@ -35,8 +37,8 @@ export function unknownOutcomeLetter(
     reason: "unknown_outcome",
     eventType: `invoke.${step.src}`,
     envelopeId: causeEventId,
-    attempts: 1,
-    errors: [{ ...error, at, attempt: 1, source: step.src }],
+    attempts,
+    errors: [{ ...error, at, attempt: attempts, source: step.src }],
   });
 }
 
