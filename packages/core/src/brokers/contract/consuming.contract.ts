@@ -132,8 +132,23 @@ export function consumingCases(bench: ContractBench): void {
       return seen.length === 9;
     });
     expect(slowAfterMs).toBeGreaterThanOrEqual(1_400); // allow 100 ms less, because servers round to whole milliseconds on their own clocks
-    const { delaysAlone } = broker.capabilities;
-    if (delaysAlone !== true) expect(delaysAlone).not.toBe("");
+    if (broker.capabilities.delaysAlone !== true) return;
+
+    // This delay outlasts the test, so the other subjects arrive only if it does not hold them up.
+    await broker.publish(topic, envelopeOf("slow", 9));
+    const [delayed] = await subscription.take(1);
+    expect(delayed?.envelope.subject).toBe("slow");
+    await delayed?.nack({ delayMs: 600_000 });
+    seen.length = 0;
+    for (let n = 1; n <= 8; n += 1) await broker.publish(topic, envelopeOf(`quick-${n}`, 10 + n));
+    await eventually("the other subjects", async () => {
+      for (const delivery of await subscription.take(8)) {
+        seen.push(delivery.envelope.subject ?? "");
+        await delivery.ack();
+      }
+      return seen.length >= 8;
+    });
+    expect(seen).not.toContain("slow");
   });
 
   it("creates topics idempotently", async () => {

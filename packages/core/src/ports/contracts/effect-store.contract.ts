@@ -85,7 +85,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("are claimed by one worker only, oldest first, up to the limit", async () => {
+    it("are claimed by one worker only, up to the limit", async () => {
       const ids = [await create("a"), await create("b"), await create("c")].map(({ id }) => id);
       await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
       const second = bench().under.storesOf("second");
@@ -95,9 +95,21 @@ export function effectStoreContract(options: EngineContractOptions): void {
         second.effects.claimEffects(bench().shards, 2),
       ]);
 
+      expect([mine.length, theirs.length].sort()).toEqual([1, 2]);
       const claimed = [...mine, ...theirs].map(({ id }) => id);
       expect([...claimed].sort()).toEqual([...ids].sort());
       expect(await bench().stores.effects.claimEffects([], 10)).toEqual([]);
+    });
+
+    it("are claimed in the order in which they became due", async () => {
+      const ids: string[] = [];
+      for (const ref of ["c", "a", "b"]) {
+        ids.push((await create(ref)).id);
+        await bench().under.passTime(1_000);
+      }
+      await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
+      const claimed = [...(await claim(1)), ...(await claim(1)), ...(await claim(1))];
+      expect(claimed.map(({ id }) => id)).toEqual(ids);
     });
 
     it("stay leased while they are renewed, which only their holder can do [LEA-12]", async () => {

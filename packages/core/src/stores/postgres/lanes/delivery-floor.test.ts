@@ -39,5 +39,7 @@ describe("the delivery floor (the lowest id that a poll scans)", () => {
     floor.learn(view(5, 5, 10));
     floor.learn(view(6, 6, 10));
     expect(floor.id).toBe("10");
+    for (const xid of [7, 8, 9]) floor.learn(view(xid, xid, 12, 4));
+    expect([floor.id, floor.settledId]).toEqual(["10", "12"]);
   });
 });
