@@ -13,6 +13,7 @@ export const REASON = text("reason for the audit log");
 /** Options of every command that is a dry run by default. */
 export const CONSENT_OPTIONS = {
   reason: text("reason for the audit log; required unless this is a dry run"),
+  "dry-run": flag("change nothing; the default"),
   "no-dry-run": flag("apply the change (default: dry run)"),
   yes: flag("confirm; required with --no-dry-run"),
 };
@@ -31,12 +32,14 @@ type ConsentValues = Partial<OptionValues<typeof CONSENT_OPTIONS>>;
 /**
  * Defaults to a dry run. A real run needs `--no-dry-run`, `--yes` and `--reason`.
  *
- * @throws {UsageError} naming the missing option
+ * @throws {UsageError} naming the missing or conflicting option
  */
 export function readConsent(options: ConsentValues): {
   readonly dryRun: boolean;
   readonly reason?: string;
 } {
+  if (options["dry-run"] && options["no-dry-run"])
+    throw new UsageError("give --dry-run or --no-dry-run, not both");
   if (options["no-dry-run"]) return { dryRun: false, reason: confirmedReason(options) };
   if (options.yes) throw new UsageError("--yes needs --no-dry-run");
   return { dryRun: true, reason: options.reason };

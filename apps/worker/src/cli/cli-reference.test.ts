@@ -19,7 +19,7 @@ The exit code is 0 on success, 1 if the operation failed, and 2 if it was invali
 
 /** Options that many commands have, taken from one command that has them all. */
 const SHARED = Object.fromEntries(
-  ["console", "no-dry-run", "yes", "reason", "if-revision", "wait"].map((name) => [
+  ["console", "dry-run", "no-dry-run", "yes", "reason", "if-revision", "wait"].map((name) => [
     name,
     COMMANDS["instances cancel"]?.options[name],
   ]),

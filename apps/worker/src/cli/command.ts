@@ -36,9 +36,10 @@ export interface Command<Table extends OptionTable = OptionTable, Name extends s
   readonly usage?: string;
   /**
    * The names of the command's positional arguments, which are all required; none by default. With "any", the command
-   * validates its arguments itself.
+   * validates its arguments itself. "ignored" warns about arguments instead of refusing them, for a command that
+   * accepted them in a release.
    */
-  readonly arguments?: readonly Name[] | "any";
+  readonly arguments?: readonly Name[] | "any" | "ignored";
   /** The command's own options, besides `--json` and `--help`, which every command has. */
   readonly options: Table;
   /** Whether the command uses no environment settings, so that invalid settings must not stop it. */

@@ -65,7 +65,10 @@ const trip = sagaBuilder<{ readonly fault?: string }, { type: "PAID" }>("trip")
         throw Object.assign(new Error("hang up"), { code: "ECONNRESET" });
       return input.fault === "map" ? new Map() : "b-1";
     },
-    compensate: logged("unbook"),
+    compensate: async () => {
+      if (bank.isDown) throw new Error("bank down");
+      ledger.push("unbook");
+    },
   })
   .step("mail", { invoke: logged("mail") })
   .waitFor("payment", { event: "PAID" })
@@ -304,6 +307,21 @@ describe("operating on a saga from the CLI", () => {
     );
     for (const again of [await cli("dlq", "replay", id), await run("resume", "Ann's trip")])
       expect(again.stdout).toMatch(/warning +'book' has already succeeded/);
+  });
+
+  it("'dlq show' prints the command that finishes a failed compensation", async () => {
+    await waiting("t-4");
+    bank.isDown = true;
+    await run("compensate", "t-4", ...REAL);
+    const id = await letterOf("t-4");
+    bank.isDown = false;
+    const [, command = ""] =
+      /^next +sagascope (.*)$/m.exec((await cli("dlq", "show", id)).stdout) ?? [];
+    expect(command).toBe("instances resume trip/t-4");
+
+    expect(await cli(...command.split(" "), ...REAL)).toMatchObject({ code: 0 });
+    await cancelled("t-4");
+    expect(ledger).toEqual(["mail", "unbook"]);
   });
 
   it("the dead letter for a step with an unknown outcome notes that a replay runs the step's compensation", async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { CONSENT_OPTIONS, readConsent } from "./ask-worker.ts";
 import { defineCommand } from "./command.ts";
 import { NotFoundError } from "./errors.ts";
 import { main } from "./main.ts";
@@ -17,6 +18,14 @@ const greet = defineCommand({
   },
 });
 
+const wave = defineCommand({
+  summary: "Wave.",
+  arguments: "ignored",
+  options: CONSENT_OPTIONS,
+  run: async ({ options, output }) =>
+    output.result(null, readConsent(options).dryRun ? "dry run" : "waved"),
+});
+
 async function run(...argv: string[]) {
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -28,7 +37,7 @@ async function run(...argv: string[]) {
     print: (line: string) => stdout.push(line),
     warn: (line: string) => stderr.push(line),
   };
-  const code = await main(host, { "say hello": greet });
+  const code = await main(host, { "say hello": greet, wave });
   return { code, stdout: stdout.join("\n"), stderr: stderr.join("\n") };
 }
 
@@ -44,6 +53,29 @@ describe("sagascope", () => {
   it("prints the result as one line of JSON with --json", async () => {
     expect(await run("say", "hello", "Ada", "--json")).toMatchObject({
       stdout: '{"greeting":"hello Ada"}',
+    });
+  });
+
+  it("also accepts --json before the command", async () => {
+    expect(await run("--json", "say", "hello", "Ada")).toMatchObject({
+      stdout: '{"greeting":"hello Ada"}',
+    });
+  });
+
+  it("warns about the arguments that a command ignores, and runs it", async () => {
+    expect(await run("wave", "both", "hands")).toEqual({
+      code: 0,
+      stdout: "dry run",
+      stderr: "sagascope: warning: 'wave' takes no arguments; ignoring 'both hands'",
+    });
+  });
+
+  it("accepts --dry-run, except together with --no-dry-run", async () => {
+    expect(await run("wave", "--dry-run")).toEqual({ code: 0, stdout: "dry run", stderr: "" });
+    expect(await run("wave", "--dry-run", "--no-dry-run", "--yes", "--reason", "r")).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: "sagascope: give --dry-run or --no-dry-run, not both",
     });
   });
 

@@ -55,12 +55,14 @@ async function runCommand(
   commands: Readonly<Record<string, Command>>,
   json: boolean,
 ): Promise<void> {
-  const [first] = host.argv;
+  // `--json` may also precede the command.
+  const argv = host.argv[0] === "--json" ? host.argv.slice(1) : host.argv;
+  const [first] = argv;
   if (first === undefined || first === "--help" || first === "help") {
     return host.print(overviewText(commands));
   }
   if (first === "--version") return host.print(packageJson.version);
-  const { name, command, rest } = findCommand(commands, host.argv);
+  const { name, command, rest } = findCommand(commands, argv);
   const { values, positionals } = parse(rest, command);
   if (values.help === true) return host.print(commandText(name, command));
   const warn = (text: string) => host.warn(`sagascope: warning: ${text}`);
@@ -68,8 +70,11 @@ async function runCommand(
   const variables = { ...host.variables, ...fromFile };
   host.setVariables?.(fromFile);
   const env = parseEnv(command.ignoresEnv ? {} : variables, warn);
+  const names = command.arguments ?? [];
+  if (names === "ignored" && positionals.length > 0)
+    warn(`'${name}' takes no arguments; ignoring '${positionals.join(" ")}'`);
   await command.run({
-    args: command.arguments === "any" ? {} : argumentsOf(positionals, command.arguments ?? []),
+    args: typeof names === "string" ? {} : argumentsOf(positionals, names),
     options: Object.fromEntries(
       Object.entries(command.options).map(([option, { read }]) => [
         option,

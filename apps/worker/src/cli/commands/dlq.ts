@@ -175,6 +175,7 @@ function errorText({
 function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] {
   const { id, reason, machineId, subject, callId, resolvedAt } = letter;
   if (resolvedAt !== null) return [];
+  const key = shellWord(`${machineId}/${subject}`);
   switch (reason) {
     case "unstorable_result": {
       const call = callId ? ` --call ${shellWord(callId)}` : "";
@@ -183,12 +184,14 @@ function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] 
           "note",
           "the call succeeded: supply its result. A replay calls the service again with the same idempotency key",
         ],
-        [
-          "next",
-          `sagascope instances skip ${shellWord(`${machineId}/${subject}`)}${call} --output JSON`,
-        ],
+        ["next", `sagascope instances skip ${key}${call} --output JSON`],
       ];
     }
+    case "dead_letter_state":
+      return [
+        ["note", "the instance has entered a dead-letter state: fix the cause, then resume it"],
+        ["next", `sagascope instances resume ${key}`],
+      ];
     case "paused":
       return [["note", "the saga waits at this step. Deploy the fix, then replay"]];
     case "unknown_outcome":

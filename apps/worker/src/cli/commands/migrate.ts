@@ -3,7 +3,7 @@ import { checkIgnoredConsole, getDatabaseUrl } from "../database-url.ts";
 
 export const migrate = defineCommand({
   summary: "Apply pending database migrations.",
-  arguments: "any",
+  arguments: "ignored",
   run: async (invocation) => {
     const { checkDatabase } = await import("../../services/up/check-database.ts");
     const { migrate: applyMigrations } = await import("@sagascope/database/migrate");

@@ -3,7 +3,7 @@ import type { Backlog, PartitionView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
 import { parseDurationOption } from "../arguments.ts";
-import { REASON, readConsent } from "../ask-worker.ts";
+import { CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
 import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";
@@ -41,6 +41,7 @@ export const outboxPurge = defineCommand({
       "finished operator commands and bulk jobs, and frozen selections",
       parseDurationOption,
     ),
+    "dry-run": CONSENT_OPTIONS["dry-run"],
     "no-dry-run": flag("delete the data (default: dry run)"),
     yes: flag("confirm; required with --no-dry-run"),
     reason: REASON,

@@ -65,9 +65,7 @@ export const replayJobStart = defineCommand({
   options: {
     ...CLIENT_OPTIONS,
     hash: text("hash from the preview; ensures that exactly that selection is replayed"),
-    "no-dry-run": CONSENT_OPTIONS["no-dry-run"],
-    yes: CONSENT_OPTIONS.yes,
-    reason: CONSENT_OPTIONS.reason,
+    ...CONSENT_OPTIONS,
     canary: decimal(
       "canary size: replay this many first, and the rest only if all succeed; 0 disables it",
       0,

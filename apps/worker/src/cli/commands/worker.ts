@@ -7,7 +7,7 @@ import { PROJECT_FILE, parsed } from "../options.ts";
 export const worker = defineCommand({
   summary: "Run the project's machines, effects and timers until stopped.",
   usage: "[--project FILE] [--health-port N]",
-  arguments: "any",
+  arguments: "ignored",
   options: {
     project: PROJECT_FILE,
     "health-port": parsed(
