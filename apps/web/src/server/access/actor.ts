@@ -1,4 +1,10 @@
-import { type Permission, permissionsOf, type Role } from "./permissions.ts";
+import {
+  isAllowed,
+  type Permission,
+  permissionsOf,
+  ROLE_BY_SCOPE,
+  type Role,
+} from "./permissions.ts";
 
 /** A signed-in user or an API token, as seen by procedures and the audit log. */
 export interface Actor {
@@ -23,6 +29,15 @@ export interface Actor {
 
 export function actorInRole(who: Pick<Actor, "id" | "name" | "email">, role: Role): Actor {
   return { ...who, role, permissions: permissionsOf(role) };
+}
+
+/** The refusal for an actor who lacks a permission. For a token, it names the scope to ask for. */
+export function lacksPermissionText({ role, tokenId }: Actor, permission?: Permission): string {
+  const refusal = `the role '${role}' may not do this`;
+  if (permission === undefined) return refusal;
+  if (tokenId === undefined) return `${refusal}: it lacks the permission '${permission}'`;
+  const [scope] = ROLE_BY_SCOPE.findLast(([, granted]) => isAllowed(granted, permission)) ?? [];
+  return `the token may not do this: it lacks the scope '${scope}'`;
 }
 
 /**

@@ -2,7 +2,7 @@ import { findTokenGrant, type TokenGrant, type TokenLimits } from "@sagascope/co
 import type { Sql } from "@sagascope/core/postgres";
 import type { RequestHeaders } from "../http/api-exchange.ts";
 import { bearerOf } from "../http/bearer.ts";
-import { type Actor, mayDo } from "./actor.ts";
+import { type Actor, lacksPermissionText, mayDo } from "./actor.ts";
 import { HTTP_ROUTES, type HttpAccess } from "./http-routes.ts";
 
 export interface Refusal {
@@ -31,7 +31,8 @@ export function admitActor(
   const may = accessOf(path);
   if (may?.kind === "permission" && mayDo(actor, may.permission))
     return { kind: "admitted", actor };
-  return refused(403, `the role '${actor.role}' may not do this`);
+  const permission = may?.kind === "permission" && !actor.mustEnrol ? may.permission : undefined;
+  return refused(403, lacksPermissionText(actor, permission));
 }
 
 /**

@@ -4,10 +4,9 @@ import { setPagesPublic } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { NextRequest } from "next/server";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { ROLE_BY_SCOPE } from "../auth/find-token-actor.ts";
 import type { WebTestDatabase } from "../testing/open-test-database.ts";
 import { HTTP_ROUTES, type HttpAccess } from "./http-routes.ts";
-import { permissionsOf, ROLES } from "./permissions.ts";
+import { permissionsOf, ROLE_BY_SCOPE, ROLES } from "./permissions.ts";
 import {
   APP,
   ask,

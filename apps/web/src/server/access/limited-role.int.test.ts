@@ -332,6 +332,21 @@ describe("a role that is limited to one machine", () => {
     expect(await isWithinMachines(database, "replayJobs.preview", succeeded, ["other"])).toBe(
       false,
     );
+    expect(await call(CLERK, "replayJobs.setPace", { id: job.id, parallel: 3 })).toMatchObject({
+      parallel: 3,
+    });
+    await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
+  });
+
+  it("may resolve a selection of its own dead letters", async () => {
+    const filter = { machine: "parcel", purpose: "resolve" };
+    const { id: selectionId, hash } = (await call(CLERK, "replayJobs.preview", filter)) as {
+      id: string;
+      hash: string;
+    };
+    const order = { selectionId, hash, reason: "handled by hand" };
+    const job = (await call(CLERK, "replayJobs.resolve", order)) as { id: string };
+    expect(job).toMatchObject({ kind: "resolve" });
     await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
   });
 
@@ -348,6 +363,10 @@ describe("a role that is limited to one machine", () => {
     expect(await outcomeOf(CLERK, "replayJobs.list", {})).not.toContain(job.id);
     const change = { id: job.id, change: "cancel", reason: "r" };
     expect(await outcomeOf(CLERK, "replayJobs.change", change)).toMatch(/^FORBIDDEN/);
+    const pace = { id: job.id, parallel: 3 };
+    expect(await outcomeOf(CLERK, "replayJobs.setPace", pace)).toMatch(/^FORBIDDEN/);
+    const resolution = { ...order, reason: "r" };
+    expect(await outcomeOf(CLERK, "replayJobs.resolve", resolution)).toMatch(/^FORBIDDEN/);
   });
 
   it("gets no data of another machine in exports", async () => {

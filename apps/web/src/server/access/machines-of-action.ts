@@ -80,7 +80,8 @@ const ofApproval: MachinesOf = async ({ pool }, { id }) =>
 
 /**
  * The mutations that a machine-limited role may call, and how to find the machines that each one affects. All other
- * mutations are refused.
+ * mutations are refused. `deadLetters.assignSelection` is omitted because it assigns whole causes, which may include
+ * dead letters outside the selection.
  */
 const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "machines.verify": ofInstance,
@@ -108,7 +109,9 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "replayJobs.selectSucceeded": ofJob,
   "replayJobs.selectFailed": ofJob,
   "replayJobs.start": ofSelection,
+  "replayJobs.resolve": ofSelection,
   "replayJobs.change": ofJob,
+  "replayJobs.setPace": ofJob,
   "instanceJobs.preview": ofFilter,
   "instanceJobs.selectFailed": ofJob,
   "instanceJobs.dryRun": ofSelection,
@@ -116,6 +119,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "instanceJobs.change": ofJob,
   "instanceJobs.setPace": ofJob,
   "approvals.decideReplay": ofApproval,
+  "approvals.decideResolve": ofApproval,
   "approvals.decideOperate": ofApproval,
 };
 

@@ -26,6 +26,13 @@ export type Role = keyof typeof PERMISSIONS_BY_ROLE;
 /** All built-in roles, least privileged first. */
 export const ROLES = Object.keys(PERMISSIONS_BY_ROLE) as readonly Role[];
 
+/** The console role that each token scope grants, most privileged first. Other scopes grant no role. */
+export const ROLE_BY_SCOPE: readonly (readonly [scope: string, role: Role])[] = [
+  ["administer", "admin"],
+  ["operate", "responder"],
+  ["read", "viewer"],
+];
+
 /** A built-in role's permissions; empty for any other name. */
 export function permissionsOf(role: string | null | undefined): readonly Permission[] {
   return isRole(role) ? PERMISSIONS_BY_ROLE[role] : [];

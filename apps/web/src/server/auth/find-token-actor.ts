@@ -1,14 +1,7 @@
 import { findTokenGrant } from "@sagascope/core/internal";
 import type { Sql } from "@sagascope/core/postgres";
 import { type Actor, actorInRole } from "../access/actor.ts";
-import type { Role } from "../access/permissions.ts";
-
-/** The console role that each token scope grants, most privileged first. Other scopes grant no role. */
-export const ROLE_BY_SCOPE: readonly (readonly [scope: string, role: Role])[] = [
-  ["administer", "admin"],
-  ["operate", "responder"],
-  ["read", "viewer"],
-];
+import { ROLE_BY_SCOPE } from "../access/permissions.ts";
 
 /**
  * The actor for a valid API token, which the audit log identifies by the token's name. Undefined if its scopes grant no

@@ -7,7 +7,6 @@ import type { Actor } from "../access/actor.ts";
 export interface KnownActors {
   /** The request's user. Calls `find` on a cache miss. */
   of(headers: Headers, find: () => Promise<Actor | undefined>): Promise<Actor | undefined>;
-  clear(): void;
 }
 
 const FRESH_MS = 1_000; // the longest that an ended session or changed role can stay cached
@@ -102,7 +101,6 @@ export function createKnownActors(
       cache.set(cookie, { actor, token, mark, foundAtMs, usedAtMs: foundAtMs });
       return actor;
     },
-    clear: () => cache.clear(),
   };
 }
 

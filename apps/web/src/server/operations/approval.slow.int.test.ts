@@ -140,7 +140,10 @@ it.each([{ banned: true }, { role: "viewer" }])(
 
     expect(await requested(as("ada").replayJobs.resolve(run))).toBe(id);
     await database.prisma.user.update({ where: { id: name }, data: { ...user, banned: false } });
-    await as(name).approvals.decideResolve(approval(id));
+    await expect(
+      as(name, { machines: ["order"] }).approvals.decideResolve(approval(id)),
+    ).rejects.toThrow("order only");
+    await as(name, { machines: ["payment"] }).approvals.decideResolve(approval(id));
     const job = await finished(await as("ada").replayJobs.resolve(run));
     expect(job).toMatchObject({ approvedBy: user.email });
   },

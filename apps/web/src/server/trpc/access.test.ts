@@ -9,11 +9,11 @@ import {
   PERMISSIONS,
   type Permission,
   permissionsOf,
+  ROLE_BY_SCOPE,
   ROLES,
   type Role,
 } from "../access/permissions.ts";
 import { AUTH_ROUTES } from "../auth/auth-routes.ts";
-import { ROLE_BY_SCOPE } from "../auth/find-token-actor.ts";
 import { createCallerFactory, guardedProcedure, router } from "./init.ts";
 import { appRouter } from "./router.ts";
 import { contextAs } from "./testing/caller-as.ts";

@@ -237,7 +237,7 @@ describe("the command line with a token", () => {
     const read = await tokenFor("read");
     expect(await cli(read, "instances", "cancel", "till/inst-1")).toMatchObject({
       code: 2,
-      stderr: "sagascope: the role 'viewer' may not do this",
+      stderr: "sagascope: the token may not do this: it lacks the scope 'operate'",
     });
   });
 
@@ -245,14 +245,14 @@ describe("the command line with a token", () => {
     const id = await letterOf("scope-1");
     const read = await tokenFor("read");
     expect((await cli(read, "dlq", "list")).code).toBe(0);
-    for (const argv of [
-      ["dlq", "replay", id],
-      ["dlq", "purge", "--id", id, "--yes", "--reason", "r"],
+    for (const [scope, ...argv] of [
+      ["operate", "dlq", "replay", id],
+      ["administer", "dlq", "purge", "--id", id, "--yes", "--reason", "r"],
     ]) {
       expect(await cli(read, ...argv)).toEqual({
         code: 2,
         stdout: "",
-        stderr: "sagascope: the role 'viewer' may not do this",
+        stderr: `sagascope: the token may not do this: it lacks the scope '${scope}'`,
       });
     }
     const operate = await tokenFor("operate");

@@ -1,6 +1,6 @@
 import { initTRPC, TRPCError } from "@trpc/server";
 import { wire } from "@/trpc/wire.ts";
-import { mayDo } from "../access/actor.ts";
+import { lacksPermissionText, mayDo } from "../access/actor.ts";
 import { NotByMachineError, SecondFactorRequiredError } from "../access/errors.ts";
 import { isWithinMachines } from "../access/machines-of-action.ts";
 import { narrowDatabase } from "../access/narrow-database.ts";
@@ -64,7 +64,7 @@ export const guardedProcedure = t.procedure
     if (access === "self") return next();
     if (actor.mustEnrol) throw toTRPCError(asCause(new SecondFactorRequiredError()));
     if (access === undefined || !mayDo(actor, access)) {
-      throw forbidden(`the role '${actor.role}' may not do this`);
+      throw forbidden(lacksPermissionText(actor, access));
     }
     const { machines } = actor;
     if (machines === undefined) return next();

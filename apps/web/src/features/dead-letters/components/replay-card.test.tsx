@@ -210,7 +210,7 @@ describe("ReplayCard", () => {
 
   it("is read-only for a user with only the view permission, and makes no dead-letter requests", async () => {
     const { calls } = draw({}, ["view"]);
-    await screen.findByText("The role responder is read-only.");
+    await screen.findByText("The role responder may not run dry runs.");
     expect(screen.queryByRole("textbox")).toBeNull();
     expect(calls.filter(({ path }) => path.startsWith("deadLetters"))).toEqual([]);
   });

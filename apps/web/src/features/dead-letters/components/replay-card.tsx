@@ -1,6 +1,7 @@
 import { useRef, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
+import { MissingPermission } from "@/trpc/missing-permission.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -15,7 +16,7 @@ import { type CommandAnswer, verdictOf } from "../report-format.ts";
 import { type DryRun, useDryRun } from "../use-dry-run.ts";
 import { EditDialog } from "./edit-dialog.tsx";
 import { ReplayForm } from "./replay-form.tsx";
-import { NotAllowed, Resolved } from "./replay-notes.tsx";
+import { Resolved } from "./replay-notes.tsx";
 import { ReportView } from "./report-view.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -68,7 +69,7 @@ export function ReplayCard(props: {
       </CardHeader>
       <div className="min-h-0 flex-1 overflow-y-auto">
         {permissions !== undefined && !may("dryRun") ? (
-          <NotAllowed roleName={roleName} />
+          <MissingPermission className="m-3.5" roleName={roleName} permission="dryRun" />
         ) : isOutdated ? (
           <Resolved letter={letter} />
         ) : (

@@ -1,7 +1,6 @@
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
-import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { resolutionLabel } from "../letter-format.ts";
@@ -38,12 +37,3 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   "retried elsewhere": "This dead letter reopens if the job fails again.",
   "removed elsewhere": "The job is no longer in its queue, and may never have completed.",
 };
-
-/** Shown to users with a read-only role. */
-export function NotAllowed({ roleName }: { readonly roleName: string | undefined }) {
-  return (
-    <Note kind="info" className="m-3.5" title={`The role ${roleName ?? "you have"} is read-only.`}>
-      Dry runs and replays need the responder role.
-    </Note>
-  );
-}

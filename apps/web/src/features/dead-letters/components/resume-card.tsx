@@ -4,6 +4,7 @@ import { useKeys } from "@/lib/keys/use-keys.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
+import { MissingPermission } from "@/trpc/missing-permission.tsx";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -20,7 +21,7 @@ import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { type CommandAnswer, verdictOf } from "../report-format.ts";
 import { useCommand } from "../use-command.ts";
 import { type Resume, useResume } from "../use-resume.ts";
-import { NotAllowed, Resolved } from "./replay-notes.tsx";
+import { Resolved } from "./replay-notes.tsx";
 import { ReportView } from "./report-view.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -70,7 +71,7 @@ export function ResumeCard(props: {
       </CardHeader>
       <div className="min-h-0 flex-1 overflow-y-auto">
         {permissions !== undefined && !may("operate") && isOpen ? (
-          <NotAllowed roleName={roleName} />
+          <MissingPermission className="m-3.5" roleName={roleName} permission="operate" />
         ) : (
           <DryRun dry={dry} letter={letter} />
         )}

@@ -2,12 +2,12 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
+import { MissingPermission } from "@/trpc/missing-permission.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
-import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { isInstanceJob } from "../instance-job-format.ts";
 import { describeAutoPause, type Job } from "../job-format.ts";
@@ -58,9 +58,11 @@ export function JobControls(props: {
       <div className="px-3.5 py-2.5">
         {canChange ? <LimitsForm job={job} /> : <LimitsFacts job={job} />}
         {!mayChange && roleName !== undefined && job.state !== "done" && (
-          <Note kind="info" className="mt-2.5" title={`The role ${roleName} is read-only.`}>
-            Changing a job needs the responder role.
-          </Note>
+          <MissingPermission
+            className="mt-2.5"
+            roleName={roleName}
+            permission={isInstanceJob(job) ? "operate" : "replay"}
+          />
         )}
         {canChange && (
           <div className="mt-3 flex gap-2">

@@ -113,7 +113,7 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
             <ConsentFields selection={selection} value={consent} onChange={setConsent} />
           ) : (
             <Note kind="info" className="mt-3" title="You can only run a dry run.">
-              A real replay needs the responder role.
+              Your role may not replay dead letters.
             </Note>
           )}
         </div>
