@@ -135,6 +135,15 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
       "image=shop:1,secretName=shop,worker.autoscaling.enabled=true,worker.autoscaling.maxReplicas=65",
       "at most 64",
     ],
+    ["image=shop:1,secretName=shop,worker.stopSeconds=30s", "stopSeconds"],
+    ["image=shop:1,secretName=shop,worker.stopSeconds=900", "stopSeconds"],
+    ["image=shop:1,secretName=shop,worker.replicaCount=3", "replicaCount"],
+    ["image=shop:1,secretName=shop,env.PASSWORD.valueFrom.secretKeyRef.name=shop", "PASSWORD"],
+    ["image.repository=shop,secretName=shop", "image"],
+    [
+      "image=shop:1,secretName=shop,worker.autoscaling.enabled=true,worker.autoscaling.minReplicas=9",
+      "at most maxReplicas",
+    ],
   ])("refuses to render with the missing or invalid values %s", async (values, message) => {
     await expect(api.helm("template", CHART, "--set", values)).rejects.toThrow(message);
   });
@@ -181,6 +190,24 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
       { spec: { scaleTargetRef: { name: "shop-worker" }, metrics: [{ external: { metric } }] } },
     ]);
     expect((await deployment("worker")).spec.template.spec.containers[0].image).toBe("shop:3");
+  });
+
+  it("passes scheduling constraints and extra volumes to the pods", async () => {
+    await release(
+      "shop:4",
+      "nodeSelector.pool=sagas",
+      "tolerations[0].key=dedicated,tolerations[0].operator=Exists",
+      "extraVolumes[0].name=ca,extraVolumes[0].secret.secretName=database-ca",
+      "extraVolumeMounts[0].name=ca,extraVolumeMounts[0].mountPath=/etc/database-ca",
+    );
+    for (const name of ["console", "worker"]) {
+      expect((await deployment(name)).spec.template.spec).toMatchObject({
+        nodeSelector: { pool: "sagas" },
+        tolerations: [{ key: "dedicated", operator: "Exists" }],
+        volumes: [{ name: "tmp" }, { name: "ca", secret: { secretName: "database-ca" } }],
+        containers: [{ volumeMounts: [{ name: "tmp" }, { mountPath: "/etc/database-ca" }] }],
+      });
+    }
   });
 
   it.each(["worker", "console"])(

@@ -1,16 +1,26 @@
 # Your project's image, with its tag or digest, built from the Dockerfile of `sagascope init --docker`. Required.
 image: ""
+# For example: [{ name: registry-login }]
 imagePullSecrets: []
 
 # An existing Secret whose keys become environment variables: DATABASE_URL, BETTER_AUTH_SECRET, SAGASCOPE_SEAL_KEYS,
 # and whatever your project reads. Required.
 secretName: ""
 
-# Settings that are not secret, such as SAGASCOPE_PUBLIC_URL and SAGASCOPE_PROXIES.
+# Settings that are not secret, such as SAGASCOPE_PUBLIC_URL and SAGASCOPE_PROXIES. They override the Secret.
+# The chart itself sets HOST, and SAGASCOPE_STOP_MS from worker.stopSeconds.
 env: {}
 
 # An existing service account, for example for a cloud identity.
 serviceAccountName: ""
+
+# These apply to every pod, in the format of a Kubernetes pod spec.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+# For example, a database's CA certificate. The root file system is read-only.
+extraVolumes: []
+extraVolumeMounts: []
 
 migrate:
   resources:
@@ -26,7 +36,7 @@ console:
 
 worker:
   replicas: 2
-  # Time to finish in-flight work at shutdown. The pod's grace period is 20 seconds longer.
+  # Time to finish in-flight work at shutdown, as a number from 0 to 600. The pod's grace period is 20 seconds longer.
   stopSeconds: 10
   podAnnotations: {}
   resources:

@@ -19,8 +19,10 @@ enableServiceLinks: false
 {{- with $values.serviceAccountName }}
 serviceAccountName: {{ quote . }}
 {{- end }}
-{{- with $values.imagePullSecrets }}
-imagePullSecrets: {{ toJson . }}
+{{- range $name := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" }}
+{{- with get $values $name }}
+{{ $name }}: {{ toJson . }}
+{{- end }}
 {{- end }}
 securityContext:
   runAsNonRoot: true
@@ -35,6 +37,9 @@ topologySpreadConstraints:
       matchLabels: {{- include "sagascope.labels" . | nindent 8 }}
 volumes:
   - { name: tmp, emptyDir: {} }
+  {{- range $values.extraVolumes }}
+  - {{ toJson . }}
+  {{- end }}
 containers:
   - name: {{ last . }}
     image: {{ required "set 'image' to your project's image" $values.image | quote }}
@@ -44,6 +49,9 @@ containers:
       capabilities: { drop: [ALL] }
     volumeMounts:
       - { name: tmp, mountPath: /tmp }
+      {{- range $values.extraVolumeMounts }}
+      - {{ toJson . }}
+      {{- end }}
     resources: {{ toJson $own.resources }}
     envFrom:
       - secretRef: { name: {{ required "set 'secretName' to the Secret that holds DATABASE_URL" $values.secretName | quote }} }

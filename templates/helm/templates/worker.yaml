@@ -29,6 +29,7 @@ spec:
             { httpGet: { path: /readyz, port: health }, timeoutSeconds: 5 }
 {{- if $scaling.enabled }}
 {{- if gt (int $scaling.maxReplicas) 64 }}{{ fail "worker.autoscaling.maxReplicas must be at most 64, one worker per shard" }}{{ end }}
+{{- if gt (int $scaling.minReplicas) (int $scaling.maxReplicas) }}{{ fail "worker.autoscaling.minReplicas must be at most maxReplicas" }}{{ end }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
