@@ -37,6 +37,17 @@ test("the session cookie is HttpOnly and SameSite=Lax", async ({ page, context }
   expect(await page.evaluate("document.cookie")).not.toContain("session");
 });
 
+test("a link opened with an invalid session leads to the sign-in page, which keeps the link", async ({
+  page,
+  context,
+}) => {
+  const cookies = await context.cookies();
+  await context.addCookies(cookies.map((cookie) => ({ ...cookie, value: "expired.signature" })));
+  await page.goto("/instances?machine=order");
+  await expect(page.getByLabel("Password")).toBeVisible();
+  expect(new URL(page.url()).searchParams.get("next")).toBe("/instances?machine=order");
+});
+
 test("the sign-in form never puts the password in a URL when its scripts have not loaded", async ({
   browser,
   baseURL,

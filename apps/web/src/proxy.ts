@@ -9,16 +9,16 @@ const OPEN_PAGES = new Set(["/sign-in", "/welcome", "/link", "/register"]);
  */
 export function proxy(request: NextRequest): NextResponse {
   const { pathname, search } = request.nextUrl;
-  if (!OPEN_PAGES.has(pathname) && getSessionCookie(request) === null) {
-    const signIn = new URL("/sign-in", request.url);
-    if (pathname !== "/") signIn.searchParams.set("next", pathname + search);
+  const signIn = new URL("/sign-in", request.url);
+  if (pathname !== "/") signIn.searchParams.set("next", pathname + search);
+  if (!OPEN_PAGES.has(pathname) && getSessionCookie(request) === null)
     return NextResponse.redirect(signIn);
-  }
   const nonce = crypto.randomUUID();
   const policy = contentSecurityPolicy(nonce);
   const headers = new Headers(request.headers);
   headers.set("content-security-policy", policy); // Next reads the nonce for its own scripts from this header
   headers.set("x-nonce", nonce); // the layout reads the nonce for our own scripts from this header
+  headers.set("x-sign-in-query", signIn.search); // the layout, which cannot read the URL, redirects an invalid session with it
   const response = NextResponse.next({ request: { headers } });
   response.headers.set("content-security-policy", policy);
   return response;

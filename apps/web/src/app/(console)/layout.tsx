@@ -12,8 +12,9 @@ export const dynamic = "force-dynamic";
 
 /** Layout of all signed-in pages. A user who must still set up a second factor sees only that setup. */
 export default async function ConsoleLayout({ children }: { readonly children: ReactNode }) {
-  const actor = await findActor(await headers());
-  if (!actor) redirect("/sign-in");
+  const requestHeaders = await headers();
+  const actor = await findActor(requestHeaders);
+  if (!actor) redirect(`/sign-in${requestHeaders.get("x-sign-in-query") ?? ""}`);
   if (actor.mustEnrol) {
     return (
       <DataProvider>
