@@ -103,7 +103,7 @@ function PartitionsCard({ partitions }: Pick<Retention, "partitions">) {
     <Card label="Partitions">
       <CardHeader
         title="Partitions"
-        sub="events and history are deleted by weekly partition (the first covers a day); row counts are estimates"
+        sub="events and history are deleted by partition: daily in a new database, then weekly; row counts are estimates"
       />
       <ScrollArea className="max-h-[55dvh] overflow-auto">
         <Table caption="Partitions">
