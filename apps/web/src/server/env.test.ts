@@ -24,14 +24,15 @@ describe("parseEnv", () => {
   );
 
   it.each([
-    ["eu=https://eu.test", "", "needs a token for each name"],
+    ["eu=https://eu.test", "", "has no token for 'eu'"],
+    ["eu=https://eu.test", "ue=sgs_secret", "has no token for 'eu'"],
     ["https://eu.test", "eu=sgs_secret", "must be comma-separated pairs"],
     ["eu=https://eu.test", "sgs_secret", "must be comma-separated pairs"],
-    ["eu=https://a.test,eu=https://b.test", "eu=sgs_secret", "lists a name twice"],
+    ["eu=https://a.test,eu=https://b.test", "eu=sgs_secret", "lists the name 'eu' twice"],
     ["eu=eu.test", "eu=sgs_secret", "must list https:// URLs"],
     ["eu=http://eu.test", "eu=sgs_secret", "must list https:// URLs"],
     ["eu=https://eu.test/console", "eu=sgs_secret", "without a path"],
-    ["eu=https://sgs_secret@eu.test", "eu=sgs_secret", "or credentials"],
+    ["eu=https://sgs_secret@eu.test", "eu=sgs_secret", "or credentials: check 'eu'"],
   ])(
     "rejects invalid settings for linked consoles without revealing a token (SAGASCOPE_SIBLINGS %j, tokens %j)",
     (urls, tokens, message) => {

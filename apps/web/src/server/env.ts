@@ -107,10 +107,12 @@ const schema = z
       refuse("SAGASCOPE_SIGN_UP_ROLE", "needs passwords, which SAGASCOPE_OIDC_ONLY turns off");
     }
   })
-  .refine((all) => siblingsOf(all).every(({ token }) => token !== ""), {
-    path: ["SAGASCOPE_SIBLING_TOKENS"],
-    message: "needs a token for each name in SAGASCOPE_SIBLINGS, except this console's own",
-    when: ({ issues }) => issues.length === 0,
+  .superRefine((all, context) => {
+    if (context.issues.length > 0) return; // `siblingsOf` needs valid URLs
+    const missing = siblingsOf(all).find(({ token }) => token === "");
+    if (missing === undefined) return;
+    const message = `has no token for '${missing.name}', which SAGASCOPE_SIBLINGS lists`;
+    context.addIssue({ code: "custom", path: ["SAGASCOPE_SIBLING_TOKENS"], message });
   });
 
 export type Env = z.infer<typeof schema>;

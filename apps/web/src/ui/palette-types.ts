@@ -22,6 +22,8 @@ export interface PaletteGroup {
   /** Text at the end of the heading: "business key", "1 of 5". */
   readonly note?: string;
   readonly items: readonly PaletteItem[];
+  /** Whether an item matches the query exactly, rather than by its beginning or its text. */
+  readonly hasExact?: boolean;
 }
 
 export interface PaletteResults {
@@ -41,7 +43,7 @@ export interface PalettePins {
   readonly toggle: (item: PaletteItem) => void;
 }
 
-/** Results from other consoles. They arrive after this console's results, and are listed below them. */
+/** Results from other consoles. They arrive after this console's results. */
 export interface PaletteSiblings {
   readonly groups: readonly PaletteGroup[];
   /** Notes on other consoles whose search is pending, has failed or found nothing. */

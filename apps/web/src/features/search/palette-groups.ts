@@ -26,6 +26,7 @@ export function toGroups({ groups }: Answer): PaletteGroup[] {
     title: GROUPS[group.kind].title,
     note: noteOf(group),
     items: group.hits.map(toItem),
+    hasExact: group.hits.some(({ exact }) => exact),
   }));
 }
 

@@ -3,12 +3,12 @@ import { afterEach, describe, expect, it } from "vitest";
 import { NEVER_RESPONDS, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { SearchPage } from "./search-page.tsx";
 
-const found = (href: string) => ({
+const found = (href: string, exact = true) => ({
   groups: [
     {
       kind: "subject",
       more: false,
-      hits: [{ kind: "subject", id: "o", title: "order-42", subtitle: "", href }],
+      hits: [{ kind: "subject", id: "o", title: "order-42", subtitle: "", href, exact }],
     },
   ],
 });
@@ -32,7 +32,7 @@ afterEach(cleanup);
 describe("SearchPage", () => {
   it("shows results from this and other configured consoles as they arrive, with each other console's search status", async () => {
     draw(found("/subjects/order-42"), Object.keys(SIBLINGS));
-    await screen.findByRole("region", { name: "On eu" });
+    await screen.findByRole("region", { name: "Subjects on eu" });
     expect(screen.getAllByRole("link").map((link) => link.getAttribute("href"))).toEqual([
       "/subjects/order-42",
       "https://eu.test/subjects/order-42",
@@ -42,6 +42,16 @@ describe("SearchPage", () => {
     );
     await screen.findByText("No results on asia.");
     await screen.findByText("Searching slow…");
+  });
+
+  it("lists another console's exact match above this console's prefix matches", async () => {
+    draw(found("/subjects/order-421", false), ["eu"]);
+    await screen.findByRole("region", { name: "Subjects" });
+    await screen.findByRole("region", { name: "Subjects on eu" });
+    expect(screen.getAllByRole("link").map((link) => link.getAttribute("href"))).toEqual([
+      "https://eu.test/subjects/order-42",
+      "/subjects/order-421",
+    ]);
   });
 
   it("says only that this console has no results when another configured console could not be searched", async () => {

@@ -7,6 +7,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { leadingGroups } from "@/ui/leading-groups.ts";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
@@ -20,9 +21,13 @@ export function SearchPage({ text }: { readonly text: string }) {
   const query = useQuery(trpc.search.all.queryOptions({ text }));
   const siblings = useSiblingSearch(text);
   const isAlone = siblings.groups.length + siblings.notes.length === 0;
+  const leading = query.data ? leadingGroups(toGroups(query.data), siblings.groups) : [];
   return (
     <>
       <PageTitle title="Search" sub={text === "" ? "No search term." : `for “${text}”`} />
+      {leading.map((group) => (
+        <Hits key={group.title} group={group} />
+      ))}
       <QueryView query={query} what="matches" consequence="There may be matches.">
         {(answer) => {
           const groups = toGroups(answer);
@@ -44,9 +49,11 @@ export function SearchPage({ text }: { readonly text: string }) {
           );
         }}
       </QueryView>
-      {siblings.groups.map((group) => (
-        <Hits key={group.title} group={group} />
-      ))}
+      {siblings.groups
+        .filter((group) => !leading.includes(group))
+        .map((group) => (
+          <Hits key={group.title} group={group} />
+        ))}
       {siblings.notes.map((note) => (
         <Note key={note.text} kind={note.isWarning ? "warn" : "info"}>
           {note.text}

@@ -40,7 +40,7 @@ export function useSiblingSearch(text: string): PaletteSiblings {
       warn(`${name} was not searched: ${answer.failed}. There may be matches.`);
     else {
       if (answer.groups.length === 0) empty.push(name);
-      else groups.push(toSiblingGroup(name, answer));
+      else groups.push(...toSiblingGroups(name, answer));
       if (answer.indexing) warn(`${name} is still indexing ${answer.indexing.join(", ")}.`);
     }
   });
@@ -52,15 +52,14 @@ export function useSiblingSearch(text: string): PaletteSiblings {
 }
 
 /**
- * Converts a sibling console's results to one group. Item ids begin with `sibling`, so that an item is never previewed
+ * Converts a sibling console's results to groups. Item ids begin with `sibling`, so that an item is never previewed
  * or pinned as if it belonged to this console.
  */
-function toSiblingGroup(name: string, answer: RouterOutputs["search"]["all"]): PaletteGroup {
-  const items = toGroups(answer).flatMap((group) => group.items);
-  const isCut = answer.groups.some(({ more }) => more);
-  return {
-    title: `On ${name}`,
-    note: isCut ? "sibling console, first matches" : "sibling console",
-    items: items.map((item) => ({ ...item, id: `sibling ${name} ${item.id}` })),
-  };
+function toSiblingGroups(name: string, answer: RouterOutputs["search"]["all"]): PaletteGroup[] {
+  return toGroups(answer).map((group) => ({
+    ...group,
+    title: `${group.title} on ${name}`,
+    note: group.note === undefined ? "sibling console" : `sibling console, ${group.note}`,
+    items: group.items.map((item) => ({ ...item, id: `sibling ${name} ${item.id}` })),
+  }));
 }

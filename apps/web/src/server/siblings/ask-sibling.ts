@@ -1,6 +1,7 @@
 import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { z } from "zod";
 import { wire } from "@/trpc/wire.ts";
+import { logError } from "../http/log.ts";
 import { readBody } from "../http/read-body.ts";
 import type { SearchKind } from "../reads/search/parse-query.ts";
 import type { SearchAnswer } from "../reads/search/search.ts";
@@ -52,13 +53,17 @@ const response = z.object({ result: z.object({ data: z.object({ json: answer.nul
  * the configured origin.
  */
 export async function askSibling(
-  { origin, token }: Sibling,
+  { name, origin, token }: Sibling,
   request: UserSearch,
   timeoutMs: number = TIMEOUT_MS,
 ): Promise<SiblingAnswer> {
   const signal = AbortSignal.timeout(timeoutMs);
   const input = encodeURIComponent(wire.stringify(request));
   let reply: Response | undefined;
+  const fail = (failed: string): SiblingAnswer => {
+    logError("a sibling console could not be searched", { sibling: name, cause: failed });
+    return { failed };
+  };
   try {
     // The options are a separate variable because the CLI type-checks this file against Node's RequestInit, which has
     // no `cache` and would reject an inline literal.
@@ -71,7 +76,7 @@ export async function askSibling(
     reply = await fetch(`${origin}/api/trpc/search.forUser?input=${input}`, init);
     if (reply.status !== 200) {
       await reply.body?.cancel();
-      return { failed: describeStatus(reply.status) };
+      return fail(describeStatus(reply.status));
     }
     const body = new TextDecoder().decode(await readBody(reply, ANSWER_BYTES_MAX));
     const found = response.parse(JSON.parse(body)).result.data.json;
@@ -82,8 +87,8 @@ export async function askSibling(
     }));
     return { ...found, groups };
   } catch {
-    if (signal.aborted) return { failed: `it did not answer within ${timeoutMs / 1_000} s` };
-    return { failed: reply ? "its response could not be read" : "it could not be reached" };
+    if (signal.aborted) return fail(`it did not answer within ${timeoutMs / 1_000} s`);
+    return fail(reply ? "its response could not be read" : "it could not be reached");
   }
 }
 

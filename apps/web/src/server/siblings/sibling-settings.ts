@@ -14,7 +14,7 @@ const PAIR = /^([A-Za-z0-9][\w.-]{0,39})=([!-~]+)$/;
 const LOOPBACK = new Set(["localhost", "127.0.0.1", "[::1]"]);
 
 /**
- * A schema for settings of the form `name=value,name=value`. Its errors never quote the text, which may hold a token.
+ * A schema for settings of the form `name=value,name=value`. Its errors never quote a value, which may be a token.
  */
 function namedValues(example: string) {
   const split = (text: string): string[] => text.split(/[,\n]/).flatMap((one) => one.trim() || []);
@@ -31,19 +31,24 @@ function namedValues(example: string) {
         return { name, value };
       }),
     )
-    .refine(
-      (pairs) => new Set(pairs.map(({ name }) => name)).size === pairs.length,
-      "lists a name twice",
-    );
+    .superRefine((pairs, context) => {
+      const repeated = pairs.find(
+        ({ name }, at) => pairs.findIndex((one) => one.name === name) < at,
+      );
+      if (repeated)
+        context.addIssue({ code: "custom", message: `lists the name '${repeated.name}' twice` });
+    });
 }
 
 /** The schema of `SAGASCOPE_SIBLINGS`. */
 export const siblingUrls = namedValues("eu=https://eu.sagas.example.com")
   .refine((pairs) => pairs.length <= SIBLINGS_MAX, `must list at most ${SIBLINGS_MAX} consoles`)
-  .refine(
-    (pairs) => pairs.every(({ value }) => isSafeOrigin(value)),
-    "must list https:// URLs (http:// only for localhost) without a path, query or credentials",
-  );
+  .superRefine((pairs, context) => {
+    const unsafe = pairs.find(({ value }) => !isSafeOrigin(value));
+    if (unsafe === undefined) return;
+    const message = `must list https:// URLs (http:// only for localhost) without a path, query or credentials: check '${unsafe.name}'`;
+    context.addIssue({ code: "custom", message });
+  });
 
 /** The schema of `SAGASCOPE_SIBLING_TOKENS`. */
 export const siblingTokens = namedValues("eu=sgs_TOKEN");

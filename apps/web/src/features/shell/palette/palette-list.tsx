@@ -59,7 +59,7 @@ function PaletteOption(props: ListProps & { readonly item: PaletteItem }) {
       id={`${id}-${item.id}`}
       role="option"
       aria-selected={on}
-      onPointerMove={() => !on && onHover(item)}
+      onPointerMove={() => onHover(item)}
       onClick={(event) => onOpen(item, event.metaKey || event.ctrlKey)}
       className={cx(
         "flex min-h-10 cursor-pointer items-center gap-[11px] rounded-2 px-2.5",

@@ -10,7 +10,11 @@ const RESULTS: PaletteResults = {
   found: 2,
   tookMs: 38,
   groups: [
-    { title: "Orders", items: [{ id: "o", title: "order-42", glyph: "st-done", href: "/o" }] },
+    {
+      title: "Orders",
+      hasExact: true,
+      items: [{ id: "o", title: "order-42", glyph: "st-done", href: "/o" }],
+    },
     { title: "Envelopes", items: [{ id: "e", title: "0198-42", glyph: "send", href: "/e" }] },
   ],
 };
@@ -151,7 +155,7 @@ describe("Palette", () => {
     expect(screen.queryByText(/0 found/)).toBeNull();
   });
 
-  it("waits for another configured console's results when Enter is pressed only if this console has none", async () => {
+  it("waits for another configured console's results when Enter is pressed only if this console has no exact match", async () => {
     const href = "https://eu.test/o";
     const pending = {
       groups: [],
@@ -179,5 +183,47 @@ describe("Palette", () => {
     await screen.findByText("No results for “7” on this console.");
     rerender(palette(answered));
     await waitFor(() => expect(push.mock.calls).toEqual([["/o"], [href]]));
+  });
+
+  describe("with a prefix match here and an exact match on another console", () => {
+    const href = "https://eu.test/o";
+    const item = (title: string, link: string) =>
+      ({ id: title, title, glyph: "send", href: link }) as const;
+    const search = async () => ({
+      found: 1,
+      groups: [{ title: "Subjects", items: [item("order-2001", "/o")] }],
+    });
+    const palette = (groups: PaletteSiblings["groups"]) => (
+      <Palette
+        open
+        onClose={() => {}}
+        search={search}
+        places={[]}
+        useSiblings={() => ({ groups, notes: [], busy: groups.length === 0 })}
+      />
+    );
+    const searched = async () => {
+      const { rerender } = render(palette([]));
+      const input = screen.getByRole("combobox");
+      fireEvent.change(input, { target: { value: "order-200" } });
+      await screen.findByRole("option");
+      const exact = { title: "Subjects on eu", hasExact: true, items: [item("order-200", href)] };
+      return { input, answer: () => rerender(palette([exact])) };
+    };
+
+    it("lists the exact match first, and opens it even if Enter is pressed before it arrives", async () => {
+      const { input, answer } = await searched();
+      fireEvent.keyDown(input, { key: "Enter" });
+      answer();
+      expect(options()).toEqual(["order-200", "order-2001"]);
+      await waitFor(() => expect(push.mock.calls).toEqual([[href]]));
+    });
+
+    it("moves no row once the user has chosen one", async () => {
+      const { input, answer } = await searched();
+      fireEvent.keyDown(input, { key: "ArrowDown" });
+      answer();
+      expect(options()).toEqual(["order-2001", "order-200"]);
+    });
   });
 });

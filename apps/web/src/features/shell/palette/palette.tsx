@@ -6,6 +6,7 @@ import { formatCount } from "../../../lib/format-number.ts";
 import { Modal } from "../../../ui/dialog.tsx";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { Kbd } from "../../../ui/kbd.tsx";
+import { leadingGroups } from "../../../ui/leading-groups.ts";
 import type {
   PaletteItem,
   PalettePins,
@@ -34,6 +35,13 @@ export interface PaletteProps {
   readonly usePins?: () => PalettePins;
   /** A hook that returns sibling consoles' results for a query, and none for an empty query. */
   readonly useSiblings?: (query: string) => PaletteSiblings;
+}
+
+/** The item that the user has moved to. */
+interface Choice {
+  readonly id: string;
+  /** The titles of the sibling groups that were listed first. Groups that arrive later go below, so no row moves. */
+  readonly leading: readonly string[];
 }
 
 const NO_PINS: PalettePins = { groups: [], isPinned: () => undefined, toggle: () => {} };
@@ -68,17 +76,23 @@ function PaletteBody(props: PaletteProps) {
   const router = useRouter();
   const [query, setQuery] = useState("");
   const [only, setOnly] = useState<string>();
-  const [chosen, setChosen] = useState<string>();
+  const [chosen, setChosen] = useState<Choice>();
   const state = usePaletteSearch(query, search);
   const isSearching = query.trim() !== "" && (state.busy || state.of !== query.trim());
   const siblings = useSiblings(isSearching ? "" : query.trim());
+  const leading =
+    chosen?.leading ??
+    leadingGroups(state.results.groups, siblings.groups).map(({ title }) => title);
   const shown =
-    query.trim() === "" ? homeResults(pins, places) : withSiblings(state.results, siblings);
+    query.trim() === ""
+      ? homeResults(pins, places)
+      : withSiblings(state.results, siblings, leading);
   const groups = visibleGroups(shown, only);
   const items = groups.flatMap((group) => group.items);
-  const current = items.find((item) => item.id === chosen) ?? items[0];
+  const current = items.find((item) => item.id === chosen?.id) ?? items[0];
 
-  const areResultsPending = isSearching || (siblings.busy && items.length === 0);
+  const areResultsPending =
+    isSearching || (siblings.busy && !groups.some(({ hasExact }) => hasExact));
   const [pendingOpen, setPendingOpen] = useState<{ readonly inNewTab: boolean }>();
 
   const open = (item: PaletteItem, inNewTab: boolean) => {
@@ -87,7 +101,7 @@ function PaletteBody(props: PaletteProps) {
     else router.push(item.href);
   };
   const choose = (item: PaletteItem | undefined) => {
-    setChosen(item?.id);
+    setChosen(item && { id: item.id, leading });
     if (item) {
       document.getElementById(`${id}-${item.id}`)?.scrollIntoView({ block: "nearest" });
     }
@@ -168,7 +182,7 @@ function PaletteBody(props: PaletteProps) {
           groups={groups}
           query={query}
           current={current?.id}
-          onHover={(item) => setChosen(item.id)}
+          onHover={(item) => item.id !== chosen?.id && setChosen({ id: item.id, leading })}
           onOpen={open}
           empty={emptyMessage(query, state, siblings)}
           isPinned={pins.isPinned}
@@ -201,9 +215,15 @@ function homeResults(pins: PalettePins, places: readonly NavEntry[]): PaletteRes
   return { groups: [...pins.groups, { title: "Go to", items }], found: items.length };
 }
 
-function withSiblings(results: PaletteResults, { groups }: PaletteSiblings): PaletteResults {
+function withSiblings(
+  results: PaletteResults,
+  { groups }: PaletteSiblings,
+  leading: readonly string[],
+): PaletteResults {
   const found = groups.reduce((sum, { items }) => sum + items.length, results.found);
-  return { ...results, groups: [...results.groups, ...groups], found };
+  const above = groups.filter(({ title }) => leading.includes(title));
+  const below = groups.filter((group) => !above.includes(group));
+  return { ...results, groups: [...above, ...results.groups, ...below], found };
 }
 
 /** @param props.failed - why this console's own search failed, when the list shows only siblings' results */
