@@ -72,8 +72,9 @@ function wouldLines(would: {
   readonly assignee?: string | null;
   readonly note?: string;
 }): string[] {
+  const assignment = would.assignee === null ? "unassigned" : `assigned to ${would.assignee}`;
   return [
-    ...(would.assignee === undefined ? [] : [`would be assigned to ${would.assignee ?? "nobody"}`]),
+    ...(would.assignee === undefined ? [] : [`would be ${assignment}`]),
     ...(would.note === undefined ? [] : [`would add note: ${would.note}`]),
   ];
 }

@@ -84,7 +84,7 @@ function FeedRow(props: {
       </Td>
       <Td className="mono">{feed.topic}</Td>
       <Td className="mono text-ink-2">
-        {feed.leader === null ? "nobody" : workerName(feed.leader)}{" "}
+        {feed.leader === null ? "no worker" : workerName(feed.leader)}{" "}
         <span className="text-ink-3">#{feed.token}</span>
       </Td>
       <Td className={cx("max-drawer:hidden", feed.leader === null ? "text-ink-3" : "tabular-nums")}>
