@@ -319,7 +319,10 @@ describe("operating on a saga from the CLI", () => {
       /^next +sagascope (.*)$/m.exec((await cli("dlq", "show", id)).stdout) ?? [];
     expect(command).toBe("instances resume trip/t-4");
 
-    expect(await cli(...command.split(" "), ...REAL)).toMatchObject({ code: 0 });
+    expect(await cli(...command.split(" "), ...REAL)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("does not wait for these calls"),
+    });
     await cancelled("t-4");
     expect(ledger).toEqual(["mail", "unbook"]);
   });
@@ -333,6 +336,37 @@ describe("operating on a saga from the CLI", () => {
       ["replay-job", "preview", "--id", id],
     ])
       expect((await cli(...argv)).stdout).toContain("runs the step's compensation");
+  });
+
+  it("'dlq show' does not present a failed replay's error as the outcome of the step", async () => {
+    await start("t-5", "reset");
+    const id = await letterOf("t-5");
+    expect((await cli("dlq", "show", id)).stdout).not.toContain("those of the compensation");
+    bank.isDown = true;
+    const replayed = await cli("dlq", "replay", id, ...REAL);
+    bank.isDown = false;
+    expect(replayed.code).toBe(1);
+    expect(replayed.stdout).not.toContain("check first");
+    const { stdout } = await cli("dlq", "show", id);
+    expect(stdout).toContain("bank down (in compensate_book)");
+    expect(stdout).toContain("The step may still have taken effect");
+  });
+
+  it("resolving an unknown outcome warns that nothing is compensated, and the diagnosis says who closed it", async () => {
+    await start("t-6", "reset");
+    const id = await letterOf("t-6");
+    expect((await cli("dlq", "replay", id)).stdout).toContain("idempotency key 'trip/t-6/book/1'");
+    expect((await cli("diagnose", "t-6")).stdout).toContain("May have taken effect");
+    expect((await cli("dlq", "resolve", id)).stdout).toMatch(
+      /warning +this does not run the step's compensation/,
+    );
+
+    await cli("dlq", "resolve", id, ...REAL);
+    const { stdout } = await cli("diagnose", "t-6");
+    expect(stdout).toContain("resolved by an operator, without running the compensation: book.");
+    expect(stdout).not.toContain("May have taken effect");
+    expect((await run("restart", "t-6")).stderr).toContain("force a replay of that dead letter");
+    expect(ledger).toEqual([]);
   });
 });
 

@@ -65,7 +65,16 @@ export function instanceReportText(report: InstanceReport): string {
     ...contextChanges.map((change) => ["context", changeText(change)] as const),
     ...resolves.map((id) => ["resolves", `dead letter ${id}`] as const),
     ...terminationFields(report.kind, "instances compensate"),
+    ...pendingCallFields(report),
   ]);
+}
+
+/** A note that a committed step has only started its calls, which may still fail. */
+function pendingCallFields({ dryRun, outcome, effects }: InstanceReport): readonly Field[] {
+  if (dryRun || outcome !== "processed" || effects.length === 0) return [];
+  return [
+    ["note", "this command does not wait for these calls; 'sagascope diagnose' shows how they end"],
+  ];
 }
 
 function changeText({ path, before, after }: InstanceReport["contextChanges"][number]): string {
@@ -77,10 +86,9 @@ function valueText(value: unknown): string {
 }
 
 /**
- * Checks that are printed even if they passed, because they describe work after this step that the rest of the report
- * does not show.
+ * Checks that are printed even if they passed, because they describe calls that the rest of the report does not show.
  */
-const FOLLOW_UP_CHECKS: readonly string[] = ["Running call", "Compensation"];
+const FOLLOW_UP_CHECKS: readonly string[] = ["Running call", "Original call", "Compensation"];
 
 function commonFields(
   kind: string,

@@ -41,7 +41,9 @@ export async function planCompensationReplay(
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = [
     ...compensationReplayFindings(command, letter, running !== undefined),
-    typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : resultOf(undoing),
+    ...(typeof undoing === "string"
+      ? [finding("Compensation", "refusal", undoing)]
+      : resultFindings(undoing, command)),
   ];
   const base = { ...empty, ...summarizeFindings(findings, command.force) };
   if (base.refusals.length > 0 || typeof undoing === "string") {
@@ -99,19 +101,28 @@ export function compensationReplayFindings(
   ].filter((found) => found !== false);
 }
 
-function resultOf({ call, compensation: { step, src } }: CompensationTarget): Finding {
-  const what = `the call with idempotency key '${call.idempotencyKey}'`;
+/** The idempotency key has a finding of its own, so that a bulk job can group the warnings of many dead letters. */
+function resultFindings(target: CompensationTarget, { dryRun }: CommandRecord): readonly Finding[] {
+  const key = `the step was called with idempotency key '${target.call.idempotencyKey}'`;
+  return [finding("Original call", "fine", key), resultOf(target, dryRun)];
+}
+
+function resultOf(
+  { call, compensation: { step, src } }: CompensationTarget,
+  isDryRun: boolean,
+): Finding {
+  const advice = isDryRun ? ": check first whether the call took effect" : "";
   const without = `so '${src}' runs without ${isItem(call) ? "a result" : `context.results.${step}`}`;
   if (call.lateOutput !== undefined) {
     return finding(
       "Compensation",
       "fine",
-      `${what} succeeded late, and '${src}' receives its result`,
+      `the call succeeded late, and '${src}' receives its result`,
     );
   }
   const detail = call.hasSucceededLate
-    ? `${what} succeeded late with a result that cannot be stored, ${without}`
-    : `${what} has not returned a result, ${without}: check first whether the call took effect`;
+    ? `the call succeeded late with a result that cannot be stored, ${without}`
+    : `the call has not returned a result, ${without}${advice}`;
   return finding("Compensation", "warning", detail);
 }
 

@@ -24,6 +24,9 @@ import { planRequestReplay } from "./plan-request-replay.ts";
 import { emptyReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
+const NOT_COMPENSATED =
+  "this does not run the step's compensation, but the saga stops showing an unknown outcome: resolve only if the call had no effect, or was undone by other means";
+
 /**
  * Load the data for a command on a dead letter, and plan it. Nothing is written.
  *
@@ -69,6 +72,7 @@ function planResolution(
   const report = {
     ...emptyReport(letter, command.dryRun, env.clock.now()),
     outcome: "processed" as const,
+    warnings: letter.reason === "unknown_outcome" ? [NOT_COMPENSATED] : [],
   };
   if (command.dryRun) return { report, commit: undefined };
   const settlements = [

@@ -216,6 +216,8 @@ export interface PastCall
   readonly stepIdempotencyKey: string | undefined;
   /** Whether the call returned after the instance had stopped waiting for it. */
   readonly hasSucceededLate: boolean;
+  /** Whether an operator resolved the dead letter of the call's unknown outcome, instead of replaying it. */
+  readonly isResolved: boolean;
 }
 
 /** The parts of a saga's history that its snapshot does not contain. */

@@ -6,6 +6,7 @@ import {
   outcomeLines,
   reasonWarnings,
   relayDeliveryWarning,
+  resolveWarning,
 } from "./bulk-format.ts";
 
 const done = { letters: 209, open: 0, waiting: 0, succeeded: 209, state: "done" } as const;
@@ -90,6 +91,14 @@ describe("bulk action texts", () => {
       lines.findIndex(({ outcome }) => outcome === "refused"),
     );
   });
+});
+
+it("resolveWarning warns only if the selection may include an unknown outcome", () => {
+  expect(resolveWarning({ reasons: { unknown_outcome: 2, max_attempts: 5 } })).toMatch(
+    /^For 2 dead letters .* does not run the compensation/,
+  );
+  expect(resolveWarning({ reasons: undefined })).toMatch(/^For any dead letter /);
+  expect(resolveWarning({ reasons: { max_attempts: 2 } })).toBeUndefined();
 });
 
 it("reasonWarnings warns that a replay runs the compensation when a saga step's outcome is unknown", () => {

@@ -4,6 +4,7 @@ import { countFinishedItems, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import type { Purpose } from "./bulk-purposes.ts";
+import { UNKNOWN_OUTCOME_RESOLUTION } from "./letter-format.ts";
 
 /** A frozen set of dead letters. */
 export type Selection = RouterOutputs["replayJobs"]["selection"];
@@ -70,6 +71,14 @@ export function reasonWarnings({ reasons }: Pick<Selection, "reasons">): readonl
       ? []
       : `For ${formatPlural(count, "dead letter")} with the reason ${reason}, ${warning}`;
   });
+}
+
+/** A warning if resolving a selection would close unknown outcomes, whose steps then stay uncompensated. */
+export function resolveWarning({ reasons }: Pick<Selection, "reasons">): string | undefined {
+  const count = reasons?.unknown_outcome;
+  if (reasons !== undefined && count === undefined) return undefined;
+  const which = count === undefined ? "any dead letter" : formatPlural(count, "dead letter");
+  return `For ${which} with the reason unknown_outcome, the step may have taken effect. ${UNKNOWN_OUTCOME_RESOLUTION}`;
 }
 
 /** Describes the matching dead letters that a bulk replay skips, one line per source. */

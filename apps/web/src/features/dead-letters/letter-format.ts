@@ -85,3 +85,12 @@ export function isFailedWork({ reason }: { readonly reason: string }): boolean {
 export function isBrokerMessage({ source }: { readonly source: string }): boolean {
   return source === "intake" || source === "external";
 }
+
+/** What resolving an `unknown_outcome` dead letter means. */
+export const UNKNOWN_OUTCOME_RESOLUTION =
+  "Resolving does not run the compensation, but the saga stops showing an unknown outcome. Resolve only if the call had no effect, or was undone by other means.";
+
+/** Describes a dead letter's repeat failures. The first occurrence is the original failure, so it is not counted. */
+export function failedAgainLabel(occurrences: number): string {
+  return occurrences > 2 ? `failed again, ${occurrences - 1}×` : "failed again";
+}

@@ -155,7 +155,7 @@ function letterText(letter: ShownLetter): string {
     ...nextSteps(letter),
   ]);
   const errors = letter.errors.flatMap((error) => [
-    `  ${error.attempt}. ${errorText(error)}`,
+    `  ${error.attempt}. ${errorText(error)}${error.source ? ` (in ${error.source})` : ""}`,
     ...(error.causes ?? []).map((cause) => `     caused by ${errorText(cause)}`),
   ]);
   return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(
@@ -196,6 +196,7 @@ function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] 
       return [["note", "the saga waits at this step. Deploy the fix, then replay"]];
     case "unknown_outcome":
       return [
+        ...compensationErrorNote(letter),
         [
           "note",
           "a replay runs the step's compensation. If the call had no effect, resolve this instead",
@@ -213,6 +214,22 @@ function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] 
     default:
       return [];
   }
+}
+
+/** A failed replay replaces the step's error with the compensation's, which must not be read as the step's outcome. */
+function compensationErrorNote({
+  errors,
+  eventType,
+}: ShownLetter): readonly (readonly [string, string])[] {
+  const source = errors.at(-1)?.source;
+  if (source === undefined || eventType === `invoke.${source}` || !eventType.startsWith("invoke."))
+    return [];
+  return [
+    [
+      "note",
+      `the cause, attempts and errors are those of the compensation '${source}'. The step may still have taken effect`,
+    ],
+  ];
 }
 
 function shellWord(text: string): string {

@@ -32,7 +32,7 @@ export function unknownOutcomeLetter(
   const at = env.clock.now().toISOString();
   return instanceLetter(env, runtime, {
     ...position,
-    workKey: `call:${runtime.machineId}/${position.subject}/${step.name}/${revision}`,
+    workKey: unknownOutcomeWorkKey(runtime.machineId, position.subject, step.name, revision),
     source: "effect",
     reason: "unknown_outcome",
     eventType: `invoke.${step.src}`,
@@ -40,6 +40,16 @@ export function unknownOutcomeLetter(
     attempts,
     errors: [{ ...error, at, attempt: attempts, source: step.src }],
   });
+}
+
+/** The work key of an {@link unknownOutcomeLetter}. */
+export function unknownOutcomeWorkKey(
+  machineId: string,
+  subject: string,
+  step: string,
+  revision: number,
+): string {
+  return `call:${machineId}/${subject}/${step}/${revision}`;
 }
 
 /** The step and revision of an {@link unknownOutcomeLetter}; undefined for any other dead letter. */

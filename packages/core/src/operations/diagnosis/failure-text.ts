@@ -9,7 +9,7 @@ export function failureClause({ step, error, failedCompensation }: FailureFacts)
 
 /** What a failed saga did and did not undo, as sentences. */
 export function compensationText(failure: FailureFacts): string {
-  const { compensated, outstanding, irreversible, unknown } = failure;
+  const { compensated, outstanding, irreversible, unknown, resolved } = failure;
   const left = [...outstanding, ...irreversible.map((step) => `${step} (has no compensation)`)];
   const sentences = [
     ...(compensated.length === 0 ? [] : [`Compensated: ${compensated.join(", ")}.`]),
@@ -17,6 +17,11 @@ export function compensationText(failure: FailureFacts): string {
     ...(unknown.length === 0
       ? []
       : [`May have taken effect, and not compensated: ${unknown.join(", ")}.`]),
+    ...(resolved.length === 0
+      ? []
+      : [
+          `Unknown outcome resolved by an operator, without running the compensation: ${resolved.join(", ")}.`,
+        ]),
   ];
   if (sentences.length === 0) return "No step needed compensation.";
   return sentences.join(" ");

@@ -68,7 +68,7 @@ function whyNotFailed({ status, phase }: InstanceRecord): string | undefined {
 }
 
 function effectFindings(
-  { compensated, irreversible, outstanding, unknown }: FailureReview,
+  { compensated, irreversible, outstanding, unknown, resolved }: FailureReview,
   repeat: readonly string[],
   bare: readonly string[],
 ): readonly Finding[] {
@@ -92,6 +92,13 @@ function effectFindings(
         "Unknown outcome",
         step,
         `step '${step}' may have taken effect and was not compensated`,
+      ),
+    ),
+    // The new run uses a new idempotency key, so a mistaken resolution would apply the step twice.
+    ...resolved.map((step) =>
+      refuse(
+        "Unknown outcome",
+        `step '${step}' may have taken effect, and its dead letter was resolved without compensation: force a replay of that dead letter first`,
       ),
     ),
   ];

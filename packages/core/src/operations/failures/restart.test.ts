@@ -139,6 +139,25 @@ describe("restarting a failed saga", () => {
     expect(bank.held.size).toBe(1);
   });
 
+  it("is still refused after that charge's dead letter was resolved, until a forced replay compensates it", async () => {
+    const { bank, bench, restart, phase } = await failed(({ bank }) => {
+      bank.faults = ["lost", "refused"];
+    });
+    const [letter] = await bench.openLetters();
+    const command = { letterId: letter?.id ?? "", dryRun: false, reason: "a mistake" };
+    bench.request({ ...command, kind: "resolve" });
+    await bench.runUntilQuiet();
+    expect((await restart()).refusals).toEqual([
+      expect.stringMatching(/^step 'charge' .* resolved without compensation: force a replay/),
+    ]);
+
+    bench.request({ ...command, kind: "replay", force: true });
+    await bench.runUntilQuiet();
+    expect(bank.held.size).toBe(0);
+    await restart();
+    expect([bank.held.size, await phase()]).toEqual([1, "completed"]);
+  });
+
   it("is allowed if the saga already compensated the step whose response was lost", async () => {
     const { bank, restart, phase } = await failed(
       ({ bank }) => {

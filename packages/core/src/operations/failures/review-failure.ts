@@ -22,6 +22,8 @@ export interface FailureReview {
   readonly outstanding: readonly string[];
   /** Steps that may have taken effect, and were not compensated. */
   readonly unknown: readonly string[];
+  /** Steps that may have taken effect, and whose dead letter an operator resolved without running the compensation. */
+  readonly resolved: readonly string[];
 }
 
 /** The failure recorded in a saga's snapshot; undefined if there is none, or if the snapshot is not a saga's. */
@@ -67,13 +69,21 @@ export function reviewFailure(
   const isOld = isJsonObject(snapshot) && snapshot.stepCalls === undefined;
   const doubtful = (call: PastCall) =>
     mayHaveTakenEffect(call) || (isOld && call.errors.some(looksUndecided));
-  const unsettled = unsettledSteps(saga, calls, [...completed, ...compensated], doubtful);
+  const unsettled = unsettledCalls(saga, calls, [...completed, ...compensated], doubtful);
+  const resolvedKeys = new Set(
+    calls.filter((call) => call.isResolved).map((call) => call.idempotencyKey),
+  );
+  const stepsOf = (isResolved: boolean) =>
+    unsettled
+      .filter(({ idempotencyKey }) => resolvedKeys.has(idempotencyKey) === isResolved)
+      .map(({ ref }) => groupRefOf(ref));
   const byReplay = compensatedByReplay(calls).filter((step) => !completed.includes(step));
   return {
     compensated: [...new Set([...compensated, ...byReplay])],
     irreversible: bare.filter(tookEffect),
     outstanding: completed.filter((step) => hasCompensation(step) && !compensated.includes(step)),
-    unknown: [...new Set([...unsettled, ...(isUnanswered ? [failure.step] : [])])],
+    unknown: [...new Set([...stepsOf(false), ...(isUnanswered ? [failure.step] : [])])],
+    resolved: [...new Set(stepsOf(true))],
   };
 }
 
@@ -99,18 +109,17 @@ export function stepsWithoutCompensation(chart: Chart): readonly string[] {
 }
 
 /**
- * The steps that have a call which may have taken effect, and whose idempotency key neither succeeded nor was
- * compensated.
+ * The calls of steps that may have taken effect, and whose idempotency key neither succeeded nor was compensated.
  *
  * @param accounted - steps whose latest key has a result or a compensation in the saga, including results supplied by
  *   an operator
  */
-function unsettledSteps(
+function unsettledCalls(
   saga: SagaOutline,
   calls: readonly PastCall[],
   accounted: readonly string[],
   isDoubtful: (call: PastCall) => boolean,
-): readonly string[] {
+): readonly PastCall[] {
   const settledKeys = new Set([
     ...calls
       .filter(({ status }) => status === "done")
@@ -119,8 +128,7 @@ function unsettledSteps(
   ]);
   return calls
     .filter((call) => !settledKeys.has(call.idempotencyKey) && isDoubtful(call))
-    .map(({ ref }) => groupRefOf(ref))
-    .filter((step) => saga.steps.has(step));
+    .filter(({ ref }) => saga.steps.has(groupRefOf(ref)));
 }
 
 function mayHaveTakenEffect({ status, deaths, errors, hasSucceededLate }: PastCall): boolean {

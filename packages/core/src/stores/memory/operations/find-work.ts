@@ -1,3 +1,4 @@
+import { unknownOutcomeWorkKey } from "../../../dispatcher/planning/unknown-outcome-letter.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
@@ -84,6 +85,7 @@ export function findCalls(
 
 /** See {@link SagaPast}. */
 export function findPast(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaPast {
+  const resolved = db.letters.rows().filter(({ resolution }) => resolution === "resolved");
   const calls = db.effects
     .rows()
     .filter((row) => row.machineId === machineId && row.subject === subject)
@@ -92,12 +94,14 @@ export function findPast(db: MemoryDatabase, { machineId, subject }: InstanceKey
     .map((row) => {
       const { ref, idempotencyKey, deaths, errors, call } = toEffectRecord(db, row);
       const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
+      const workKey = unknownOutcomeWorkKey(machineId, subject, ref, row.revision);
       return {
         ref,
         idempotencyKey,
         deaths,
         errors,
         hasSucceededLate,
+        isResolved: row.status !== "done" && resolved.some((letter) => letter.workKey === workKey),
         status: row.status,
         stepIdempotencyKey: call.stepIdempotencyKey,
       };

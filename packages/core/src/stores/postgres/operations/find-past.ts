@@ -14,11 +14,15 @@ export interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasS
 
 /**
  * A query for all service calls of the instance whose key is these two SQL expressions. A replayed compensation is
- * stored as an action.
+ * stored as an action. The work key is that of `unknownOutcomeWorkKey`.
  */
 export const pastCallsSql = (machineId: string, subject: string): string => `
   SELECT e.ref, e.status, e.idempotency_key AS "idempotencyKey", e.deaths, e.errors, e.late,
-         CASE WHEN starts_with(e.ref, 'compensate_') THEN e.call END AS call
+         CASE WHEN starts_with(e.ref, 'compensate_') THEN e.call END AS call,
+         e.status <> 'done' AND EXISTS (
+           SELECT FROM sagascope.dead_letter resolved
+           WHERE resolved.work_key = 'call:' || e.machine_id || '/' || e.subject || '/' || e.ref || '/' || e.revision
+             AND resolved.consumer = e.machine_id AND resolved.resolution = 'resolved') AS "isResolved"
   FROM sagascope.effect e WHERE e.machine_id = ${machineId} AND e.subject = ${subject}
     AND (e.kind = 'invoke' OR starts_with(e.ref, 'compensate_'))
   ORDER BY e.revision, e.id`;

@@ -3,6 +3,8 @@ import { useRouter } from "next/navigation";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
+import { Note } from "@/ui/note.tsx";
+import { resolveWarning } from "../../bulk-format.ts";
 import { type BulkFormProps, SelectionForm } from "./selection-form.tsx";
 
 /** Resolves dead letters without a replay. It runs as a job, so it survives a closed page or a worker crash. */
@@ -16,6 +18,7 @@ export function ResolveForm(props: BulkFormProps) {
       onError: approval.onError,
     }),
   );
+  const warning = resolveWarning(props.selection);
   return (
     <SelectionForm
       {...props}
@@ -25,8 +28,14 @@ export function ResolveForm(props: BulkFormProps) {
       onConfirm={(input) => start.mutate({ ...input, ...approval.input })}
     >
       <p className="mt-2.5 text-12 text-ink-2">
-        Nothing is sent and no instance changes. Dead letters that are already resolved are skipped.
+        Nothing is sent and no instance takes a step. Dead letters that are already resolved are
+        skipped.
       </p>
+      {warning && (
+        <Note kind={props.selection.reasons ? "warn" : "info"} className="mt-3">
+          {warning}
+        </Note>
+      )}
     </SelectionForm>
   );
 }
