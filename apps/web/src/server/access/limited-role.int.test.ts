@@ -227,8 +227,9 @@ describe("a role that is limited to one machine", () => {
       { ...inputFor(MARK), ids: [`letter-${MARK}`, "letter-open"], machine: `payroll-${MARK}` },
     ];
     for (const input of inputs) {
+      const isUnfiltered = path === "replayJobs.preview" && !("machine" in input);
       expect(await outcomeOf(everything, path, input)).toBe(
-        "FORBIDDEN: the role 'parcel-clerk' may do this to parcel only",
+        `FORBIDDEN: the role 'parcel-clerk' may do this to parcel only${isUnfiltered ? "; filter by machine first" : ""}`,
       );
     }
   });
@@ -348,6 +349,53 @@ describe("a role that is limited to one machine", () => {
     const job = (await call(CLERK, "replayJobs.resolve", order)) as { id: string };
     expect(job).toMatchObject({ kind: "resolve" });
     await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
+  });
+
+  it.each([
+    ["replay", "replayJobs.rehearse"],
+    ["resolve", "replayJobs.resolve"],
+  ])(
+    "may %s its own dead letters by id, even if another project has dead letters",
+    async (purpose, start) => {
+      const id = `elsewhere-${purpose}`;
+      const elsewhere = { id, project: MARK, consumer: MARK, machineId: MARK, subject: id };
+      await seedLetter(database.prisma, { ...elsewhere, eventType: MARK, fingerprint: MARK });
+      try {
+        const filter = { purpose, ids: ["letter-open"] };
+        const { id: selectionId, hash } = (await call(CLERK, "replayJobs.preview", filter)) as {
+          id: string;
+          hash: string;
+        };
+        expect(await call(CLERK, "replayJobs.selection", { id: selectionId })).toMatchObject({
+          letters: 1,
+        });
+        const job = (await call(CLERK, start, { selectionId, hash, reason: "r" })) as {
+          id: string;
+        };
+        await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
+        const both = { ids: ["letter-open", id] };
+        expect(await outcomeOf(actorAs("responder"), "replayJobs.preview", both)).toContain(
+          "the dead letters belong to several projects",
+        );
+      } finally {
+        await database.prisma.deadLetter.delete({ where: { id } });
+      }
+    },
+  );
+
+  it("cannot select another machine's dead letter by id", async () => {
+    const other = `letter-${MARK}`;
+    for (const ids of [[other], ["letter-open", other], [], ["unknown"], "letter-open", null]) {
+      expect(await outcomeOf(CLERK, "replayJobs.preview", { ids })).toMatch(/^FORBIDDEN: /);
+    }
+    const disguised = { machine: "parcel", ids: [other] };
+    expect(await call(CLERK, "replayJobs.preview", disguised)).toMatchObject({ letters: 0 });
+  });
+
+  it("may select its own instances by subject", async () => {
+    const operator = { ...CLERK, permissions: actorAs("admin").permissions };
+    const ticked = { machine: "parcel", subjects: ["open-1"], action: { kind: "cancel" } };
+    expect(await call(operator, "instanceJobs.preview", ticked)).toMatchObject({ instances: 1 });
   });
 
   it("may not replay a selection that contains another machine's dead letter, or see that selection's job", async () => {

@@ -67,13 +67,14 @@ const ofJob: MachinesOf = async ({ pool }, { id }) =>
   );
 
 /**
- * The machines of a selection preview. A filter without a machine can still be limited by `succeededIn` to the dead
- * letters of one dry-run job.
+ * The machines of a selection preview. A selected dead letter matches every field of the filter, so it is enough to
+ * check one field that limits the owners: `machine`, the dry-run job `succeededIn`, or `ids`.
  */
-const ofPreview: MachinesOf = (db, input) =>
-  input.machine === undefined && input.succeededIn !== undefined
-    ? ofJob(db, { id: input.succeededIn })
-    : ofLetterFilter(db, input);
+const ofPreview: MachinesOf = (db, input) => {
+  if (input.machine !== undefined) return ofLetterFilter(db, input);
+  if (input.succeededIn !== undefined) return ofJob(db, { id: input.succeededIn });
+  return machinesOfLetters(db, input.ids);
+};
 
 const ofApproval: MachinesOf = async ({ pool }, { id }) =>
   machinesOfSelection(pool, "s.id = (SELECT target_id FROM sagascope.approval WHERE id = $1)", id);
@@ -150,6 +151,12 @@ export async function isWithinMachines(
   if (machinesOf === undefined || typeof input !== "object" || input === null) return false;
   const touched = await machinesOf(db, input as Record<string, unknown>);
   return touched.length > 0 && touched.every((each) => each !== null && machines.includes(each));
+}
+
+/** Whether an action selects dead letters by a filter that does not limit their owners. */
+export function lacksMachineFilter(path: string, input: unknown): boolean {
+  const { machine, succeededIn, ids } = (input ?? {}) as Readonly<Record<string, unknown>>;
+  return path === "replayJobs.preview" && (machine ?? succeededIn ?? ids) === undefined;
 }
 
 /**

@@ -2,7 +2,7 @@ import { initTRPC, TRPCError } from "@trpc/server";
 import { wire } from "@/trpc/wire.ts";
 import { lacksPermissionText, mayDo } from "../access/actor.ts";
 import { NotByMachineError, SecondFactorRequiredError } from "../access/errors.ts";
-import { isWithinMachines } from "../access/machines-of-action.ts";
+import { isWithinMachines, lacksMachineFilter } from "../access/machines-of-action.ts";
 import { narrowDatabase } from "../access/narrow-database.ts";
 import { narrowHub } from "../access/narrow-hub.ts";
 import type { Permission } from "../access/permissions.ts";
@@ -69,8 +69,12 @@ export const guardedProcedure = t.procedure
     const { machines } = actor;
     if (machines === undefined) return next();
     if (type === "mutation") {
-      if (await isWithinMachines(ctx, path, await getRawInput(), machines)) return next();
-      throw forbidden(`the role '${actor.role}' may do this to ${machines.join(", ")} only`);
+      const input = await getRawInput();
+      if (await isWithinMachines(ctx, path, input, machines)) return next();
+      const advice = lacksMachineFilter(path, input) ? "; filter by machine first" : "";
+      throw forbidden(
+        `the role '${actor.role}' may do this to ${machines.join(", ")} only${advice}`,
+      );
     }
     // Refuse the audit log to machine-limited roles. A filtered hash chain cannot be verified, so showing it would be
     // misleading.
