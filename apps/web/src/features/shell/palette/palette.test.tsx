@@ -193,13 +193,13 @@ describe("Palette", () => {
       found: 1,
       groups: [{ title: "Subjects", items: [item("order-2001", "/o")] }],
     });
-    const palette = (groups: PaletteSiblings["groups"]) => (
+    const palette = (groups: PaletteSiblings["groups"], notes: PaletteSiblings["notes"] = []) => (
       <Palette
         open
         onClose={() => {}}
         search={search}
         places={[]}
-        useSiblings={() => ({ groups, notes: [], busy: groups.length === 0 })}
+        useSiblings={() => ({ groups, notes, busy: groups.length + notes.length === 0 })}
       />
     );
     const searched = async () => {
@@ -208,7 +208,11 @@ describe("Palette", () => {
       fireEvent.change(input, { target: { value: "order-200" } });
       await screen.findByRole("option");
       const exact = { title: "Subjects on eu", hasExact: true, items: [item("order-200", href)] };
-      return { input, answer: () => rerender(palette([exact])) };
+      return {
+        input,
+        answer: (notes?: PaletteSiblings["notes"]) => rerender(palette([exact], notes)),
+        fail: () => rerender(palette([], [{ text: "eu was not searched.", isWarning: true }])),
+      };
     };
 
     it("lists the exact match first, and opens it even if Enter is pressed before it arrives", async () => {
@@ -216,6 +220,23 @@ describe("Palette", () => {
       fireEvent.keyDown(input, { key: "Enter" });
       answer();
       expect(options()).toEqual(["order-200", "order-2001"]);
+      await waitFor(() => expect(push.mock.calls).toEqual([[href]]));
+    });
+
+    it("stays open with a warning if that console fails after Enter was pressed, until Enter is pressed again", async () => {
+      const { input, fail } = await searched();
+      fireEvent.keyDown(input, { key: "Enter" });
+      fail();
+      await screen.findByText("eu was not searched.");
+      expect(push).not.toHaveBeenCalled();
+      fireEvent.keyDown(input, { key: "Enter" });
+      expect(push.mock.calls).toEqual([["/o"]]);
+    });
+
+    it("opens the exact match even if a third console fails", async () => {
+      const { input, answer } = await searched();
+      fireEvent.keyDown(input, { key: "Enter" });
+      answer([{ text: "us was not searched.", isWarning: true }]);
       await waitFor(() => expect(push.mock.calls).toEqual([[href]]));
     });
 

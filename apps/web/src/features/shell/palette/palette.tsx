@@ -14,6 +14,7 @@ import type {
   PaletteSiblings,
 } from "../../../ui/palette-types.ts";
 import type { NavEntry } from "../nav-entry.ts";
+import { PaletteFoot } from "./palette-foot.tsx";
 import { PaletteList } from "./palette-list.tsx";
 import { movedItem, nextGroup, visibleGroups } from "./palette-results.ts";
 import {
@@ -91,8 +92,9 @@ function PaletteBody(props: PaletteProps) {
   const items = groups.flatMap((group) => group.items);
   const current = items.find((item) => item.id === chosen?.id) ?? items[0];
 
-  const areResultsPending =
-    isSearching || (siblings.busy && !groups.some(({ hasExact }) => hasExact));
+  const hasExact = groups.some((group) => group.hasExact);
+  const areResultsPending = isSearching || (siblings.busy && !hasExact);
+  const hasWarning = state.failed !== undefined || siblings.notes.some((note) => note.isWarning);
   const [pendingOpen, setPendingOpen] = useState<{ readonly inNewTab: boolean }>();
 
   const open = (item: PaletteItem, inNewTab: boolean) => {
@@ -107,11 +109,11 @@ function PaletteBody(props: PaletteProps) {
     }
   };
   // If Enter was pressed before the current query's results arrived, wait for those results and open the first, instead
-  // of opening a stale result.
+  // of opening a stale result. If an incomplete search found no exact match, stay open so that the user sees the warning.
   useEffect(() => {
     if (pendingOpen === undefined || areResultsPending) return;
     setPendingOpen(undefined);
-    if (current) open(current, pendingOpen.inNewTab);
+    if (current && (hasExact || !hasWarning)) open(current, pendingOpen.inNewTab);
   });
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return; // during IME composition, Enter confirms the composed text
@@ -264,34 +266,6 @@ function SearchNote(props: { readonly query: string; readonly state: PaletteSear
   return (
     <span role="status" className="whitespace-nowrap text-ink-3">
       {busy ? "searching" : failed ? "not known" : `${formatCount(results.found)} found${took}`}
-    </span>
-  );
-}
-
-function PaletteFoot(props: {
-  readonly only: string | undefined;
-  readonly pinned: boolean | undefined;
-}) {
-  const { only, pinned } = props;
-  return (
-    <div className="flex h-9.5 flex-none items-center gap-4.5 border-t border-line px-4.5 text-11 text-ink-3 max-narrow:hidden">
-      <Hint keys="ArrowUp ArrowDown" words="move" />
-      <Hint keys="Enter" words="open" />
-      <Hint keys="Meta Enter" words="new tab" />
-      <Hint keys="Tab" words={only ? `only ${only.toLowerCase()}` : "narrow by kind"} />
-      {pinned !== undefined && <Hint keys="Alt P" words={pinned ? "unpin" : "pin"} />}
-      <span className="ml-auto truncate max-drawer:hidden">
-        <span className="mono">type: id: corr: letter: machine:</span> to search one kind
-      </span>
-    </div>
-  );
-}
-
-function Hint({ keys, words }: { readonly keys: string; readonly words: string }) {
-  return (
-    <span className="inline-flex flex-none items-center gap-1">
-      <Kbd keys={keys} />
-      {words}
     </span>
   );
 }
