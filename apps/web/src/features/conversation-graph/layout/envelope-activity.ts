@@ -15,6 +15,8 @@ export interface DrawnActivity {
     readonly src: string;
     readonly status: string;
     readonly attempts: number;
+    /** How many attempts earlier calls of the same saga step made. */
+    readonly earlierAttempts?: number;
     readonly createdAtMs: number;
     readonly startedAtMs: number | null;
     readonly finishedAtMs: number | null;

@@ -24,6 +24,7 @@ describe("layoutTime", () => {
           src: "charge",
           status: "done",
           attempts: 3,
+          earlierAttempts: 1,
           createdAtMs: at(1).atMs,
           startedAtMs: at(5).atMs,
           finishedAtMs: at(6).atMs,
@@ -66,6 +67,10 @@ describe("layoutTime", () => {
       },
     ]);
     expect(bar("placed", "retry").map(({ from }) => from)).toEqual([0.2, 0.4]);
+    expect(bar("placed", "retry").map(({ words }) => words)).toEqual([
+      "charge: attempt 2 failed",
+      "charge: attempt 3 failed",
+    ]);
   });
 
   it("truncates a service call's label where the next call starts, and labels only the last of simultaneous calls", () => {

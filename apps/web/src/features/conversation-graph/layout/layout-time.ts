@@ -203,7 +203,13 @@ function callBars(
       name: `${src}${attemptsSuffix}`,
     },
     ...failedAtMs.map((atMs, at) =>
-      bar("retry", atMs, atMs, `${src}: attempt ${at + 1} failed`, true),
+      bar(
+        "retry",
+        atMs,
+        atMs,
+        `${src}: attempt ${(call.earlierAttempts ?? 0) + at + 1} failed`,
+        true,
+      ),
     ),
   ];
 }

@@ -8,6 +8,8 @@ export interface EnvelopeActivityCall {
   readonly src: string;
   readonly status: string;
   readonly attempts: number;
+  /** For a call with failed attempts: how many attempts earlier calls of the same saga step made. */
+  readonly earlierAttempts: number;
   readonly createdAtMs: number;
   readonly startedAtMs: number | null;
   readonly finishedAtMs: number | null;
@@ -75,9 +77,12 @@ export async function listEnvelopeActivity(
   ];
   const machines = instances.map(({ machineId }) => machineId);
   const subjects = instances.map(({ subject }) => subject);
+  // PostgreSQL cannot read any field of JSON that contains an escaped NUL or lone surrogate, so replace Unicode escapes.
   const [calls, timers] = await Promise.all([
     prisma.$queryRaw<WithCause<EnvelopeActivityCall>[]>`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, src, status, attempts,
+             coalesce(CASE WHEN errors::text <> '[]'
+                      THEN (replace(call::text, ${"\\u"}, ${"\\/"})::json->>'earlierAttempts')::int END, 0) AS "earlierAttempts",
              floor(extract(epoch FROM created_at) * 1000)::float8 AS "createdAtMs",
              floor(extract(epoch FROM started_at) * 1000)::float8 AS "startedAtMs",
              floor(extract(epoch FROM finished_at) * 1000)::float8 AS "finishedAtMs",

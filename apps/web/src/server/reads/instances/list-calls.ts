@@ -114,15 +114,20 @@ export async function listCalls(
       progress: row.progress === null ? undefined : shown(row.progress, redactor),
       leasedUntil: row.leasedUntil,
       leasedBy: row.leasedBy,
-      errors: shownErrors(row.errors, redactor, contextOf(row.call)).map((error, at) => ({
-        ...error,
-        attempt: (error.attempt || at + 1) + earlierAttemptsOf(row.call),
-      })),
+      errors: numberAttempts(shownErrors(row.errors, redactor, contextOf(row.call)), row.call),
       idempotencyKey: row.idempotencyKey,
       output: row.status === "done" ? shown(row.output, redactor) : undefined,
       late: lateOf(row.late, redactor, row.call),
     })),
   };
+}
+
+/** Number a call's errors across all retries of its saga step, each of which is a separate call. */
+export function numberAttempts(errors: readonly ShownError[], call: unknown): ShownError[] {
+  return errors.map((error, at) => ({
+    ...error,
+    attempt: (error.attempt || at + 1) + earlierAttemptsOf(call),
+  }));
 }
 
 function itemCountsOf(items: unknown): ItemCounts | undefined {

@@ -4,6 +4,7 @@ import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
+import { numberAttempts } from "../instances/list-calls.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 
 const ENTRIES_MAX = 200;
@@ -128,7 +129,7 @@ async function listFailures(
     WHERE e.machine_id = ANY (${machineId.in}::text[]) AND e.subject = ${subject} AND e.errors::text <> '[]'
     ORDER BY e.created_at DESC LIMIT ${take}`;
   return rows.flatMap((row) =>
-    shownErrors(row.errors, redaction.of(row.machineId), row.call)
+    numberAttempts(shownErrors(row.errors, redaction.of(row.machineId), row.call), row.call)
       .map(
         ({ name, message, at = row.createdAt, attempt }, index): TimelineEntry => ({
           id: `failure ${row.id} ${index}`,
