@@ -54,6 +54,23 @@ describe("SearchPage", () => {
     ]);
   });
 
+  it("shows warnings above all results", async () => {
+    draw({ ...found("/subjects/order-421", false), indexing: ["order"] }, ["eu", "us"]);
+    const warnings = [await screen.findByRole("alert"), await screen.findByText(/^Still indexing/)];
+    const first = await screen.findByRole("region", { name: "Subjects on eu" });
+    for (const warning of warnings) {
+      expect(warning.compareDocumentPosition(first)).toBe(Node.DOCUMENT_POSITION_FOLLOWING);
+    }
+  });
+
+  it("points to the search box when there is no search term", async () => {
+    renderWithMockServer(<SearchPage text="" />, {
+      "search.all": () => ({ groups: [] }),
+      "search.siblings": () => [],
+    });
+    await screen.findByText("Use the search box at the top of the page, or press /.");
+  });
+
   it("says only that this console has no results when another configured console could not be searched", async () => {
     draw({ groups: [] }, ["us"]);
     await screen.findByText("No results on this console.");

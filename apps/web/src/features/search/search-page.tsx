@@ -25,6 +25,18 @@ export function SearchPage({ text }: { readonly text: string }) {
   return (
     <>
       <PageTitle title="Search" sub={text === "" ? "No search term." : `for “${text}”`} />
+      {siblings.notes
+        .filter(({ isWarning }) => isWarning)
+        .map((note) => (
+          <Note key={note.text} kind="warn">
+            {note.text}
+          </Note>
+        ))}
+      {query.data?.indexing && (
+        <Note kind="info" title={`Still indexing ${query.data.indexing.join(", ")}.`}>
+          Older instances may be missing from the results.
+        </Note>
+      )}
       {leading.map((group) => (
         <Hits key={group.title} group={group} />
       ))}
@@ -33,11 +45,6 @@ export function SearchPage({ text }: { readonly text: string }) {
           const groups = toGroups(answer);
           return (
             <>
-              {answer.indexing && (
-                <Note kind="info" title={`Still indexing ${answer.indexing.join(", ")}.`}>
-                  Older instances may be missing from the results.
-                </Note>
-              )}
               {groups.length === 0 && isAlone && <NothingFound text={text} />}
               {groups.length === 0 && !isAlone && (
                 <Note kind="info">No results on this console.</Note>
@@ -54,11 +61,13 @@ export function SearchPage({ text }: { readonly text: string }) {
         .map((group) => (
           <Hits key={group.title} group={group} />
         ))}
-      {siblings.notes.map((note) => (
-        <Note key={note.text} kind={note.isWarning ? "warn" : "info"}>
-          {note.text}
-        </Note>
-      ))}
+      {siblings.notes
+        .filter(({ isWarning }) => !isWarning)
+        .map((note) => (
+          <Note key={note.text} kind="info">
+            {note.text}
+          </Note>
+        ))}
     </>
   );
 }
@@ -67,7 +76,11 @@ function NothingFound({ text }: { readonly text: string }) {
   return (
     <Card>
       <EmptyState
-        title={text === "" ? "Enter a search term." : `No results for “${text}”.`}
+        title={
+          text === ""
+            ? "Use the search box at the top of the page, or press /."
+            : `No results for “${text}”.`
+        }
         because="filtered"
       >
         Search covers subjects, searchable fields, error texts, ids, event types and machines.
