@@ -108,3 +108,15 @@ it("JobPage shows the failed step and error by which a job's sagas were selected
   });
   expect(await screen.findByText("machine pay, failed at ship, error: timed out")).toBeDefined();
 });
+
+it.each([
+  ["by mara", "Paused by mara."],
+  ["the canary failed", "Paused: the canary failed."],
+])("JobPage says who paused a job, or why it paused (%s)", async (why, title) => {
+  renderWithMockServer(<JobPage id="j-1" />, {
+    "session.me": () => ({ permissions: [], role: "viewer" }),
+    "replayJobs.get": () => ({ ...JOB, state: "paused", finishedAt: null, why }),
+    "replayJobs.items": () => [],
+  });
+  expect(await screen.findByText(title)).toBeDefined();
+});

@@ -94,7 +94,7 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
         </span>
       </PageTitle>
       {job.why && job.state === "paused" && (
-        <Note kind="warn" title={`Paused: ${job.why}.`}>
+        <Note kind="warn" title={`Paused${job.why.startsWith("by ") ? "" : ":"} ${job.why}.`}>
           {job.why.startsWith("by ")
             ? "In-flight replays finish. No more start until the job is resumed."
             : job.withoutConsumer && job.failed + (job.failedAgain ?? 0) === 0
