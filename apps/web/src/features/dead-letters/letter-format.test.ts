@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { deadLetterTitle, letterMachineLabel } from "./letter-format.ts";
+import { deadLetterTitle, failedAgainLabel, letterMachineLabel } from "./letter-format.ts";
 
 describe("deadLetterTitle", () => {
   const causeTitle = "Error: card gateway is down";
@@ -27,5 +27,11 @@ describe("letterMachineLabel", () => {
     expect(letterMachineLabel({ ...letter, reason: "corrupt", consumer: "payment" })).toBe(
       "payment",
     );
+  });
+});
+
+describe("failedAgainLabel", () => {
+  it("does not count the original failure", () => {
+    expect([2, 3].map(failedAgainLabel)).toEqual(["failed again", "failed again, 2×"]);
   });
 });

@@ -5,7 +5,12 @@ import { Chip } from "@/ui/chip.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { letterMachineLabel, resolutionLabel, splitTitle } from "../letter-format.ts";
+import {
+  failedAgainLabel,
+  letterMachineLabel,
+  resolutionLabel,
+  splitTitle,
+} from "../letter-format.ts";
 import type { Chosen } from "../use-chosen.ts";
 import { currentSend, SendChip } from "./send-status.tsx";
 
@@ -90,7 +95,7 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
             {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
             {row.occurrences > 1 && !send && (
               <Chip glyph="replay" className="text-amber">
-                failed again, {row.occurrences}×
+                {failedAgainLabel(row.occurrences)}
               </Chip>
             )}
             {row.resolvedAt && !send && (

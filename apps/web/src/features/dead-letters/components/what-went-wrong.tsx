@@ -10,7 +10,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { deadLetterReasonLabel, isFailedWork } from "../letter-format.ts";
+import { deadLetterReasonLabel, failedAgainLabel, isFailedWork } from "../letter-format.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 type LetterError = Letter["errors"][number];
@@ -33,7 +33,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
       >
         {occurrences > 1 && (
           <Chip glyph="replay" className="text-amber">
-            failed again, {occurrences}×
+            {failedAgainLabel(occurrences)}
           </Chip>
         )}
         <Link
