@@ -37,7 +37,9 @@ test.describe("the dead letter and replay job pages", () => {
       await expect(letters.link(SUBJECT)).toBeVisible();
       await expect(letters.table.getByRole("checkbox")).toHaveCount(0);
       await letters.link(SUBJECT).click();
-      await expect(page.getByText("The role viewer may not run dry runs.")).toBeVisible();
+      await expect(
+        page.getByText("The role viewer may not dry-run, replay or resolve dead letters."),
+      ).toBeVisible();
       await expect(letter.replay).toHaveCount(0);
       await expect(page.getByRole("button", { name: "Add note" })).toHaveCount(0);
     });

@@ -210,10 +210,21 @@ describe("ReplayCard", () => {
 
   it("is read-only for a user with only the view permission, and makes no dead-letter requests", async () => {
     const { calls } = draw({}, ["view"]);
-    await screen.findByText("The role responder may not run dry runs.");
+    await screen.findByText("The role responder may not dry-run, replay or resolve dead letters.");
     expect(screen.queryByRole("textbox")).toBeNull();
     expect(calls.filter(({ path }) => path.startsWith("deadLetters"))).toEqual([]);
   });
+
+  it.each([
+    ["resolve", "dry-run or replay dead letters"],
+    ["replay", "run dry runs"],
+  ])(
+    "does not list %s as denied to a role that has that permission",
+    async (permission, denied) => {
+      draw({}, ["view", permission]);
+      await screen.findByText(`The role responder may not ${denied}.`);
+    },
+  );
 
   it("reports an unknown result, not a rejection, after a network failure, and keeps the typed reason", async () => {
     draw({

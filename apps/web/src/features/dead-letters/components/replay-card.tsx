@@ -69,7 +69,7 @@ export function ReplayCard(props: {
       </CardHeader>
       <div className="min-h-0 flex-1 overflow-y-auto">
         {permissions !== undefined && !may("dryRun") ? (
-          <MissingPermission className="m-3.5" roleName={roleName} permission="dryRun" />
+          <MissingPermission className="m-3.5" roleName={roleName} action={deniedActions(may)} />
         ) : isOutdated ? (
           <Resolved letter={letter} />
         ) : (
@@ -160,4 +160,12 @@ function Waiting({ answer }: { readonly answer: CommandAnswer }) {
     );
   }
   return <WaitingForWorker command={answer} />;
+}
+
+/** The actions of the card that a role without the `dryRun` permission cannot take. */
+function deniedActions(may: (permission: string) => boolean): string {
+  if (may("replay")) return "run dry runs";
+  return may("resolve")
+    ? "dry-run or replay dead letters"
+    : "dry-run, replay or resolve dead letters";
 }

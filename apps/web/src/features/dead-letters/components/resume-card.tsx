@@ -71,7 +71,7 @@ export function ResumeCard(props: {
       </CardHeader>
       <div className="min-h-0 flex-1 overflow-y-auto">
         {permissions !== undefined && !may("operate") && isOpen ? (
-          <MissingPermission className="m-3.5" roleName={roleName} permission="operate" />
+          <MissingPermission className="m-3.5" roleName={roleName} action="act on instances" />
         ) : (
           <DryRun dry={dry} letter={letter} />
         )}

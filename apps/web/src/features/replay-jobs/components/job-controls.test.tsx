@@ -33,6 +33,16 @@ describe("JobControls", () => {
     expect(concurrency().value).toBe("4");
   });
 
+  it("names the controls that a role lacks, but only while the job can be changed", () => {
+    const viewed = (job: Job) => <JobControls job={job} mayChange={false} roleName="viewer" />;
+    const { draw } = renderWithMockServer(viewed(JOB), {});
+    expect(screen.getByRole("note").textContent).toContain(
+      "The role viewer may not pause, resume or cancel this job, or change its limits.",
+    );
+    draw(viewed({ ...JOB, state: "cancelled" }));
+    expect(screen.queryByRole("note")).toBeNull();
+  });
+
   it("saves the typed limits and keeps the focus", async () => {
     const changed = { ...JOB, ratePerSecond: 50 };
     const { draw, callsOf } = renderWithMockServer(controls(JOB), {

@@ -38,7 +38,8 @@ export function JobControls(props: {
 }) {
   const { job, mayChange, roleName } = props;
   const [pendingChange, setPendingChange] = useState<Change>();
-  const canChange = mayChange && (job.state === "running" || job.state === "paused");
+  const isChangeable = job.state === "running" || job.state === "paused";
+  const canChange = mayChange && isChangeable;
   const toggle = job.state === "paused" ? "resume" : "pause";
   useKeys(
     canChange
@@ -57,11 +58,11 @@ export function JobControls(props: {
       <CardHeader title="Limits" />
       <div className="px-3.5 py-2.5">
         {canChange ? <LimitsForm job={job} /> : <LimitsFacts job={job} />}
-        {!mayChange && roleName !== undefined && job.state !== "done" && (
+        {!mayChange && roleName !== undefined && isChangeable && (
           <MissingPermission
             className="mt-2.5"
             roleName={roleName}
-            permission={isInstanceJob(job) ? "operate" : "replay"}
+            action="pause, resume or cancel this job, or change its limits"
           />
         )}
         {canChange && (
