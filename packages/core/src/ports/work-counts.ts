@@ -62,6 +62,9 @@ function addCommit(counts: Record<WorkCounted, number>, commit: StepCommit): voi
   if (commit.history !== undefined) counts.steps += 1;
   counts.published += commit.events.length;
   counts.calls += commit.effects.length;
+  // A saga step retries with a new call. The store counts the retries of one call when it reschedules it.
+  for (const { call } of commit.effects)
+    if (call.earlierAttempts !== undefined) counts.callsRetried += 1;
   // A dead letter that may be a redelivered import is not counted here; the store counts it if it turns out to be new.
   for (const { delivery } of commit.deadLetters)
     if (delivery?.isFirst !== false) counts.deadLettered += 1;

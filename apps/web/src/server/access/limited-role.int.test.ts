@@ -229,7 +229,9 @@ describe("a role that is limited to one machine", () => {
     for (const input of inputs) {
       const isUnfiltered = path === "replayJobs.preview" && !("machine" in input);
       expect(await outcomeOf(everything, path, input)).toBe(
-        `FORBIDDEN: the role 'parcel-clerk' may do this to parcel only${isUnfiltered ? "; filter by machine first" : ""}`,
+        ACTIONS_BY_MACHINE.has(path)
+          ? `FORBIDDEN: the role 'parcel-clerk' may do this to parcel only${isUnfiltered ? "; filter by machine first" : ""}`
+          : "FORBIDDEN: the role 'parcel-clerk' is limited to parcel, and this can affect other machines",
       );
     }
   });

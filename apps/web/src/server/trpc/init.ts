@@ -2,7 +2,11 @@ import { initTRPC, TRPCError } from "@trpc/server";
 import { wire } from "@/trpc/wire.ts";
 import { lacksPermissionText, mayDo } from "../access/actor.ts";
 import { NotByMachineError, SecondFactorRequiredError } from "../access/errors.ts";
-import { isWithinMachines, lacksMachineFilter } from "../access/machines-of-action.ts";
+import {
+  ACTIONS_BY_MACHINE,
+  isWithinMachines,
+  lacksMachineFilter,
+} from "../access/machines-of-action.ts";
 import { narrowDatabase } from "../access/narrow-database.ts";
 import { narrowHub } from "../access/narrow-hub.ts";
 import type { Permission } from "../access/permissions.ts";
@@ -71,10 +75,13 @@ export const guardedProcedure = t.procedure
     if (type === "mutation") {
       const input = await getRawInput();
       if (await isWithinMachines(ctx, path, input, machines)) return next();
+      const names = machines.join(", ");
+      if (!ACTIONS_BY_MACHINE.has(path))
+        throw forbidden(
+          `the role '${actor.role}' is limited to ${names}, and this can affect other machines`,
+        );
       const advice = lacksMachineFilter(path, input) ? "; filter by machine first" : "";
-      throw forbidden(
-        `the role '${actor.role}' may do this to ${machines.join(", ")} only${advice}`,
-      );
+      throw forbidden(`the role '${actor.role}' may do this to ${names} only${advice}`);
     }
     // Refuse the audit log to machine-limited roles. A filtered hash chain cannot be verified, so showing it would be
     // misleading.

@@ -85,6 +85,21 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ callsRetried: 1 });
     });
 
+    it("count the call with which a saga step retries as retried", async () => {
+      const { stores, under } = bench();
+      const retry = effectWrite("ship");
+      const effects = [
+        effectWrite("charge"),
+        { ...retry, call: { ...retry.call, earlierAttempts: 2 } },
+      ];
+      await stores.lanes.commit([commitOf("o-1", [], { effects })]);
+
+      expect((await under.inspect.counts()).get("order")).toMatchObject({
+        calls: 2,
+        callsRetried: 1,
+      });
+    });
+
     it("report the same totals before and after foldCounts compacts them", async () => {
       const { stores, under, chartId } = bench();
       const start = (subject: string) =>

@@ -142,7 +142,8 @@ function Attempts({ letter }: { readonly letter: Letter }) {
   if (letter.source === "external" && attempts <= 1)
     return <p className="text-12 text-ink-3">No retry count was recognised in its headers.</p>;
   if (attempts === 0) return <p className="text-12 text-ink-3">No attempts were made.</p>;
-  const first = errors[0]?.at;
+  // A chart state's dead letter also carries the errors of the instance's earlier calls.
+  const first = errors.slice(-attempts)[0]?.at;
   const last = errors.at(-1)?.at;
   const shown = Math.min(attempts, TICKS_MAX);
   return (

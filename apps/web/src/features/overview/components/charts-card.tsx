@@ -78,7 +78,7 @@ function OutcomesCard({ overview: { charts }, range }: Props) {
 function RetriesCard({ overview: { charts }, range }: Props) {
   const times = sum(charts.triedAgain);
   const series: readonly ChartSeries[] = [
-    { label: "retried (excludes saga step retries)", tone: "amber", values: charts.triedAgain },
+    { label: "retried", tone: "amber", values: charts.triedAgain },
     { label: "dead letters", tone: "red", values: charts.deadLettered },
   ];
   return (
@@ -87,7 +87,7 @@ function RetriesCard({ overview: { charts }, range }: Props) {
       sub={RANGE_WORDS[range]}
       value={`${formatCount(times)} retried`}
       href={dispatchersHref(range)}
-      hint={`Retries of deliveries and service calls. Retries under a saga step's own retry policy are not counted: ${formatPlural(charts.retriedRuns, "saga")} completed after retrying a step.`}
+      hint={`Deliveries and service calls. ${formatPlural(charts.retriedRuns, "saga")} completed after retrying a step.`}
       legend={series}
     >
       <TimeChart

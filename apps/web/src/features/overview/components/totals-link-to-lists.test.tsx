@@ -73,13 +73,6 @@ describe("the overview's totals", () => {
     },
   );
 
-  it("say that the retry count excludes saga step retries", () => {
-    render(<ChartsRow overview={overview} range="1h" />);
-    const card = screen.getByRole("region", { name: "Retries" });
-    expect(card.textContent).toContain("retried (excludes saga step retries)");
-    expect(screen.getByRole("link", { name: /retried$/ }).title).toContain("are not counted");
-  });
-
   it("explain 'Stuck' in a tooltip", () => {
     render(<TotalsCard overview={overview} range="1h" />);
     const tile = screen.getByRole("link", { name: /^Stuck/ });

@@ -18,7 +18,7 @@ export function DispatchersCard(props: { readonly pipes: Pipes; readonly range: 
   const span = RANGE_WORDS[props.range];
   return (
     <Card label="Dispatchers" className="flex flex-none flex-col overflow-hidden">
-      <CardHeader title="Dispatchers" sub={`outcomes, last ${span}, excluding saga step retries`}>
+      <CardHeader title="Dispatchers" sub={`outcomes, last ${span}`}>
         <Legend entries={PARTS} />
       </CardHeader>
       {dispatchers.length === 0 ? (

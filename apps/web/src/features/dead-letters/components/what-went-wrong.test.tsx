@@ -1,0 +1,28 @@
+import { cleanup, screen } from "@testing-library/react";
+import type { ComponentProps } from "react";
+import { afterEach, expect, it } from "vitest";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import { WhatWentWrong } from "./what-went-wrong.tsx";
+
+afterEach(cleanup);
+
+it("WhatWentWrong times only the last call's attempts, not the errors of earlier calls", () => {
+  const error = (source: string, attempt: number, second: number) => ({
+    name: "Error",
+    message: `${source} failed`,
+    source,
+    attempt,
+    at: new Date(Date.UTC(2026, 0, 1, 0, 0, second)),
+  });
+  const letter = {
+    source: "state",
+    reason: "dead_letter_state",
+    states: ["compensationFailed"],
+    occurrences: 1,
+    openOfCause: 1,
+    attempts: 2,
+    errors: [error("ship", 1, 0), error("refund", 1, 30), error("refund", 2, 50)],
+  } as unknown as ComponentProps<typeof WhatWentWrong>["letter"];
+  renderWithMockServer(<WhatWentWrong letter={letter} />, {});
+  expect(screen.getByText("2 attempts").parentElement?.textContent).toBe("2 attemptsin 20 s");
+});
