@@ -1,4 +1,5 @@
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { OutlineStep } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
@@ -40,16 +41,6 @@ export function unknownOutcomeLetter(
     attempts,
     errors: [{ ...error, at, attempt: attempts, source: step.src }],
   });
-}
-
-/** The work key of an {@link unknownOutcomeLetter}. */
-export function unknownOutcomeWorkKey(
-  machineId: string,
-  subject: string,
-  step: string,
-  revision: number,
-): string {
-  return `call:${machineId}/${subject}/${step}/${revision}`;
 }
 
 /** The step and revision of an {@link unknownOutcomeLetter}; undefined for any other dead letter. */

@@ -91,6 +91,7 @@ describe("reviewFailure for a saga that failed on an older Sagascope version", (
       deaths: 0,
       stepIdempotencyKey: undefined,
       hasSucceededLate: false,
+      isResolved: false,
       errors: [{ ...error, at: "", attempt: 1 }],
     };
     expect(reviewFailure(chart, { context }, [call])?.unknown).toEqual(unknown);
@@ -102,7 +103,13 @@ describe("reviewFailure after an operator replayed a step's unknown outcome", ()
     sagaBuilder("pay").step("hold", { invoke: "hold", compensate: "release" }).build(),
   );
   const context = { results: {}, compensated: [], error: { step: "hold", reason: "error" } };
-  const call = { deaths: 0, hasSucceededLate: false, errors: [], stepIdempotencyKey: undefined };
+  const call = {
+    deaths: 0,
+    hasSucceededLate: false,
+    isResolved: false,
+    errors: [],
+    stepIdempotencyKey: undefined,
+  };
   const hold = { ...call, ref: "hold", status: "failed", idempotencyKey: "k", deaths: 1 };
   const release = {
     ...call,

@@ -1,4 +1,4 @@
-import { unknownOutcomeWorkKey } from "../../../dispatcher/planning/unknown-outcome-letter.ts";
+import { unknownOutcomeWorkKey } from "../../../dead-letters/unknown-outcome-work-key.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
