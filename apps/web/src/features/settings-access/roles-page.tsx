@@ -3,7 +3,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { AdminAction, ForAdmins } from "@/trpc/for-admins.tsx";
-import { PERMISSION_LABELS } from "@/trpc/permission-labels.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -11,6 +10,7 @@ import { Card } from "@/ui/card.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { ApprovalSetting } from "./roles/approval-setting.tsx";
+import { PERMISSION_LABELS } from "./roles/permission-labels.ts";
 import { RoleDialog } from "./roles/role-dialog.tsx";
 import type { RoleRow } from "./roles/role-row.ts";
 

@@ -4,7 +4,6 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { sourceEntry, sourcesAmong } from "@/lib/role-scope.ts";
 import { truncatedListText } from "@/lib/truncated-list-text.ts";
-import { ALL_PERMISSIONS, PERMISSION_LABELS } from "@/trpc/permission-labels.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
@@ -12,6 +11,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
+import { ALL_PERMISSIONS, PERMISSION_LABELS } from "./permission-labels.ts";
 import type { RoleRow } from "./role-row.ts";
 
 type Permissions = NonNullable<RouterInputs["roles"]["save"]["permissions"]>;

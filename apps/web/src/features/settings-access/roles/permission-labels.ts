@@ -1,4 +1,4 @@
-import type { Permission } from "./use-me.ts";
+import type { Permission } from "@/trpc/use-me.ts";
 
 export const PERMISSION_LABELS = {
   view: "view every page",
