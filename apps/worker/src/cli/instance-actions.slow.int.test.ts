@@ -216,7 +216,10 @@ describe("sagascope instances skip and resume", () => {
       stderr: expect.stringContaining("the resume ended as dead_lettered"),
     });
     bank.isDown = false;
-    expect(await run("resume", "parcel/q-1", ...REAL)).toMatchObject({ code: 0 });
+    expect(await run("resume", "parcel/q-1", ...REAL)).toMatchObject({
+      code: 0,
+      stdout: expect.not.stringContaining("does not wait"),
+    });
     expect(await stateOf("q-1")).toMatchObject({ states: ["packed"] });
 
     const skipped = await run("skip", "parcel/q-2", "--output", '"by hand"', ...REAL, "--json");

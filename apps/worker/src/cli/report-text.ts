@@ -69,9 +69,12 @@ export function instanceReportText(report: InstanceReport): string {
   ]);
 }
 
-/** A note that a committed step has only started its calls, which may still fail. */
-function pendingCallFields({ dryRun, outcome, effects }: InstanceReport): readonly Field[] {
-  if (dryRun || outcome !== "processed" || effects.length === 0) return [];
+/**
+ * A note that a committed step has only started its calls, which may still fail. A report without `after` is that of a
+ * retried call, whose result the command has waited for.
+ */
+function pendingCallFields({ dryRun, outcome, after, effects }: InstanceReport): readonly Field[] {
+  if (dryRun || outcome !== "processed" || after === undefined || effects.length === 0) return [];
   return [
     ["note", "this command does not wait for these calls; 'sagascope diagnose' shows how they end"],
   ];
