@@ -40,7 +40,7 @@ export function listVitestFailures(report) {
     });
 }
 
-/** List the failures in a Playwright report. */
+/** List the failures in a Playwright report, each with the state of its page. */
 export function listPlaywrightFailures(report) {
   const ofSuite = (suite) => [
     ...(suite.suites ?? []).flatMap(ofSuite),
@@ -49,7 +49,11 @@ export function listPlaywrightFailures(report) {
       .map((spec) => {
         const results = spec.tests.flatMap((test) => test.results);
         const error = results.find((result) => result.error)?.error;
-        return `${spec.file} > ${spec.title}: ${assertionLine(error?.message)}`;
+        const page = spec.tests
+          .flatMap((test) => test.annotations ?? [])
+          .filter(({ type }) => type === "page")
+          .map(({ description }) => description);
+        return `${spec.file} > ${spec.title}: ${[assertionLine(error?.message), ...page].join("; ")}`;
       }),
   ];
   return [

@@ -66,6 +66,19 @@ describe("listPlaywrightFailures", () => {
       "no house",
     ]);
   });
+
+  it("adds the state of the page, but no other annotation", () => {
+    const annotations = [
+      { type: "slow", description: "builds a package" },
+      { type: "page", description: "URL: /asyncapi; Dialog: Import" },
+    ];
+    const results = [{ error: { message: "Error: gone" } }];
+    const tests = [{ status: "unexpected", annotations, results }];
+    const report = { suites: [{ specs: [{ title: "breaks", file: "a.spec.ts", tests }] }] };
+    expect(listPlaywrightFailures(report)).toEqual([
+      "a.spec.ts > breaks: Error: gone; URL: /asyncapi; Dialog: Import",
+    ]);
+  });
 });
 
 describe("listVitestSkips", () => {
