@@ -1,3 +1,4 @@
+import { paths } from "../../apps/web/src/lib/paths.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 test.describe("the console, given an unknown URL", () => {
@@ -30,6 +31,11 @@ test.describe("the console, given an unknown URL", () => {
     await page.goto("/conversations/no-such-conversation");
     await expect(page.getByText("No envelope of no-such-conversation is recorded.")).toBeVisible();
     await expect(shell.errors).toHaveCount(0);
+  });
+
+  test("opens the subject '..' instead of the parent page", async ({ page, instance }) => {
+    await page.goto(paths.instance("order", ".."));
+    await expect(instance.noInstance).toHaveText("order has no instance for ...");
   });
 
   test("displays an unknown subject with special characters correctly, and does not overflow a narrow window with a very long one", async ({

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { decodeSegment, paths } from "./paths.ts";
 
 describe("paths", () => {
-  it("encodes any subject as one path segment that decodes to the original subject", () => {
-    const subject = "a/b c?d#e%20ü";
+  const subjects = ["a/b c?d#e%20ü", ".", "..", "...", ".~", "..~~", "a~"];
+  it.each(subjects)("encodes the subject %s as one path segment that decodes to it", (subject) => {
     const path = paths.instance("fulfil", subject);
     expect(path.split("/")).toHaveLength(4);
     expect(decodeSegment(new URL(path, "http://x").pathname.split("/")[3] ?? "")).toBe(subject);

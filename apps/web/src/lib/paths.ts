@@ -59,21 +59,25 @@ export const paths = {
   tokens: () => "/settings/tokens",
 } as const;
 
+/** `.` or `..` with any number of tildes after it. */
+const DOT_SEGMENT = /^\.{1,2}~*$/;
+
 /** Decode a URL path segment, or return it unchanged if its encoding is invalid. */
 export function decodeSegment(encoded: string): string {
   try {
-    return decodeURIComponent(encoded);
+    const text = decodeURIComponent(encoded);
+    return DOT_SEGMENT.test(text) ? text.replace(/~$/, "") : text;
   } catch {
     return encoded;
   }
 }
 
 /**
- * Encode text as one path segment. The dots of `.` and `..` are encoded too, because the browser would treat them as
- * relative segments.
+ * Encode text as one path segment. `.` and `..` get a trailing `~`, because browsers treat them as relative segments
+ * even when they are percent-encoded.
  */
 function segment(text: string): string {
-  return /^\.{1,2}$/.test(text) ? text.replaceAll(".", "%2E") : encodeURIComponent(text);
+  return DOT_SEGMENT.test(text) ? `${text}~` : encodeURIComponent(text);
 }
 
 function withQuery(path: string, query: Query): string {
