@@ -1,10 +1,9 @@
-import { useMutation } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type FormEvent, useState } from "react";
 import { paths } from "@/lib/paths.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
@@ -25,16 +24,20 @@ export function ImportDialog(props: { readonly open: boolean; readonly onClose: 
 
 function ImportForm({ onClose }: { readonly onClose: () => void }) {
   const trpc = useTRPC();
-  const refresh = useReadAgain(trpc.asyncapi.pathFilter());
+  const queryClient = useQueryClient();
   const router = useRouter();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
   const importDocument = useMutation(
     trpc.asyncapi.import.mutationOptions({
-      onSuccess: (answer) =>
-        refresh().then(() => router.push(paths.asyncapiDocument("import", answer.name))),
+      onSuccess: (answer) => {
+        // Drop the cached documents, so that the page cannot open with the previous version.
+        queryClient.removeQueries({ ...trpc.asyncapi.pathFilter(), type: "inactive" });
+        router.push(paths.asyncapiDocument("import", answer.name));
+      },
     }),
   );
+  const isImporting = importDocument.isPending || importDocument.isSuccess; // until the document's page opens
   const submit = (event: FormEvent) => {
     event.preventDefault();
     importDocument.mutate({ text, name });
@@ -67,12 +70,8 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
       </div>
       <DialogFooter>
         <Button onClick={onClose}>Cancel</Button>
-        <Button
-          kind="solid"
-          type="submit"
-          disabled={text.trim() === "" || importDocument.isPending}
-        >
-          {importDocument.isPending ? "Importing…" : "Import"}
+        <Button kind="solid" type="submit" disabled={text.trim() === "" || isImporting}>
+          {isImporting ? "Importing…" : "Import"}
         </Button>
       </DialogFooter>
     </form>
