@@ -61,6 +61,30 @@ test.describe("the console's AsyncAPI pages for systems and external services", 
     await expect(asyncapi.changes).toContainText("is no longer required");
   });
 
+  test("open an imported document even if the list of documents stops responding", async ({
+    asyncapi,
+    page,
+  }) => {
+    await page.route(/asyncapi\.import/, async (route) => {
+      await page.route(/asyncapi\.list/, () => {});
+      await route.continue();
+    });
+    await asyncapi.import(MAIL("to"), "mail-without-list");
+    await expect(asyncapi.title).toHaveText("Mail");
+  });
+
+  test("request another page only when its link is followed", async ({ asyncapi, page }) => {
+    const requested: string[] = [];
+    page.on("request", (request) => {
+      if (request.headers().rsc !== undefined) requested.push(new URL(request.url()).pathname);
+    });
+    await page.goto("/asyncapi");
+    await asyncapi.machine("order").hover();
+    await asyncapi.machine("payment").click();
+    await expect(asyncapi.valid).toBeVisible();
+    expect(requested).toEqual(["/asyncapi/payment"]);
+  });
+
   test("delete an imported document after confirmation, and audit the deletion", async ({
     asyncapi,
     audit,

@@ -1,9 +1,9 @@
-import Link from "next/link";
 import type { ButtonHTMLAttributes, ComponentProps, ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
 import { useHydrated } from "../lib/use-hydrated.ts";
 import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
+import { Link } from "./link.tsx";
 
 /** `solid` is a view's single primary button. `danger` is only for irreversible actions. */
 export type ButtonKind = "plain" | "solid" | "danger" | "ghost";

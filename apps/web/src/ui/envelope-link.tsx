@@ -1,6 +1,6 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { paths } from "../lib/paths.ts";
+import { Link } from "./link.tsx";
 
 export function EnvelopeLink(props: {
   readonly id: string;

@@ -1,12 +1,12 @@
 "use client";
 import * as Dropdown from "@radix-ui/react-dropdown-menu";
 import * as Popover from "@radix-ui/react-popover";
-import Link from "next/link";
 import { createContext, type ReactNode, useContext, useRef } from "react";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 import { Kbd } from "./kbd.tsx";
+import { Link } from "./link.tsx";
 
 interface MenuProps {
   /** The content of the button, which also names the menu. */

@@ -1,7 +1,7 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
 import { StateGlyph } from "./chip.tsx";
+import { Link } from "./link.tsx";
 import type { StateName } from "./state-table.ts";
 
 /** A headline number that links to its list, with an icon, label, detail and trend. */

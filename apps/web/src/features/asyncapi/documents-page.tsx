@@ -1,6 +1,5 @@
 "use client";
 
-import Link from "next/link";
 import { formatPlural } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -8,6 +7,7 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";

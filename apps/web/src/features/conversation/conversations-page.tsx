@@ -1,6 +1,5 @@
 "use client";
 
-import Link from "next/link";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -12,6 +11,7 @@ import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { IdText } from "@/ui/id-text.tsx";
+import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";

@@ -1,6 +1,5 @@
 "use client";
 
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
@@ -13,6 +12,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ArchiveButton } from "./components/archive-button.tsx";

@@ -1,9 +1,9 @@
-import Link from "next/link";
 import { failedWhere } from "@/lib/failure-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { ToneChip } from "@/ui/chip.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import { type Ended, type FailureGroup, filterOfGroup } from "./failure-group.ts";
 

@@ -1,6 +1,5 @@
 "use client";
 
-import Link from "next/link";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -15,6 +14,7 @@ import { Card } from "@/ui/card.tsx";
 import { ToneChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { PageButtons } from "@/ui/page-buttons.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";

@@ -1,6 +1,6 @@
-import Link from "next/link";
 import { IconButton } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import type { SavedView } from "./use-views.ts";
 
 export function ViewLine(props: {

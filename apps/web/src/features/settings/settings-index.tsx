@@ -1,9 +1,9 @@
 "use client";
 
-import Link from "next/link";
 import { useMe } from "@/trpc/use-me.ts";
 import { Card } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { SETTINGS_ENTRIES } from "./settings-entries.ts";
 

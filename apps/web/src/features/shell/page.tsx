@@ -1,10 +1,10 @@
 "use client";
 
-import Link from "next/link";
 import { Fragment, type ReactNode } from "react";
 import { cx } from "../../lib/cx.ts";
 import { Glyph } from "../../ui/glyph.tsx";
 import { Kbd } from "../../ui/kbd.tsx";
+import { Link } from "../../ui/link.tsx";
 import { LiveDot } from "./live-dot.tsx";
 import { useShell } from "./shell-context.ts";
 import { ZoneSwitch } from "./zone-switch.tsx";

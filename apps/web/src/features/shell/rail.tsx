@@ -1,10 +1,10 @@
 "use client";
 
-import Link from "next/link";
 import { usePathname } from "next/navigation";
 import { cx } from "../../lib/cx.ts";
 import { formatCount } from "../../lib/format-number.ts";
 import { Glyph } from "../../ui/glyph.tsx";
+import { Link } from "../../ui/link.tsx";
 import { Brand } from "./brand.tsx";
 import { isCurrent, type NavEntry, type ShellUser } from "./nav-entry.ts";
 import { ThemeSwitch } from "./theme-switch.tsx";

@@ -18,7 +18,7 @@ export function DocumentActions() {
   return (
     <>
       {isPublic.data === true && (
-        <ButtonLink glyph="external" href={PUBLIC_INDEX} prefetch={false} target="_blank">
+        <ButtonLink glyph="external" href={PUBLIC_INDEX} target="_blank">
           Public pages
         </ButtonLink>
       )}

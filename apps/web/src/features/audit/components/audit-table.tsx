@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { Fragment, useState } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
@@ -6,6 +5,7 @@ import { IconButton } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
+import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";

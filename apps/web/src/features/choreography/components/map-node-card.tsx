@@ -1,9 +1,9 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink, IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import {
   type ChoreographyView,

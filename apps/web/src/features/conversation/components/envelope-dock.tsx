@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { formatBytes, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
@@ -10,6 +9,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { EnvelopeLink } from "@/ui/envelope-link.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { ConversationActivity, Envelope } from "../conversation.ts";
 import { EnvelopeEffects } from "./envelope-effects.tsx";

@@ -1,10 +1,10 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { EnvelopeLink } from "@/ui/envelope-link.tsx";
+import { Link } from "@/ui/link.tsx";
 import type { StateName } from "@/ui/state-table.ts";
 import { Countdown, Time } from "@/ui/time.tsx";
 import type { ConversationActivity, Envelope } from "../conversation.ts";

@@ -1,4 +1,3 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { errorText } from "@/lib/error-text.ts";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -12,6 +11,7 @@ import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
+import { Link } from "@/ui/link.tsx";
 import { correlationPath } from "../correlation-path.ts";
 import { deadLetterReasonLabel, isBrokerMessage, letterMachineLabel } from "../letter-format.ts";
 import type { LetterRow } from "./letter-table.tsx";

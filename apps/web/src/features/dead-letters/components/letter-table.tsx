@@ -1,8 +1,8 @@
-import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Checkbox } from "@/ui/field.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import {

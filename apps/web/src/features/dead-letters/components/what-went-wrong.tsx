@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { errorText } from "@/lib/error-text.ts";
@@ -9,6 +8,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import { deadLetterReasonLabel, failedAgainLabel, isFailedWork } from "../letter-format.ts";
 

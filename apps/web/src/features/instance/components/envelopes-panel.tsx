@@ -1,7 +1,7 @@
-import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { Moment } from "../instance.ts";
 import { useEnvelopes } from "../use-instance.ts";

@@ -1,8 +1,8 @@
-import Link from "next/link";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";
 import type { Instance } from "../instance.ts";
 

@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { cx } from "@/lib/cx.ts";
 import { CANCEL_EVENT, eventWords, TERMINATE_EVENT } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -9,6 +8,7 @@ import { sentence } from "@/lib/sentence.ts";
 import { truncatedListText } from "@/lib/truncated-list-text.ts";
 import { DiffView } from "@/ui/diff-view.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { TimelineEntry } from "../build-timeline.ts";
 import type { Moment, Step } from "../instance.ts";

@@ -1,4 +1,3 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -9,6 +8,7 @@ import { paths } from "@/lib/paths.ts";
 import { useRestoreListPosition } from "@/lib/use-restore-list-position.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Checkbox } from "@/ui/field.tsx";
+import { Link } from "@/ui/link.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";

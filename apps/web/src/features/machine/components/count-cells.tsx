@@ -1,7 +1,7 @@
-import Link from "next/link";
 import { cx } from "@/lib/cx.ts";
 import { formatKnownCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { Link } from "@/ui/link.tsx";
 import { Td, Th } from "@/ui/table.tsx";
 import type { Machine, StateRow } from "../state-rows.ts";
 

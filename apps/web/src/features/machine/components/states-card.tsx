@@ -1,8 +1,8 @@
-import Link from "next/link";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Machine, StateRow } from "../state-rows.ts";
 import { CountCells, CountHeads } from "./count-cells.tsx";
@@ -41,11 +41,7 @@ export function StatesCard(props: {
               return (
                 <Tr key={path}>
                   <Td>
-                    <Link
-                      href={paths.instances(filter)}
-                      prefetch={false}
-                      className="mono hover:underline"
-                    >
+                    <Link href={paths.instances(filter)} className="mono hover:underline">
                       {path}
                     </Link>
                     {!isDrawn && <span className="ml-2 text-ink-3">other version</span>}

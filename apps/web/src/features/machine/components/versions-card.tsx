@@ -1,6 +1,6 @@
-import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Machine } from "../state-rows.ts";
 import { CountCells, CountHeads } from "./count-cells.tsx";

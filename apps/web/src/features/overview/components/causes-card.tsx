@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { type ChartRange, letterRangeOf, RANGE_WORDS } from "@/lib/chart-range.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -6,6 +5,7 @@ import { Bars } from "@/ui/bars.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { Link } from "@/ui/link.tsx";
 import type { Overview } from "../overview.ts";
 
 /** The causes with the most open dead letters. */

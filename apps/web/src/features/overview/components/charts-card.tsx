@@ -1,10 +1,10 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
 import { formatCount, formatPercent, formatPlural, formatRate } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { perSecond } from "@/ui/chart-scale.ts";
+import { Link } from "@/ui/link.tsx";
 import { Legend } from "@/ui/meter.tsx";
 import { type ChartSeries, TimeChart } from "@/ui/time-chart.tsx";
 import type { Overview } from "../overview.ts";

@@ -1,5 +1,5 @@
-import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
+import { Link } from "@/ui/link.tsx";
 import { Note } from "@/ui/note.tsx";
 import { heldInstancesPhrase } from "../held-phrase.ts";
 import type { Overview } from "../overview.ts";

@@ -1,4 +1,3 @@
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -7,6 +6,7 @@ import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
+import { Link } from "@/ui/link.tsx";
 import type { Overview } from "../overview.ts";
 
 /** The current backlog, live workers, due timers and in-flight calls. */

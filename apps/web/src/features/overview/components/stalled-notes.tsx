@@ -1,6 +1,6 @@
-import Link from "next/link";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { Link } from "@/ui/link.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { Overview } from "../overview.ts";
 

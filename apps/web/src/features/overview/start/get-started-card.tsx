@@ -1,5 +1,4 @@
 import { useQuery } from "@tanstack/react-query";
-import Link from "next/link";
 import { useState } from "react";
 import { eventCurl, startCurl, tokenCommand } from "@/lib/curl.ts";
 import { paths } from "@/lib/paths.ts";
@@ -8,6 +7,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { CommandBlock } from "@/ui/command-block.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Note } from "@/ui/note.tsx";
 import { MachineSelect, StartButton } from "./start-button.tsx";
 import type { Start } from "./start-form.tsx";

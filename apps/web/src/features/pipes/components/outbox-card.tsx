@@ -1,10 +1,10 @@
-import Link from "next/link";
 import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import {
   consumerKindLabel,

@@ -1,10 +1,10 @@
-import Link from "next/link";
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateChip } from "@/ui/chip.tsx";
+import { Link } from "@/ui/link.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import {

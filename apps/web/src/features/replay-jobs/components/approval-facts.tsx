@@ -1,11 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
-import Link from "next/link";
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { KeyValues } from "@/ui/card.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import {
   describeInstanceJobFilter,

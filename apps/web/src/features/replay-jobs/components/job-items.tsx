@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -11,6 +10,7 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
+import { Link } from "@/ui/link.tsx";
 import { PageButtons } from "@/ui/page-buttons.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";

@@ -1,9 +1,9 @@
 import type { SubjectDiagnosis } from "@sagascope/core/internal";
-import Link from "next/link";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 
 /** The subject's open dead letters, including those of relays, feeds and other non-machine consumers. */

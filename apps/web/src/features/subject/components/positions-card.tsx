@@ -1,7 +1,7 @@
 import type { SubjectReport } from "@sagascope/core/internal";
-import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { Link } from "@/ui/link.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Time } from "@/ui/time.tsx";
 

@@ -1,4 +1,3 @@
-import Link from "next/link";
 import { cx } from "@/lib/cx.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -8,6 +7,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
 import { Time } from "@/ui/time.tsx";
 
@@ -63,7 +63,6 @@ function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonl
     <li className="border-line not-last:border-b">
       <Link
         href={href}
-        prefetch={false}
         className="flex flex-wrap gap-x-3 px-3.5 py-1.5 text-12 -outline-offset-2 hover:bg-surface-2"
       >
         <Time at={at} show="ms" className="min-w-20 flex-none text-ink-3" />

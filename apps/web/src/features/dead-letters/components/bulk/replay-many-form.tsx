@@ -1,5 +1,4 @@
 import { skipToken, useMutation, useQuery } from "@tanstack/react-query";
-import Link from "next/link";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -10,6 +9,7 @@ import { useApproval } from "@/trpc/use-approval.ts";
 import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
+import { Link } from "@/ui/link.tsx";
 import { Note } from "@/ui/note.tsx";
 import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
 import {
