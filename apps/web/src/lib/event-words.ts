@@ -33,6 +33,7 @@ function afterWords(event: string): string {
 const SAGA_GUARDS: ReadonlyMap<string, string> = new Map([
   ["sagaWasSkipped", "the step was skipped"],
   ["sagaAnyFailed", "a parallel step has failed"],
+  ["sagaHasUnconfirmedItems", "the outcome of an item is unknown"],
   ["sagaHasResult", "the step has a result"],
   ["sagaHasNoWakeTime", "there is no time to wait for"],
 ]);

@@ -16,7 +16,13 @@ import type { CallControl } from "./call-control.ts";
 import { isWithdrawn, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { findService, versionOf } from "./find-service.ts";
 import { createGroupContexts } from "./group-contexts.ts";
-import { itemsOfKey, itemsToUndo, outcomeOfGroup, planGroupStart } from "./plan-group.ts";
+import {
+  itemsOfKey,
+  itemsToUndo,
+  outcomeOfGroup,
+  outputOfUndo,
+  planGroupStart,
+} from "./plan-group.ts";
 import { whenAvailable } from "./when-available.ts";
 
 export interface ItemCallDependencies {
@@ -78,16 +84,22 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
   ): Promise<EffectOutcome | undefined> => {
     const { total } = (await store().findGroupProgress(group.id)) ?? {};
     const made = itemsOfKey(await store().listItems(group, group.ref), group.idempotencyKey);
+    const { undoes } = declared;
+    const conclude = async (count: number): Promise<EffectOutcome> => {
+      const outcome = outcomeOfGroup(group, declared, count, made);
+      if (outcome.kind !== "answered" || undoes?.isOnFailure !== false) return outcome;
+      const output = outputOfUndo(group, await store().listItems(group, undoes.step));
+      return { ...outcome, output };
+    };
     if (total !== undefined) {
       contexts.delete(group.id);
-      return outcomeOfGroup(group, declared, total, made);
+      return conclude(total);
     }
-    const { undoes } = declared;
     const all = undoes
       ? itemsToUndo(group, undoes, await store().listItems(group, undoes.step))
       : (await selectItems(deps.env, group)).map((item, index) => ({ index, item }));
     const open = all.filter(({ index }) => made.get(index)?.status !== "done");
-    if (open.length === 0) return outcomeOfGroup(group, declared, all.length, made);
+    if (open.length === 0) return conclude(all.length);
     await deps.lanes.commit([
       planGroupStart(runtime, group, declared, open, all.length - open.length),
     ]);

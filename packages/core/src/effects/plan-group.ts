@@ -7,7 +7,12 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { countOfItems, type ItemRecord, itemRef } from "../ports/item-groups.ts";
 import { lateOutputOf } from "../ports/late-output.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { type EffectWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
+import {
+  type EffectCall,
+  type EffectWrite,
+  type StepCommit,
+  settleOnly,
+} from "../ports/step-commit.ts";
 
 /** Maximum failed items named in their group's error. */
 const NAMED_MAX = 10;
@@ -44,10 +49,7 @@ export function itemsToUndo(
   { step, isOnFailure }: NonNullable<ItemGroup["undoes"]>,
   records: readonly ItemRecord[],
 ): readonly PlannedItem[] {
-  // Fall back to the key of the step's last item call, because a step whose compensation was added by a migration has
-  // no recorded key.
-  const key = call.stepIdempotencyKey ?? records.at(-1)?.idempotencyKey.replace(/\/\d+$/, "");
-  const made = [...itemsOfKey(records, key ?? "").values()];
+  const made = itemsOfStep(call, records);
   const results = (call.context.results as JsonObject | undefined)?.[step];
   if (made.length === 0 && Array.isArray(results) && results.length > 0) {
     throw new ItemsFailedError(`step '${step}' has results, but no calls of items to compensate`);
@@ -61,6 +63,27 @@ export function itemsToUndo(
       result: status === "done" ? output : lateOutputOf([late ?? null]).lateOutput,
       stepIdempotencyKey: idempotencyKey,
     }));
+}
+
+/** The items of the step that a compensation's call undoes. */
+function itemsOfStep(call: EffectCall, records: readonly ItemRecord[]): readonly ItemRecord[] {
+  // Fall back to the key of the step's last item call, because a step whose compensation was added by a migration has
+  // no recorded key.
+  const key = call.stepIdempotencyKey ?? records.at(-1)?.idempotencyKey.replace(/\/\d+$/, "");
+  return [...itemsOfKey(records, key ?? "").values()];
+}
+
+/**
+ * The output of a compensation that has undone all its items: null, or the number of failed items that may have taken
+ * effect. Those were dead-lettered instead, so the saga must not report the step as compensated.
+ *
+ * @param records - the calls of the step's items
+ */
+export function outputOfUndo({ call }: EffectRecord, records: readonly ItemRecord[]): JsonValue {
+  const left = itemsOfStep(call, records).filter(
+    ({ status, isUnconfirmed }) => status === "failed" && isUnconfirmed,
+  );
+  return left.length === 0 ? null : { unconfirmedItems: left.length };
 }
 
 /**

@@ -84,6 +84,8 @@ export interface ItemRecord {
   readonly status: string;
   readonly output: JsonValue;
   readonly lastError: ErrorRecord | undefined;
+  /** Whether an attempt may have taken effect without returning a result. */
+  readonly isUnconfirmed: boolean;
   readonly late: JsonObject | undefined;
 }
 

@@ -135,6 +135,14 @@ function groupSrcOf(service: string): string {
   return `${GROUP_PREFIX}${service}`;
 }
 
+/** Whether a step's compensation is that of a `forEach`. */
+export function compensatesItems(step: {
+  readonly name: string;
+  readonly compensate: string;
+}): boolean {
+  return step.compensate === groupSrcOf(`compensate_${step.name}`);
+}
+
 /** The inverse of {@link groupSrcOf}; undefined for any other call. */
 export function serviceOfGroup(src: string): string | undefined {
   return src.startsWith(GROUP_PREFIX) ? src.slice(GROUP_PREFIX.length) : undefined;

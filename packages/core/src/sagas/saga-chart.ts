@@ -1,5 +1,6 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { type Conditions, choice, choiceState, pastSkipped } from "./conditions.ts";
+import { compensatesItems } from "./for-each.ts";
 import { requestState, undoRequestState } from "./request-chart.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
@@ -287,17 +288,20 @@ function compensationState(
     return { ...state, meta: { ...(state.meta as JsonObject), ...meta } };
   }
   const [pass, ...more] = passes;
+  const compensated = {
+    target,
+    actions: [{ type: "sagaCompensated", params: { step: step.name } }],
+    meta: announce(saga, step, "compensated"),
+  };
   return {
     ...(pass === undefined ? {} : { always: more.length === 0 ? pass : passes }),
     ...(meta === undefined ? {} : { meta }),
     invoke: {
       id: `compensate_${step.name}`,
       src: step.compensate,
-      onDone: {
-        target,
-        actions: [{ type: "sagaCompensated", params: { step: step.name } }],
-        meta: announce(saga, step, "compensated"),
-      },
+      onDone: compensatesItems(step)
+        ? [{ guard: "sagaHasUnconfirmedItems", target }, compensated]
+        : compensated,
       onError: {
         target: failed,
         actions: [{ type: "sagaFail", params: { step: step.name, reason: "compensation" } }],

@@ -2,6 +2,7 @@ import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import { type Conditions, conditionLogic, wasSkipped } from "./conditions.ts";
+import { compensatesItems } from "./for-each.ts";
 import { requestLogic } from "./request-chart.ts";
 import { retryLogic } from "./retry-logic.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
@@ -78,6 +79,9 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
             sagaAnyFailed: (args: LogicArgs, params: GroupParams) =>
               firstFailed(args, params) !== undefined,
           }
+        : {},
+      compensations.some(compensatesItems)
+        ? { sagaHasUnconfirmedItems: ({ event }: LogicArgs) => event.output?.unconfirmedItems > 0 }
         : {},
       ...parts.map(({ guards }) => guards),
     ),

@@ -370,3 +370,28 @@ describe("marksOf for a saga with a request/reply step and a skipped step", () =
     });
   });
 });
+
+it.each([
+  [undefined, { mark: "compensated", fact: { kind: "undone" } }],
+  ["sagaHasUnconfirmedItems", { mark: "visited", fact: { text: "left unknown items" } }],
+])(
+  "marks a forEach as undone only if it left no item with an unknown outcome: %s",
+  (guard, mark) => {
+    const call = async () => null;
+    const items = { items: () => [1], invoke: call, compensate: call };
+    const chart = parseChart(sagaBuilder("payroll").forEach("pay", items).build());
+    const undo = "compensating.pay";
+    const { id } = chartGraph(chart).transitions.find(
+      (one) => one.event === "done.invoke.compensate_pay" && one.guard === guard,
+    ) as { id: string };
+    const history = [
+      step(1, "steps.pay", "error.platform.pay", undo),
+      {
+        ...step(2, undo, "", "failed"),
+        transitions: [{ id, from: undo, event: "done.invoke.compensate_pay", to: ["failed"] }],
+      },
+    ];
+    const { states } = marksIn(chart, { activeStates: ["failed"], status: "done", history });
+    expect(states[undo]).toMatchObject(mark);
+  },
+);

@@ -98,13 +98,18 @@ function isPassedOver(view: InstanceView, path: string): boolean {
   return kind === "always" && ["sagaWasSkipped", "sagaAnyFailed"].includes(guard);
 }
 
+/** Whether this state compensated a `forEach`, except for items whose outcome was unknown. */
+function hasLeftItems(view: InstanceView, path: string): boolean {
+  return view.steps.lastExit.get(path)?.transition.guard === "sagaHasUnconfirmedItems";
+}
+
 /**
  * Whether a visited compensation state actually undid its step. For a request step, sending the compensating command is
  * not enough; the reply must have arrived.
  */
 function hasUndone(view: InstanceView, path: string): boolean {
   const sends = (at: string) => view.index.from(at).some(({ publishes }) => publishes?.dataFrom);
-  if (sends(path) || isPassedOver(view, path)) return false;
+  if (sends(path) || isPassedOver(view, path) || hasLeftItems(view, path)) return false;
   const children = view.index.childrenOf(path).map((child) => child.path);
   if (!children.some(sends)) return true;
   return children.some((at) => !sends(at) && view.steps.lastExit.has(at) && !isFailed(view, at));
@@ -156,6 +161,7 @@ function factOf(view: InstanceView, path: string, mark: StateName): Fact | undef
     return { kind: "text", text, tone: "red" };
   }
   if (isPassedOver(view, path)) return { kind: "text", text: "nothing to undo" };
+  if (hasLeftItems(view, path)) return { kind: "text", text: "left unknown items", tone: "amber" };
   if (mark === "compensated" && exit) return { kind: "undone", at: exit.at };
   return lastAt && { kind: "last", at: lastAt };
 }

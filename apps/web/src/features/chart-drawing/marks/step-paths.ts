@@ -75,7 +75,8 @@ export function findTransition(
   step: StepFact["transitions"][number],
 ): GraphTransition | undefined {
   const candidates = index.from(step.from).filter(({ event }) => event === step.event);
-  const exact = candidates.find(({ to }) => to.join(" ") === step.to.join(" "));
+  const sameTarget = candidates.filter(({ to }) => to.join(" ") === step.to.join(" "));
+  const exact = sameTarget.find(({ id }) => id === step.id) ?? sameTarget[0];
   if (exact || isRedirected(step)) return exact;
   return (
     candidates.find(({ to }) =>

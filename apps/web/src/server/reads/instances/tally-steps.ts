@@ -12,6 +12,8 @@ export interface Tally {
   }[];
   /** The transitions taken, ordered by when each was last taken. */
   readonly taken: readonly {
+    /** Distinguishes guarded transitions that have the same event and targets. */
+    readonly id?: string;
     readonly from: string;
     readonly event: string;
     readonly to: readonly string[];
@@ -48,21 +50,22 @@ export async function tallySteps(
       GROUP BY path
     ), taken AS (
       SELECT one->>'from' AS source, one->>'event' AS event, (one->'to')::text AS targets,
-        max(revision) AS revision, max(at) AS at
+        one->>'id' AS id, max(revision) AS revision, max(at) AS at
       FROM step, json_array_elements(transitions) AS one
-      GROUP BY 1, 2, 3
+      GROUP BY 1, 2, 3, 4
     )
     SELECT
       (SELECT coalesce(json_agg(json_build_array(path, count, extract(epoch FROM at) * 1000)), '[]')
         FROM visit) AS visits,
       (SELECT coalesce(json_agg(
-          json_build_array(source, event, targets::json, extract(epoch FROM at) * 1000)
+          json_build_array(source, event, targets::json, extract(epoch FROM at) * 1000, id)
           ORDER BY revision), '[]')
         FROM taken) AS taken,
       (SELECT min(revision) FROM step) AS "from"`;
   return {
     visits: (row?.visits ?? []).map(([path, count, ms]) => ({ path, count, lastAt: new Date(ms) })),
-    taken: (row?.taken ?? []).map(([from, event, to, ms]) => ({
+    taken: (row?.taken ?? []).map(([from, event, to, ms, id]) => ({
+      id: id ?? undefined,
       from,
       event,
       to,
@@ -78,4 +81,5 @@ type JsonTaken = readonly (readonly [
   event: string,
   to: readonly string[],
   lastMs: number,
+  id: string | null,
 ])[];

@@ -22,18 +22,21 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
         .filter((row) => row.kind === "invoke" && row.ref.startsWith(`${ref}[`))
         .filter(({ status }) => status !== "waiting")
         .sort((first, second) => first.id - second.id)
-        .map(({ revision, idempotencyKey, call, status, output = "null", errors, late }) => {
-          const { input, forEach } = JSON.parse(call) as Required<EffectCall>;
-          return {
-            revision,
-            idempotencyKey,
-            index: forEach.index,
-            item: input,
-            status,
-            output: JSON.parse(output),
-            lastError: errors.at(-1),
-            late,
-          };
-        }),
+        .map(
+          ({ revision, idempotencyKey, call, status, output = "null", errors, deaths, late }) => {
+            const { input, forEach } = JSON.parse(call) as Required<EffectCall>;
+            return {
+              revision,
+              idempotencyKey,
+              index: forEach.index,
+              item: input,
+              status,
+              output: JSON.parse(output),
+              lastError: errors.at(-1),
+              isUnconfirmed: deaths > 0 || errors.some(({ outcomeUnknown }) => outcomeUnknown),
+              late,
+            };
+          },
+        ),
   };
 }

@@ -9,7 +9,7 @@ const FIND_PROGRESS = "SELECT status, items FROM sagascope.effect WHERE id = $1"
 const FIND_CALL = "SELECT call FROM sagascope.effect WHERE id = $1";
 
 const LIST_ITEMS = `
-  SELECT revision, idempotency_key, call, status, output, errors, late FROM sagascope.effect
+  SELECT revision, idempotency_key, call, status, output, errors, deaths, late FROM sagascope.effect
   WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND starts_with(ref, $3 || '[') AND status <> 'waiting'
   ORDER BY id`;
 
@@ -20,6 +20,7 @@ interface ItemRow {
   readonly status: string;
   readonly output: JsonValue;
   readonly errors: readonly ErrorRecord[];
+  readonly deaths: number;
   readonly late: JsonObject | null;
 }
 
@@ -43,16 +44,19 @@ export function postgresItemStore(sql: Sql): ItemStore {
 
     async listItems({ machineId, subject }, ref) {
       const rows = await sql.query<ItemRow>("list items", LIST_ITEMS, [machineId, subject, ref]);
-      return rows.map(({ revision, idempotency_key, call, status, output, errors, late }) => ({
-        revision,
-        idempotencyKey: idempotency_key,
-        index: call.forEach.index,
-        item: call.input,
-        status,
-        output,
-        lastError: errors.at(-1),
-        late: late ?? undefined,
-      }));
+      return rows.map(
+        ({ revision, idempotency_key, call, status, output, errors, deaths, late }) => ({
+          revision,
+          idempotencyKey: idempotency_key,
+          index: call.forEach.index,
+          item: call.input,
+          status,
+          output,
+          lastError: errors.at(-1),
+          isUnconfirmed: deaths > 0 || errors.some(({ outcomeUnknown }) => outcomeUnknown),
+          late: late ?? undefined,
+        }),
+      );
     },
   };
 }
