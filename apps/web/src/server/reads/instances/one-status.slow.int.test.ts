@@ -1,5 +1,5 @@
 import { sagaBuilder } from "@sagascope/core";
-import { listSchedules } from "@sagascope/core/internal";
+import { listSchedules, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
 import { fromPgPool } from "@sagascope/core/postgres";
 import type { Prisma } from "@sagascope/database";
@@ -95,6 +95,7 @@ const COMPENSATED = ended("done", "compensated", "failed");
 const CANCELLED = ended("cancelled", "cancelled", "failed");
 const UNKNOWN = { reason: "unknown_outcome", source: "effect" };
 const LATER = { dueAt: inMinutes(60) };
+const AWAITS_ITEMS = { ref: "pay", dueAt: new Date(PAUSED_DUE_AT) };
 const LATE = { dueAt: inMinutes(-1) };
 
 /** Instance situations and their expected display status, keyed by subject. */
@@ -114,6 +115,18 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   },
   "no-event-moves-it": { is: "stuck", row: PARKED },
   "call-was-dead-lettered": { is: "stuck", has: [call({ status: "dead" })] },
+  "item-was-dead-lettered": {
+    is: "stuck",
+    has: [call(AWAITS_ITEMS), call({ ref: "pay[0]", status: "dead" })],
+  },
+  "item-awaits-a-retry": {
+    is: "active",
+    has: [
+      call(AWAITS_ITEMS),
+      call({ ref: "pay[0]", status: "dead" }),
+      call({ ref: "pay[1]", ...LATER }),
+    ],
+  },
   "event-was-dead-lettered": { is: "stuck", has: [letter({ revision: 1 })] },
   "stuck-beyond-its-budget": { is: "stuck", row: { ...PARKED, startedAt: inMinutes(-120) } },
   "compensation-is-paused": {

@@ -1,5 +1,6 @@
 import { LATE_MS } from "../../../alerts/raised-within.ts";
 import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import { PAUSED_DUE_AT } from "../../../ports/call-limits.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 
 const OWN = (row: string): string =>
@@ -14,9 +15,12 @@ const IS_HELD = `
   i.chart_id IN (SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL)
   AND ${heldBecause("i")} IS NOT NULL`;
 
-/** A condition on a row `i` of `sagascope.instance`: it has neither a pending service call nor a timer. */
+/**
+ * A condition on a row `i` of `sagascope.instance`: it has neither a pending service call nor a timer. A `forEach` that
+ * waits for its items does not count, because they may all be dead-lettered.
+ */
 export const HAS_NO_PENDING_WORK = `
-  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending')
+  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending' AND e.due_at < '${PAUSED_DUE_AT}')
   AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})`;
 
 /**
