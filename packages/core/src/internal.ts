@@ -256,7 +256,10 @@ export { findSavedPreview, savePreview } from "./stores/postgres/preview/saved-p
 export { requireVersion } from "./stores/postgres/projects/find-chart.ts";
 export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.ts";
 export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
-export { listVersionsInUse } from "./stores/postgres/projects/list-versions-in-use.ts";
+export {
+  listVersionsInUse,
+  listVersionsToCompensate,
+} from "./stores/postgres/projects/list-versions-in-use.ts";
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
 export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";

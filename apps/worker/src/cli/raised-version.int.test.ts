@@ -1,13 +1,15 @@
 import { fileURLToPath } from "node:url";
-import { createClient } from "@sagascope/core";
+import { createClient, type NoResultError } from "@sagascope/core";
 import { listVersionsInUse } from "@sagascope/core/internal";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import raised, { projectAt } from "./testing/raised-project.ts";
+import { projectWith } from "./testing/renamed-step-project.ts";
 import { runHere } from "./testing/run-here.ts";
 
 const FILE = fileURLToPath(new URL("testing/raised-project.ts", import.meta.url));
+const RENAMED = fileURLToPath(new URL("testing/renamed-step-project.ts", import.meta.url));
 
 it("after a chart version bump, project check fails for running instances of the old version, and a migrated instance's timer fires with the new delay", async () => {
   const database = await createTestDatabase();
@@ -50,4 +52,30 @@ it("after a chart version bump, project check fails for running instances of the
       /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*1 running instance would run code/,
     ),
   });
+});
+
+it("project check fails if the new code could not finish an ended saga's compensation, until its dead letter is closed", async () => {
+  const database = await createTestDatabase();
+  const engine = await startTestEngine(database, projectWith("charge", "1"));
+  const client = createClient({ databaseUrl: database.url });
+  onTestFinished(async () => {
+    await Promise.all([engine.stop(), client.close()]);
+    await database.drop();
+  });
+  const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
+  await client.start("order", "o-1");
+  const { deadLetterId = "" } = (await client
+    .result("order", "o-1")
+    .catch((error) => error)) as NoResultError;
+
+  expect(await cli("project", "check", "--project", RENAMED)).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(
+      /no running instances\n\n.*\norder +1 +\d+ +1 +cannot be compensated/,
+    ),
+    stderr: expect.stringMatching(/^o-1: .*\n.*could not finish compensating 1 ended saga/),
+  });
+
+  await cli("dlq", "resolve", deadLetterId, "--no-dry-run", "--yes", "--reason", "refunded");
+  expect(await cli("project", "check", "--project", RENAMED)).toMatchObject({ code: 0 });
 });

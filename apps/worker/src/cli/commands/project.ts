@@ -10,7 +10,7 @@ import { tableText } from "../table-text.ts";
 
 export const projectCheck = defineCommand({
   summary:
-    "Before a deploy, count the running instances that this code could not continue or may not be meant for, by chart version, and name removed sources that have open dead letters.",
+    "Before a deploy, count the running instances that this code could not continue or may not be meant for, and the ended sagas that it could not finish compensating. Also name removed sources that have open dead letters.",
   usage: "[--project FILE] [--history AGE [--save]] [--dead-letters]",
   options: { project: PROJECT_FILE, ...PREVIEW_OPTIONS },
   run: async (invocation) => {
@@ -21,6 +21,7 @@ export const projectCheck = defineCommand({
       checkDeploy,
       listOpenImports,
       listVersionsInUse,
+      listVersionsToCompensate,
       projectWarningsOf,
       undeclaredSourcesOf,
       withSampledInstances,
@@ -29,8 +30,9 @@ export const projectCheck = defineCommand({
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const { inUse, imports, preview } = await withDatabase(invocation, async (sql) => ({
+    const { inUse, ended, imports, preview } = await withDatabase(invocation, async (sql) => ({
       inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
+      ended: await listVersionsToCompensate(sql, project.name),
       imports: await listOpenImports(sql, project.name),
       preview: request && (await previewDeploy(invocation, sql, project, request)),
     }));
@@ -39,6 +41,7 @@ export const projectCheck = defineCommand({
       output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const versions = checkDeploy(project, inUse);
+    const uncompensated = checkDeploy(project, ended);
     const countWith = (objection: "problem" | "risk") =>
       versions.reduce((sum, one) => sum + (one[objection] === undefined ? 0 : one.instances), 0);
     const count = countWith("problem");
@@ -49,16 +52,35 @@ export const projectCheck = defineCommand({
         held: count,
         ...(atRisk > 0 && { atRisk }),
         versions,
+        ...(uncompensated.length > 0 && { uncompensated }),
         ...(sources.length > 0 && { undeclaredSources: sources }),
         ...preview?.json,
       },
-      [verdictsText(project.name, versions), ...(preview ? [preview.text] : [])].join("\n\n"),
+      [
+        verdictsText(project.name, versions),
+        ...(uncompensated.length > 0 ? [uncompensatedText(uncompensated)] : []),
+        ...(preview ? [preview.text] : []),
+      ].join("\n\n"),
     );
-    for (const { problem, risk = problem, warning, unchecked, instances, examples } of versions) {
-      const subjects = `${examples.join(", ")}${instances > examples.length ? ", …" : ""}`;
+    for (const verdict of versions) {
+      const { problem, risk = problem, warning, unchecked } = verdict;
+      const subjects = subjectsOf(verdict);
       for (const text of [warning, unchecked])
         if (text !== undefined) output.note(`sagascope: warning: ${subjects}: ${text}`);
       if (risk !== undefined) output.note(`${subjects}: ${risk}`);
+    }
+    for (const verdict of uncompensated) {
+      const { problem, risk } = verdict;
+      if (problem !== undefined) output.note(`${subjectsOf(verdict)}: ${problem}`);
+      if (risk !== undefined) output.note(`sagascope: warning: ${subjectsOf(verdict)}: ${risk}`);
+    }
+    const stranded = uncompensated
+      .filter(({ problem }) => problem !== undefined)
+      .reduce((sum, { instances }) => sum + instances, 0);
+    if (count === 0 && stranded > 0) {
+      throw new CommandFailedError(
+        `this code could not finish compensating ${plural(stranded, "ended saga")}: handle the dead letters first, or list the old definition under 'previous'`,
+      );
     }
     if (count === 0 && atRisk > 0) {
       throw new CommandFailedError(
@@ -76,6 +98,21 @@ export const projectCheck = defineCommand({
     );
   },
 });
+
+function subjectsOf({ examples, instances }: VersionVerdict): string {
+  return `${examples.join(", ")}${instances > examples.length ? ", …" : ""}`;
+}
+
+function uncompensatedText(versions: readonly VersionVerdict[]): string {
+  return tableText(
+    ["MACHINE", "VERSION", "CHART", "ENDED, NOT COMPENSATED", "AFTER THE DEPLOY"],
+    versions.map(({ machineId, version, chartId, instances, problem, risk }) => [
+      ...[machineId, version, String(chartId), String(instances)],
+      problem ? "cannot be compensated" : risk ? "see the warning" : "can be compensated",
+    ]),
+    "",
+  );
+}
 
 function outcomeOf({ problem, risk, unchecked, warning }: Partial<VersionVerdict>): string {
   if (problem !== undefined) return "held";

@@ -4,17 +4,23 @@ import { CHART_COLUMNS, toChartRecord } from "./find-chart.ts";
 
 const EXAMPLES_MAX = 5;
 
-const LIST = `
-  WITH unfinished AS (
-    SELECT chart_id, subject FROM sagascope.instance WHERE project = $1 AND status = 'active'
-    UNION
-    SELECT i.chart_id, i.subject FROM sagascope.effect e JOIN sagascope.instance i USING (machine_id, subject)
-    WHERE e.project = $1 AND e.status = 'pending' AND i.status <> 'active'
-  )
+const UNFINISHED = `
+  SELECT chart_id, subject FROM sagascope.instance WHERE project = $1 AND status = 'active'
+  UNION
+  SELECT i.chart_id, i.subject FROM sagascope.effect e JOIN sagascope.instance i USING (machine_id, subject)
+  WHERE e.project = $1 AND e.status = 'pending' AND i.status <> 'active'`;
+
+const UNCOMPENSATED = `
+  SELECT DISTINCT i.chart_id, i.subject FROM sagascope.dead_letter l JOIN sagascope.instance i USING (machine_id, subject)
+  WHERE l.project = $1 AND l.resolved_at IS NULL AND i.status <> 'active'
+    AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND i.states = '{compensationFailed}'))`;
+
+/** @param instances - a query for the `chart_id` and `subject` of instances */
+const versionsOf = (instances: string): string => `
   SELECT ${CHART_COLUMNS}, u.instances, u.examples
   FROM (
     SELECT chart_id, count(*)::int AS instances, (array_agg(subject ORDER BY subject))[1:${EXAMPLES_MAX}] AS examples
-    FROM unfinished GROUP BY chart_id) u
+    FROM (${instances}) i GROUP BY chart_id) u
   JOIN sagascope.machine_version v ON v.id = u.chart_id
   ORDER BY v.machine_id, v.id`;
 
@@ -23,6 +29,18 @@ export async function listVersionsInUse(
   sql: Sql,
   project: string,
 ): Promise<readonly VersionInUse[]> {
-  const rows = await sql.query<VersionInUse>("list versions in use", LIST, [project]);
+  const rows = await sql.query<VersionInUse>("list versions in use", versionsOf(UNFINISHED), [
+    project,
+  ]);
+  return rows.map(toChartRecord);
+}
+
+/** The project's chart versions whose code is still needed to finish compensating sagas that have ended. */
+export async function listVersionsToCompensate(
+  sql: Sql,
+  project: string,
+): Promise<readonly VersionInUse[]> {
+  const text = versionsOf(UNCOMPENSATED);
+  const rows = await sql.query<VersionInUse>("list versions to compensate", text, [project]);
   return rows.map(toChartRecord);
 }
