@@ -1,9 +1,11 @@
 import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import type { Assign, Assigner } from "../charts/witness.ts";
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { eventsOf } from "../dispatcher/planning/build-step-commit.ts";
+import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { type RequestId, undoAttributes } from "../dispatcher/planning/request-id.ts";
-import type { RequestLetterKey } from "../dispatcher/planning/request-letter.ts";
+import { type RequestLetterKey, requestLetter } from "../dispatcher/planning/request-letter.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -85,7 +87,27 @@ export async function planRequestReplay(
   ];
   const events = eventsOf(env, runtime, key.subject, undefined, [outgoing], cause);
   const audit = [auditEntry(command, letter, report.outcome, attributes)];
-  return { report, commit: settleOnly(key, settlements, { events, audit }) };
+  const awaitsReply = letter.resolvedAt !== undefined && request.success !== undefined;
+  const deadLetters = awaitsReply ? [reopened(env, undoing, id, letter)] : [];
+  return { report, commit: settleOnly(key, settlements, { events, audit, deadLetters }) };
+}
+
+/** Reopen a resolved dead letter for a forced replay, so that the compensation's reply, or its absence, is recorded. */
+function reopened(
+  env: OperationDependencies["env"],
+  { runtime, instance, request }: CompensatingCommand,
+  key: RequestLetterKey,
+  { eventType, envelopeId }: LetterRecord,
+): NewDeadLetter {
+  const { step, service, command } = request;
+  const message = `step '${step}' may have taken effect, and ${service} has not confirmed '${command}'`;
+  const error = { name: "UnknownOutcome", message };
+  return requestLetter(env, runtime, key, {
+    ...positionOf(instance),
+    eventType,
+    envelopeId,
+    error,
+  });
 }
 
 /**

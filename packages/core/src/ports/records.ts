@@ -220,10 +220,19 @@ export interface PastCall
   readonly isResolved: boolean;
 }
 
+/** The dead letter of a request step's unknown outcome. A request has no call that could record its compensation. */
+export interface PastRequestLetter {
+  readonly workKey: string;
+  /** Null while the dead letter is open. */
+  readonly resolution: string | null;
+}
+
 /** The parts of a saga's history that its snapshot does not contain. */
 export interface SagaPast {
   /** All of the saga's calls, oldest first. */
   readonly calls: readonly PastCall[];
+  /** Oldest first. */
+  readonly requestLetters?: readonly PastRequestLetter[];
   /** Whether the stored events include a cancellation for this subject, to any machine. */
   readonly isCancelRequested: boolean;
 }

@@ -355,6 +355,22 @@ describe("the diagnosis of a saga", () => {
     ]);
   });
 
+  it("mentions the cancellation if a compensation failed or an outcome is unknown", () => {
+    const failure = {
+      ...{ compensated: [], irreversible: [], unknown: [], resolved: [], repeatable: [] },
+      outstanding: ["charge"],
+      isCancelled: true,
+      failedCompensation: { step: "charge", error: "503" },
+    };
+    expect(saga("compensationFailed", { status: "done", failure })?.summary).toBe(
+      "payment was cancelled, and the compensation of charge failed (503). Not compensated: charge.",
+    );
+    const letter = { ...LETTER, reason: "unknown_outcome", effectId: undefined };
+    expect(saga("failed", CANCELLED, [letter])?.summary).toMatch(
+      /^payment was cancelled with compensation, but capturePayment may have taken effect/,
+    );
+  });
+
   it("reports that a cancellation is waiting for a running call", () => {
     const calls = [{ ...DEAD, isDead: false, error: undefined }];
     expect(saga("steps.charge", { calls, isCancelling: true })?.summary).toContain(

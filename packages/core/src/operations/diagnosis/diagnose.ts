@@ -116,7 +116,8 @@ function withoutCause(facts: SubjectFacts, instance: InstanceFacts): DiagnosedCa
   if (unknown === undefined)
     return { ...at, status: "finished", text: `${machineId} ${endText(instance)}.` };
   const { clause, ...cause } = letterCause(unknown);
-  return { ...at, ...cause, text: `${machineId} ended in ${where}, but ${clause}.` };
+  const ended = status === "cancelled" ? endText(instance) : `ended in ${where}`;
+  return { ...at, ...cause, text: `${machineId} ${ended}, but ${clause}.` };
 }
 
 function endText(instance: InstanceFacts): string {

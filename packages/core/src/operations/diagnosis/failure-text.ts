@@ -1,8 +1,10 @@
 import type { FailureFacts } from "./subject-facts.ts";
 
 /** How a saga failed, as a clause to follow its name: `failed at step charge (card answered 503)`. */
-export function failureClause({ step, error, failedCompensation }: FailureFacts): string {
-  const failed = step === undefined ? "failed" : `failed at step ${step} (${error})`;
+export function failureClause(failure: FailureFacts): string {
+  const { step, error, isCancelled, failedCompensation } = failure;
+  const withoutStep = isCancelled ? "was cancelled" : "failed";
+  const failed = step === undefined ? withoutStep : `failed at step ${step} (${error})`;
   if (failedCompensation === undefined) return failed;
   return `${failed}, and the compensation of ${failedCompensation.step} failed (${failedCompensation.error})`;
 }

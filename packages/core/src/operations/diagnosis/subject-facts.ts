@@ -44,11 +44,13 @@ export interface InstanceFacts extends Position {
   readonly failure?: FailureFacts | undefined;
 }
 
-/** Why a saga failed, and what it undid. Errors are masked and include their causes. */
-export interface FailureFacts extends FailureReview {
+/** Why a saga failed, and what it undid. Errors are masked and include their causes. Steps may name items: `pay[0, 2]`. */
+export interface FailureFacts extends Omit<FailureReview, "items"> {
   /** The step that failed. Absent if a compensation failed after a cancellation, or if the history has expired. */
   readonly step?: string;
   readonly error?: string;
+  /** Whether the compensation that failed was part of a cancellation. */
+  readonly isCancelled?: boolean;
   readonly failedCompensation?: { readonly step: string; readonly error: string };
   /** The steps that have no compensation. An operator can allow a restart to repeat them. */
   readonly repeatable: readonly string[];

@@ -34,7 +34,7 @@ export function restartFindings(
   const notFailed = whyNotFailed(instance);
   if (notFailed !== undefined) return [refuse("Saga", notFailed)];
   if (past === undefined) return [refuse("Store", "this store cannot list a saga's earlier calls")];
-  const review = reviewFailure(chart, instance.snapshot, past.calls);
+  const review = reviewFailure(chart, instance.snapshot, past.calls, past.requestLetters);
   if (review === undefined) return [refuse("Saga", "only a saga can be restarted")];
   const bare = stepsWithoutCompensation(chart);
   const repeat = (action.repeat ?? []).filter((step) => bare.includes(step));

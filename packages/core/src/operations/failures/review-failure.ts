@@ -2,19 +2,21 @@ import type { Chart } from "../../charts/chart.ts";
 import { requestsOf } from "../../charts/saga-requests.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
+import { requestOfLetter } from "../../dispatcher/planning/request-letter.ts";
 import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
-import type { PastCall } from "../../ports/records.ts";
+import type { PastCall, PastRequestLetter } from "../../ports/records.ts";
 import { outlineOfChart, type SagaOutline } from "../../sagas/saga-outline.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
+import { type ReviewedItems, reviewItems, withoutUnstartedItems } from "./review-items.ts";
 
 /** The error that ended a saga, with the `cause` chain of the call that threw it. Not masked. */
 export interface StepFailure extends SagaFailure, Pick<ErrorRecord, "causes"> {}
 
 /** The external effects that a failed saga left behind, as step names. */
 export interface FailureReview {
-  /** The compensated steps, in the order in which they were compensated. */
+  /** The compensated steps, in the order of their compensations. A `forEach` is listed if any item was compensated. */
   readonly compensated: readonly string[];
   /** Steps that took effect and have no compensation. */
   readonly irreversible: readonly string[];
@@ -24,6 +26,8 @@ export interface FailureReview {
   readonly unknown: readonly string[];
   /** Steps that may have taken effect, and whose dead letter an operator resolved without running the compensation. */
   readonly resolved: readonly string[];
+  /** The refs of the calls behind these steps, such as `pay[2]`. */
+  readonly items: ReviewedItems;
 }
 
 /** The failure recorded in a saga's snapshot; undefined if there is none, or if the snapshot is not a saga's. */
@@ -42,15 +46,22 @@ export function failureIn(
   return thrown?.message === failure.message ? { ...failure, causes: thrown.causes } : failure;
 }
 
+/** Whether a saga's snapshot records that it accepted a cancellation. */
+export function hasCancellation(snapshot: unknown): boolean {
+  return isJsonObject(contextOf(snapshot).cancellation);
+}
+
 /**
  * Compare the steps that a finished saga executed with those that it compensated.
  *
  * @param calls - all of the instance's calls, oldest first
+ * @param requestLetters - oldest first
  */
 export function reviewFailure(
   chart: Chart,
   snapshot: unknown,
   calls: readonly PastCall[],
+  requestLetters: readonly PastRequestLetter[] = [],
 ): FailureReview | undefined {
   const saga = outlineOfChart(chart);
   const failure = failureIn(snapshot);
@@ -69,21 +80,62 @@ export function reviewFailure(
   const isOld = isJsonObject(snapshot) && snapshot.stepCalls === undefined;
   const doubtful = (call: PastCall) =>
     mayHaveTakenEffect(call) || (isOld && call.errors.some(looksUndecided));
-  const unsettled = unsettledCalls(saga, calls, [...completed, ...compensated], doubtful);
+  const accounted = [...completed, ...compensated];
+  const unsettled = unsettledCalls(saga, withoutUnstartedItems(calls), accounted, doubtful);
   const resolvedKeys = new Set(
     calls.filter((call) => call.isResolved).map((call) => call.idempotencyKey),
   );
-  const stepsOf = (isResolved: boolean) =>
+  const refsOf = (isResolved: boolean) =>
     unsettled
       .filter(({ idempotencyKey }) => resolvedKeys.has(idempotencyKey) === isResolved)
-      .map(({ ref }) => groupRefOf(ref));
-  const byReplay = compensatedByReplay(calls).filter((step) => !completed.includes(step));
+      .map(({ ref }) => ref);
+  const requests = reviewRequests(requestLetters);
+  const unknown = [...refsOf(false), ...(isUnanswered ? [failure.step] : []), ...requests.unknown];
+  const resolved = [...refsOf(true), ...requests.resolved];
+  const items = reviewItems(calls);
+  const notUndone = [...items.withoutSuccess, ...requests.unknown, ...requests.resolved];
+  const order = saga.compensations.map(({ step }) => step);
+  const bySaga = stepsOf([
+    ...compensated.filter((step) => !notUndone.includes(step)),
+    ...items.undone,
+  ]).toSorted((one, other) => order.indexOf(one) - order.indexOf(other));
+  const byReplay = [...compensatedByReplay(calls), ...requests.compensated].filter(
+    (step) => hasCompensation(step) && !completed.includes(step),
+  );
+  const isSettled = (step: string) => !unknown.includes(step) && !resolved.includes(step);
   return {
-    compensated: [...new Set([...compensated, ...byReplay])],
+    compensated: stepsOf([...bySaga, ...byReplay.filter(isSettled)]),
     irreversible: bare.filter(tookEffect),
-    outstanding: completed.filter((step) => hasCompensation(step) && !compensated.includes(step)),
-    unknown: [...new Set([...stepsOf(false), ...(isUnanswered ? [failure.step] : [])])],
-    resolved: [...new Set(stepsOf(true))],
+    outstanding: stepsOf([...completed, ...items.kept]).filter(
+      (step) => hasCompensation(step) && !compensated.includes(step),
+    ),
+    unknown: stepsOf(unknown),
+    resolved: stepsOf(resolved),
+    items: { compensated: items.undone, outstanding: items.kept, unknown, resolved },
+  };
+}
+
+/** The distinct steps of these calls. */
+function stepsOf(refs: readonly string[]): readonly string[] {
+  return [...new Set(refs.map(groupRefOf))];
+}
+
+/** The request steps with an unknown outcome, by what became of each request's latest dead letter. */
+function reviewRequests(
+  letters: readonly PastRequestLetter[],
+): Pick<FailureReview, "compensated" | "unknown" | "resolved"> {
+  const latest = new Map(
+    letters.flatMap((letter) => {
+      const request = requestOfLetter(letter);
+      return request === undefined ? [] : [[request.ofStep, { ...letter, ...request }] as const];
+    }),
+  );
+  const stepsWith = (wanted: string | null): readonly string[] =>
+    [...latest.values()].filter(({ resolution }) => resolution === wanted).map(({ step }) => step);
+  return {
+    compensated: stepsWith("compensated"),
+    unknown: stepsWith(null),
+    resolved: stepsWith("resolved"),
   };
 }
 

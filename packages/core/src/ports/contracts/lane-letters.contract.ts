@@ -73,6 +73,18 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(await letters()).toMatchObject([{ occurrences: 3 }]);
     });
 
+    it("keep their first resolution, unless a forced replay compensates one that an operator resolved", async () => {
+      await write(letterOf("l-1"));
+      const resolutions: unknown[] = [];
+      for (const resolution of ["resolved", "replayed", "compensated", "resolved"]) {
+        await bench().stores.lanes.commit([
+          commitOf("o-1", [{ kind: "letter-resolved", letterId: "l-1", resolution }]),
+        ]);
+        resolutions.push((await letters())[0]?.resolution);
+      }
+      expect(resolutions).toEqual(["resolved", "resolved", "compensated", "compensated"]);
+    });
+
     it("are purged after their retention period with an audit entry, but open ones only if that is configured", async () => {
       const { stores, under } = bench();
       await write(letterOf("l-1"), letterOf("l-2"), letterOf("l-3", { project: "another" }));

@@ -129,6 +129,11 @@ export function resolveLetter(
     ({ id, occurrences }) =>
       id === resolved.letterId && occurrences === (resolved.occurrences ?? occurrences),
   );
+  if (resolved.resolution !== "compensated") return;
+  // A forced replay has run the compensation of a dead letter that an operator had resolved without it.
+  const row = db.letters.rows().find(({ id }) => id === resolved.letterId);
+  if (row?.resolution === "resolved")
+    db.letters.put(letterKey(row), { ...row, resolution: "compensated" });
 }
 
 /** Resolve the dead letter of a service call that succeeded on retry, or that an operator cancelled. */

@@ -109,5 +109,11 @@ export function findPast(db: MemoryDatabase, { machineId, subject }: InstanceKey
   const isCancelRequested = db.events
     .rows()
     .some((row) => row.subject === subject && defaultEventName(row.type) === CANCEL_EVENT);
-  return { calls, isCancelRequested };
+  const requestLetters = db.letters
+    .rows()
+    .filter((row) => row.consumer === machineId && row.subject === subject)
+    .filter(({ reason, workKey }) => reason === "unknown_outcome" && workKey.startsWith("effect:"))
+    .sort((first, second) => first.lastSeenAtMs - second.lastSeenAtMs)
+    .map(({ workKey, resolution }) => ({ workKey, resolution: resolution ?? null }));
+  return { calls, requestLetters, isCancelRequested };
 }

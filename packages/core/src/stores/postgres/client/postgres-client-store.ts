@@ -47,9 +47,10 @@ const FIND_PENDING = `
   SELECT (SELECT count(*)::int FROM sagascope.delivery WHERE hashtext(subject) = hashtext($2) AND sink = $1 AND subject = $2) AS events,
          (SELECT coalesce(json_agg(c), '[]') FROM (
             SELECT src, errors -> -1 ->> 'message' AS error, CASE WHEN items ? 'total' THEN items END AS items,
-                   queue NOT IN ('', '${WITHDRAWN_QUEUE}') AND greatest(due_at, leased_until) <= clock_timestamp() AS "waitsForLimit"
-            FROM sagascope.effect WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND status = 'pending'
-            GROUP BY 1, 2, 3, 4 ORDER BY min(id) LIMIT 5) c) AS calls,
+                   queue NOT IN ('', '${WITHDRAWN_QUEUE}') AND greatest(due_at, leased_until) <= clock_timestamp() AS "waitsForLimit",
+                   status = 'dead' AS "isDead"
+            FROM sagascope.effect WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND status IN ('pending', 'dead')
+            GROUP BY 1, 2, 3, 4, 5 ORDER BY min(id) LIMIT 5) c) AS calls,
          ARRAY (SELECT label FROM sagascope.timer WHERE machine_id = $1 AND subject = $2 AND due_at < '${PAUSED_DUE_AT}'
                 ORDER BY due_at LIMIT 5) AS timers,
          (SELECT ${LETTER} FROM sagascope.dead_letter l WHERE l.machine_id = $1 AND l.subject = $2 AND l.resolved_at IS NULL

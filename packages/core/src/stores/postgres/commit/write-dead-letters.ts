@@ -74,6 +74,8 @@ const WRITE_LETTER = `
   SELECT id, occurrences, $6, $19::int, errors FROM letter`;
 
 const CLOSES = "l.resolved_at IS NULL AND s.occurrences IN (0, l.occurrences)";
+/** A forced replay has run the compensation of a dead letter that an operator had resolved without it. */
+const IS_COMPENSATED = "l.resolution = 'resolved' AND s.resolution = 'compensated'";
 const IS_SENT = "l.source = 'external' AND s.resolution IN ('replayed', 'covered')";
 const IS_PUT_BACK = "s.resolution = 'put back'";
 const onSend = (column: string, value: string): string =>
@@ -87,13 +89,13 @@ const onSend = (column: string, value: string): string =>
 const RESOLVE_LETTERS = `
   UPDATE sagascope.dead_letter l
   SET resolved_at = CASE WHEN ${CLOSES} THEN clock_timestamp() ELSE l.resolved_at END,
-      resolution = CASE WHEN ${CLOSES} THEN s.resolution ELSE l.resolution END,
+      resolution = CASE WHEN ${CLOSES} OR ${IS_COMPENSATED} THEN s.resolution ELSE l.resolution END,
       ${onSend("sent_at", "clock_timestamp()")},
       ${onSend("sent_occurrence", "coalesce(nullif(s.occurrences, 0), l.occurrences)")},
       ${onSend("sent_command_id", "s.command_id")},
       ${onSend("sent_job_id", "(SELECT c.parameters ->> 'jobId' FROM sagascope.operator_command c WHERE c.id = s.command_id)")}
   FROM unnest($1::text[], $2::text[], $3::int[], $4::text[]) AS s (id, resolution, occurrences, command_id)
-  WHERE l.id = s.id AND (${CLOSES} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
+  WHERE l.id = s.id AND (${CLOSES} OR ${IS_COMPENSATED} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
 
 const RESOLVE_LETTERS_OF_EFFECTS = `
   UPDATE sagascope.dead_letter l SET resolved_at = clock_timestamp(), resolution = s.resolution

@@ -2,7 +2,7 @@ import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { PastCall, SagaPast } from "../../../ports/records.ts";
+import type { PastCall, PastRequestLetter, SagaPast } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
 /** A row of {@link pastCallsSql}. */
@@ -27,6 +27,13 @@ export const pastCallsSql = (machineId: string, subject: string): string => `
     AND (e.kind = 'invoke' OR starts_with(e.ref, 'compensate_'))
   ORDER BY e.revision, e.id`;
 
+/** A query for the {@link PastRequestLetter}s of the instance whose key is these two SQL expressions. */
+export const pastRequestLettersSql = (machineId: string, subject: string): string => `
+  SELECT l.work_key AS "workKey", CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
+  FROM sagascope.dead_letter l
+  WHERE l.subject = ${subject} AND l.consumer = ${machineId} AND l.reason = 'unknown_outcome' AND starts_with(l.work_key, 'effect:')
+  ORDER BY l.last_seen_at, l.id`;
+
 /**
  * Finds a cancellation event. A compensating or failed saga ignores a cancellation, so the event is the only record of
  * it.
@@ -41,9 +48,17 @@ export function toPastCall({ late, call, ...row }: PastCallRow): PastCall {
 
 /** See {@link SagaPast}. */
 export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): Promise<SagaPast> {
-  const [calls, cancellations] = await Promise.all([
+  const [calls, requestLetters, cancellations] = await Promise.all([
     sql.query<PastCallRow>("list past calls", pastCallsSql("$1", "$2"), [machineId, subject]),
+    sql.query<PastRequestLetter>("list past requests", pastRequestLettersSql("$1", "$2"), [
+      machineId,
+      subject,
+    ]),
     sql.query("find a cancellation", FIND_CANCELLATION, [subject]),
   ]);
-  return { calls: calls.map(toPastCall), isCancelRequested: cancellations.length > 0 };
+  return {
+    calls: calls.map(toPastCall),
+    requestLetters,
+    isCancelRequested: cancellations.length > 0,
+  };
 }

@@ -4,10 +4,13 @@ import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import type { FailureFacts, Position } from "../../../operations/diagnosis/subject-facts.ts";
 import {
   failureIn,
+  hasCancellation,
   reviewFailure,
   type StepFailure,
   stepsWithoutCompensation,
 } from "../../../operations/failures/review-failure.ts";
+import { labelItems } from "../../../operations/failures/review-items.ts";
+import type { PastRequestLetter } from "../../../ports/records.ts";
 import { type PastCallRow, toPastCall } from "../operations/find-past.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import type { Sql } from "../sql.ts";
@@ -18,6 +21,7 @@ export interface FailedInstance extends Position {
   readonly chart: Chart;
   readonly snapshot: unknown;
   readonly calls: readonly PastCallRow[];
+  readonly requestLetters: readonly PastRequestLetter[];
 }
 
 /** Why a saga failed and what it compensated, masked; undefined for any other machine. */
@@ -29,17 +33,27 @@ export async function readFailureFacts(
   const { chart, snapshot, revision } = instance;
   const calls = instance.calls.map(toPastCall);
   const last = failureIn(snapshot, calls);
-  const review = reviewFailure(chart, snapshot, calls);
+  const review = reviewFailure(chart, snapshot, calls, instance.requestLetters);
   if (last === undefined || review === undefined) return undefined;
   const shown = (failure: StepFailure) => ({
     step: failure.step,
     error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
   });
-  const facts = { ...review, repeatable: stepsWithoutCompensation(chart) };
+  const { items, ...steps } = review;
+  const facts = {
+    ...steps,
+    ...labelItems(steps, items),
+    repeatable: stepsWithoutCompensation(chart),
+  };
   if (last.reason !== "compensation") return { ...facts, ...shown(last) };
   // A compensation's failure overwrites the step's failure in the context, so read the previous revision.
   const before = await findRevision(sql, instance, revision - 1);
   const first = failureIn(before?.snapshot, calls);
   const isOfStep = first !== undefined && !["compensation", "cancelled"].includes(first.reason);
-  return { ...facts, ...(isOfStep ? shown(first) : {}), failedCompensation: shown(last) };
+  return {
+    ...facts,
+    ...(isOfStep ? shown(first) : {}),
+    ...(hasCancellation(snapshot) && { isCancelled: true }),
+    failedCompensation: shown(last),
+  };
 }

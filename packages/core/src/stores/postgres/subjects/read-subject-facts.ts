@@ -49,7 +49,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
-    readonly failed: Pick<FailedInstance, "snapshot" | "calls"> | null;
+    readonly failed: Pick<FailedInstance, "snapshot" | "calls" | "requestLetters"> | null;
     readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
   })[];
   readonly letters: readonly (WithErrors<LetterFacts> & { readonly title: string })[];

@@ -1,5 +1,5 @@
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
-import { pastCallsSql } from "../operations/find-past.ts";
+import { pastCallsSql, pastRequestLettersSql } from "../operations/find-past.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
@@ -43,7 +43,8 @@ const INSTANCES = `
          (SELECT s.snapshot FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
-         (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(pastCallsSql("s.machine_id", "s.subject"))})
+         (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(pastCallsSql("s.machine_id", "s.subject"))},
+                                   'requestLetters', ${list(pastRequestLettersSql("s.machine_id", "s.subject"))})
           FROM sagascope.instance s
           WHERE i.status = 'done' AND i.states IN ('{failed}', '{compensationFailed}')
             AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
