@@ -91,7 +91,12 @@ function valueText(value: unknown): string {
 /**
  * Checks that are printed even if they passed, because they describe calls that the rest of the report does not show.
  */
-const FOLLOW_UP_CHECKS: readonly string[] = ["Running call", "Original call", "Compensation"];
+const FOLLOW_UP_CHECKS: readonly string[] = [
+  "Running call",
+  "Original call",
+  "Compensation",
+  "Pause",
+];
 
 function commonFields(
   kind: string,

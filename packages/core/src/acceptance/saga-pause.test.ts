@@ -83,6 +83,32 @@ describe("a saga that pauses on programming errors", () => {
     expect([await bench.reasons(), bench.world.reserved]).toEqual([["unknown_outcome"], false]);
   });
 
+  it("does not predict the next step for a replay or resume once it is cancelled", async () => {
+    const bench = await run([bug()]);
+    const resume = () => bench.act({ kind: "resume" }, { dryRun: true });
+    expect(JSON.stringify(await resume())).toContain("pauses again");
+    await bench.client.cancel("order", "o-1");
+    await bench.runUntilQuiet();
+    const cancelling = { branches: [], warnings: [expect.stringContaining("being cancelled")] };
+    expect([await bench.replay({ dryRun: true }), await resume()]).toMatchObject([
+      cancelling,
+      cancelling,
+    ]);
+  });
+
+  it("stays stuck if its dead letter is resolved, which the resolution and a waiting client both say", async () => {
+    const bench = await run([bug()]);
+    const letterId = (await bench.openLetters())[0]?.id ?? "";
+    const id = bench.request({ kind: "resolve", letterId, dryRun: false, reason: "test" });
+    await bench.runUntilQuiet();
+    expect(bench.database.commands.get(id)?.result).toMatchObject({
+      warnings: [expect.stringContaining("stays stuck")],
+    });
+    await expect(bench.client.result("order", "o-1", { timeoutMs: 100 })).rejects.toThrow(
+      "'charge' has stopped and needs an operator",
+    );
+  });
+
   it.each([
     new Error("card declined"),
     new TypeError("fetch failed", { cause: Object.assign(new Error(), { code: "ECONNREFUSED" }) }),

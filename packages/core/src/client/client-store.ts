@@ -37,6 +37,8 @@ export interface PendingWork {
 export interface PendingCall {
   readonly src: string;
   readonly error?: string | null;
+  /** Whether the call was dead-lettered, and is not retried. */
+  readonly isDead?: boolean;
   /** Whether the call is due, and is held back only by its service's rate or concurrency limit. */
   readonly waitsForLimit: boolean;
   /** The progress of a `forEach` step's items. Has a `total` only if this call represents the whole `forEach`. */

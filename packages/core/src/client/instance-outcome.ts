@@ -83,8 +83,10 @@ export function timeoutOf(
  */
 function callTexts(calls: readonly PendingCall[]): readonly string[] {
   const lists = calls.map(({ src }) => serviceOfGroup(src));
-  const texts = calls.flatMap(({ src, error, waitsForLimit, items }) => {
+  const texts = calls.flatMap(({ src, error, isDead, waitsForLimit, items }) => {
     const name = `'${serviceOfGroup(src) ?? src}'`;
+    if (isDead)
+      return `${name} has stopped and needs an operator${error ? `, after: ${error}` : ""}`;
     if (items?.total !== undefined) return `${name} has not finished (${progressText(items)})`;
     if (waitsForLimit)
       return `${name} is waiting for a rate or concurrency limit${error ? ` to retry after: ${error}` : ""}`;

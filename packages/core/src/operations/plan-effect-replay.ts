@@ -1,5 +1,6 @@
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { isCancelling } from "../instances/cancel-saga.ts";
 import type {
   CommandRecord,
   EffectRecord,
@@ -7,7 +8,13 @@ import type {
   LetterRecord,
 } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { pauseFindings, repeatedSuccessFindings, summarizeFindings } from "./findings.ts";
+import {
+  type Finding,
+  finding,
+  pauseFindings,
+  repeatedSuccessFindings,
+  summarizeFindings,
+} from "./findings.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import {
   emptyReport,
@@ -55,8 +62,9 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Re
     const report = { ...base, refusals: [lookup.why] };
     return { report, commit: refusedCommit(command, letter, report) };
   }
+  const cancelling = cancellingFindings(lookup.runtime, instance, effect);
   const repeated = summarizeFindings(
-    [...repeatedSuccessFindings(letter, effect.src), ...pauseFindings(letter)],
+    [...repeatedSuccessFindings(letter, effect.src), ...pauseFindings(letter), ...cancelling],
     false,
   );
   const report: ReplayReport = {
@@ -69,7 +77,10 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Re
       ? {}
       : { before: { revision: instance.revision, states: instance.states } }),
     effects: [{ kind: effect.kind, src: effect.src, ref: effect.ref }],
-    branches: effect.kind === "action" ? [] : branchesOf(lookup.runtime, effect.ref),
+    branches:
+      effect.kind === "action" || cancelling.length > 0
+        ? []
+        : branchesOf(lookup.runtime, effect.ref),
   };
   if (command.dryRun) return { report, commit: undefined };
   const again: Settlement = {
@@ -115,6 +126,22 @@ function checksOf({ command, effect, instance }: EffectReplay): readonly ReplayC
       instance === undefined ? "the instance no longer exists" : statusText(instance.status),
     ),
   ];
+}
+
+/**
+ * A finding if the call is a step of a saga that is being cancelled. Such a saga does not follow its chart's
+ * transitions, so the finding replaces them in a report.
+ */
+export function cancellingFindings(
+  { compiled }: MachineRuntime,
+  instance: InstanceRecord | undefined,
+  call: Pick<EffectRecord, "kind">,
+): readonly Finding[] {
+  if (call.kind === "action" || instance?.phase !== "running") return [];
+  if (!isCancelling(compiled, instance.snapshot)) return [];
+  const detail =
+    "the saga is being cancelled, so it compensates once this call has ended. If the call's outcome is unknown, a new dead letter reports it";
+  return [finding("Cancellation", "warning", detail)];
 }
 
 /** The chart's transitions for when the call succeeds, and for when it fails again. */

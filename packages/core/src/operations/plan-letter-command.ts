@@ -24,8 +24,13 @@ import { planRequestReplay } from "./plan-request-replay.ts";
 import { emptyReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
-const NOT_COMPENSATED =
-  "this does not run the step's compensation, but the saga stops showing an unknown outcome: resolve only if the call had no effect, or was undone by other means";
+/** What resolving a dead letter leaves unfinished, by its reason. */
+const RESOLUTION_WARNINGS: Readonly<Record<string, string>> = {
+  unknown_outcome:
+    "this does not run the step's compensation, but the saga stops showing an unknown outcome: resolve only if the call had no effect, or was undone by other means",
+  dead_letter_state: "this does not resume the instance, so any remaining compensations do not run",
+  paused: "this neither continues nor compensates the saga, which stays stuck at this step",
+};
 
 /**
  * Load the data for a command on a dead letter, and plan it. Nothing is written.
@@ -72,7 +77,7 @@ function planResolution(
   const report = {
     ...emptyReport(letter, command.dryRun, env.clock.now()),
     outcome: "processed" as const,
-    warnings: letter.reason === "unknown_outcome" ? [NOT_COMPENSATED] : [],
+    warnings: [RESOLUTION_WARNINGS[letter.reason] ?? []].flat(),
   };
   if (command.dryRun) return { report, commit: undefined };
   const settlements = [

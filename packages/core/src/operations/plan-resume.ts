@@ -18,10 +18,10 @@ import {
   versionFinding,
 } from "./action-context.ts";
 import { instanceTarget } from "./command-request.ts";
-import { type Finding, finding, repeatedSuccessFindings } from "./findings.ts";
+import { type Finding, finding, pauseFindings, repeatedSuccessFindings } from "./findings.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
-import { branchesOf } from "./plan-effect-replay.ts";
+import { branchesOf, cancellingFindings } from "./plan-effect-replay.ts";
 import { planRestoration, type WorkChanges } from "./plan-restoration.ts";
 import { type EarlierStep, isUndone, revisionFinding, unknownCall } from "./plan-rewind.ts";
 import type { ResumeTarget } from "./resume-target.ts";
@@ -63,12 +63,16 @@ export function planResume(
 function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstancePlan {
   const { command, instance, lookup } = situation;
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
+  const cancelling =
+    lookup.kind === "missing" ? [] : cancellingFindings(lookup.runtime, instance, call);
   const base = reportOf(situation, [
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),
     versionFinding(lookup),
     finding("Service call", "fine", `'${call.src}' had stopped retrying and is called again`),
     ...repeatedSuccessFindings(letter, call.src),
+    ...(letter === undefined ? [] : pauseFindings(letter)),
+    ...cancelling,
   ]);
   if (base.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, base);
   const { kind, src, ref, idempotencyKey } = call;
@@ -76,7 +80,7 @@ function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstanceP
     ...base,
     outcome: "retrying",
     effects: [{ kind, src, ref, idempotencyKey }],
-    branches: kind === "action" ? [] : branchesOf(lookup.runtime, ref),
+    branches: kind === "action" || cancelling.length > 0 ? [] : branchesOf(lookup.runtime, ref),
   };
   if (command.dryRun) return { report, commit: undefined };
   const again: Settlement = {

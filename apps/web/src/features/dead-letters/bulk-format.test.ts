@@ -93,11 +93,14 @@ describe("bulk action texts", () => {
   });
 });
 
-it("resolveWarning warns only if the selection may include an unknown outcome", () => {
+it("resolveWarning warns only if the selection may include an unknown outcome, or a failed or paused saga", () => {
   expect(resolveWarning({ reasons: { unknown_outcome: 2, max_attempts: 5 } })).toMatch(
     /^For 2 dead letters .* does not run the compensation/,
   );
   expect(resolveWarning({ reasons: undefined })).toMatch(/^For any dead letter /);
+  expect(resolveWarning({ reasons: { dead_letter_state: 1, paused: 3 } })).toMatch(
+    /^For 1 dead letter .* compensations do not run\. For 3 dead letters .* stays stuck at this step\.$/,
+  );
   expect(resolveWarning({ reasons: { max_attempts: 2 } })).toBeUndefined();
 });
 

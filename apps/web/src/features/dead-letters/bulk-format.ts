@@ -4,7 +4,7 @@ import { countFinishedItems, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import type { Purpose } from "./bulk-purposes.ts";
-import { UNKNOWN_OUTCOME_RESOLUTION } from "./letter-format.ts";
+import { RESOLUTION_WARNINGS } from "./letter-format.ts";
 
 /** A frozen set of dead letters. */
 export type Selection = RouterOutputs["replayJobs"]["selection"];
@@ -73,12 +73,21 @@ export function reasonWarnings({ reasons }: Pick<Selection, "reasons">): readonl
   });
 }
 
-/** A warning if resolving a selection would close unknown outcomes, whose steps then stay uncompensated. */
+const CONSEQUENCES: Readonly<Record<string, string>> = {
+  unknown_outcome: "the step may have taken effect",
+  dead_letter_state: "the instance has failed",
+  paused: "the saga waits for a fix",
+};
+
+/** A warning if resolving a selection would leave steps uncompensated or sagas stuck. */
 export function resolveWarning({ reasons }: Pick<Selection, "reasons">): string | undefined {
-  const count = reasons?.unknown_outcome;
-  if (reasons !== undefined && count === undefined) return undefined;
-  const which = count === undefined ? "any dead letter" : formatPlural(count, "dead letter");
-  return `For ${which} with the reason unknown_outcome, the step may have taken effect. ${UNKNOWN_OUTCOME_RESOLUTION}`;
+  const warnings = Object.entries(RESOLUTION_WARNINGS).flatMap(([reason, warning]) => {
+    const count = reasons?.[reason];
+    if (reasons !== undefined && count === undefined) return [];
+    const which = count === undefined ? "any dead letter" : formatPlural(count, "dead letter");
+    return `For ${which} with the reason ${reason}, ${CONSEQUENCES[reason]}. ${warning}`;
+  });
+  return warnings.length === 0 ? undefined : warnings.join(" ");
 }
 
 /** Describes the matching dead letters that a bulk replay skips, one line per source. */

@@ -86,9 +86,14 @@ export function isBrokerMessage({ source }: { readonly source: string }): boolea
   return source === "intake" || source === "external";
 }
 
-/** What resolving an `unknown_outcome` dead letter means. */
-export const UNKNOWN_OUTCOME_RESOLUTION =
-  "Resolving does not run the compensation, but the saga stops showing an unknown outcome. Resolve only if the call had no effect, or was undone by other means.";
+/** What resolving a dead letter leaves unfinished, by its reason. */
+export const RESOLUTION_WARNINGS: Readonly<Record<string, string>> = {
+  unknown_outcome:
+    "Resolving does not run the compensation, but the saga stops showing an unknown outcome. Resolve only if the call had no effect, or was undone by other means.",
+  dead_letter_state:
+    "Resolving does not resume the instance, so any remaining compensations do not run.",
+  paused: "Resolving neither continues nor compensates the saga, which stays stuck at this step.",
+};
 
 /** Describes a dead letter's repeat failures. The first occurrence is the original failure, so it is not counted. */
 export function failedAgainLabel(occurrences: number): string {

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { eventWords, joinOr, triggerWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
+import { formatPlural } from "@/lib/format-number.ts";
 import type { Answer } from "@/ui/page-title.tsx";
 import { Countdown, Elapsed, Time } from "@/ui/time.tsx";
 import {
@@ -153,7 +154,7 @@ function waitingForAnswer(moment: Moment, now: Date): Answer {
   if (letter)
     return {
       question,
-      answer: "an operator to resolve its dead letter",
+      answer: "an operator: it has an open dead letter",
       detail: letter.title,
       tone: "red",
     };
@@ -186,7 +187,7 @@ function blockingCall(call: Call, now: Date): Omit<Answer, "question"> {
   }
   if (state === "dead") {
     return {
-      answer: `an operator: ${callNameOf(call)} failed after ${call.attempts} attempts`,
+      answer: `an operator: ${callNameOf(call)} failed after ${formatPlural(call.attempts, "attempt")}`,
       detail: error ?? "A dead letter is open.",
       tone: "red",
     };

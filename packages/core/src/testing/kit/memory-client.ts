@@ -107,14 +107,28 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
         events: pendingEvents(key),
         calls: db.openEffects
           .rows()
-          .filter((row) => isOf(key)(row) && row.kind === "invoke" && row.status === "pending")
-          .map(({ src, errors, items, queue = WITHDRAWN_QUEUE, dueAtMs, leasedUntilMs = 0 }) => ({
-            src,
-            error: errors.at(-1)?.message,
-            items,
-            waitsForLimit:
-              queue !== WITHDRAWN_QUEUE && Math.max(dueAtMs, leasedUntilMs) <= db.nowMs(),
-          })),
+          .filter(
+            (row) =>
+              isOf(key)(row) && row.kind === "invoke" && ["pending", "dead"].includes(row.status),
+          )
+          .map(
+            ({
+              src,
+              status,
+              errors,
+              items,
+              queue = WITHDRAWN_QUEUE,
+              dueAtMs,
+              leasedUntilMs = 0,
+            }) => ({
+              src,
+              error: errors.at(-1)?.message,
+              items,
+              isDead: status === "dead",
+              waitsForLimit:
+                queue !== WITHDRAWN_QUEUE && Math.max(dueAtMs, leasedUntilMs) <= db.nowMs(),
+            }),
+          ),
         timers: db.timers
           .rows()
           .filter((row) => isOf(key)(row) && row.dueAtMs < PAUSED_DUE_AT_MS)
