@@ -1,7 +1,7 @@
 import { graphOf } from "./awaited-events.ts";
 import { isTerminated } from "./cancellation.ts";
 import { type DiagnosedCause, type Diagnosis, statesText, toDiagnosis } from "./diagnosis.ts";
-import { compensationText, failureClause } from "./failure-text.ts";
+import { compensationText, failureClause, remainderText } from "./failure-text.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause, withoutStep } from "./own-causes.ts";
 import type { FailureFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
@@ -113,11 +113,12 @@ function withoutCause(facts: SubjectFacts, instance: InstanceFacts): DiagnosedCa
     (one) =>
       one.reason === "unknown_outcome" && one.machineId === machineId && one.subject === subject,
   );
+  const remainder = remainderText(instance.cancellation);
   if (unknown === undefined)
-    return { ...at, status: "finished", text: `${machineId} ${endText(instance)}.` };
+    return { ...at, status: "finished", text: `${machineId} ${endText(instance)}.${remainder}` };
   const { clause, ...cause } = letterCause(unknown);
   const ended = status === "cancelled" ? endText(instance) : `ended in ${where}`;
-  return { ...at, ...cause, text: `${machineId} ${ended}, but ${clause}.` };
+  return { ...at, ...cause, text: `${machineId} ${ended}, but ${clause}.${remainder}` };
 }
 
 function endText(instance: InstanceFacts): string {

@@ -9,6 +9,14 @@ export function failureClause(failure: FailureFacts): string {
   return `${failed}, and the compensation of ${failedCompensation.step} failed (${failedCompensation.error})`;
 }
 
+/** What a cancelled saga left in place, as sentences to append; empty if it left nothing. */
+export function remainderText(cancellation: FailureFacts | undefined): string {
+  if (cancellation === undefined) return "";
+  const { outstanding, irreversible, unknown, resolved } = cancellation;
+  const isClean = [outstanding, irreversible, unknown, resolved].every((one) => one.length === 0);
+  return isClean ? "" : ` ${compensationText(cancellation)}`;
+}
+
 /** What a failed saga did and did not undo, as sentences. */
 export function compensationText(failure: FailureFacts): string {
   const { compensated, outstanding, irreversible, unknown, resolved } = failure;

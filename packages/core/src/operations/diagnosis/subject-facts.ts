@@ -42,6 +42,8 @@ export interface InstanceFacts extends Position {
   readonly isCancelling?: boolean | undefined;
   /** Set for a saga that has ended because a step or a compensation failed. */
   readonly failure?: FailureFacts | undefined;
+  /** Set for a saga that was cancelled, and has run its compensations. */
+  readonly cancellation?: FailureFacts | undefined;
 }
 
 /** Why a saga failed, and what it undid. Errors are masked and include their causes. Steps may name items: `pay[0, 2]`. */

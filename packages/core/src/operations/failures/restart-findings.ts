@@ -6,6 +6,7 @@ import { awaitedEvents } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { RestartAction } from "../instance-action.ts";
 import { type FailureReview, reviewFailure, stepsWithoutCompensation } from "./review-failure.ts";
+import { labelItems } from "./review-items.ts";
 
 /** A machine of the project that has routes for a saga's events. */
 export interface Parent {
@@ -68,10 +69,12 @@ function whyNotFailed({ status, phase }: InstanceRecord): string | undefined {
 }
 
 function effectFindings(
-  { compensated, irreversible, outstanding, unknown, resolved }: FailureReview,
+  review: FailureReview,
   repeat: readonly string[],
   bare: readonly string[],
 ): readonly Finding[] {
+  const { irreversible, outstanding, unknown, resolved } = review;
+  const { compensated } = labelItems(review, review.items);
   const unlessRepeated = (name: string, step: string, fact: string) => {
     if (repeat.includes(step)) return finding(name, "warning", `${fact}, and runs again`);
     const advice = bare.includes(step) ? ": if it is safe to run twice, allow it to repeat" : "";

@@ -80,13 +80,14 @@ describe("the review of a failed forEach", () => {
   });
 
   it("names the compensated and the unknown items, until a replay has compensated the rest", async () => {
-    const { bank, engine, text, published } = await start("abc");
+    const { bank, engine, text, act, published } = await start("abc");
     bank.afterPay = failFor(["c"], lostAnswer);
     expect([await text(), bank.paid()]).toEqual([
       "Compensated: pay[0, 1]. May have taken effect, and not compensated: pay[2].",
       ["c"],
     ]);
     expect(published()).not.toContain("payroll.pay.compensated");
+    expect(JSON.stringify(await act({ kind: "restart" }))).toContain("compensated 'pay[0, 1]'");
 
     await settle(engine, "replay", (await engine.openLetters())[0]?.id);
     expect([await text(), bank.paid()]).toEqual(["Compensated: pay.", []]);

@@ -32,13 +32,25 @@ const order = sagaBuilder<string, { type: "PAID" }>("order")
   .waitFor("payment", { event: "PAID" })
   .machine();
 
+const payout = sagaBuilder("payout")
+  .step("hold", { invoke: async () => {}, compensate: async () => {} })
+  .forEach("pay", { items: () => [1, 2], invoke: async () => {} })
+  .step("notify", { invoke: async () => {} })
+  .machine();
+
+/** Only the first subject's `notify` runs; those of later subjects wait for the rate limit. */
+const limited = { ...payout, services: { notify: { rate: { limit: 1, perMs: 3_600_000 } } } };
+
 let database: WebTestDatabase;
 let engine: Engine;
 let client: Client;
 
 beforeAll(async () => {
   database = await openTestDatabase();
-  engine = await startTestEngine(database, defineProject({ name: "shop", machines: [order] }));
+  engine = await startTestEngine(
+    database,
+    defineProject({ name: "shop", machines: [order, limited] }),
+  );
   client = createClient({ databaseUrl: database.url });
 });
 afterAll(async () => {
@@ -82,6 +94,19 @@ it("the console shows a saga as cancelling while it waits for a call, and then a
     "cancelled",
     "order was cancelled with compensation.",
   ]);
+});
+
+it("the diagnosis of a cancelled saga lists the steps that remain, but not a call that never started", async () => {
+  await client.start("payout", "first");
+  await client.result("payout", "first");
+  await client.start("payout", "second");
+  const stateOf = async () => JSON.stringify((await client.get("payout", "second"))?.value);
+  await eventually("the waiting call", async () => (await stateOf()) === '{"steps":"notify"}');
+  await client.cancel("payout", "second");
+  await eventually("the cancellation", async () => (await stateOf()) === '"failed"');
+  expect((await api().subjects.diagnosis({ subject: "second" })).diagnosis?.summary).toBe(
+    "payout was cancelled with compensation. Compensated: hold. Not compensated: pay (has no compensation).",
+  );
 });
 
 it("the console shows a terminated saga as not compensated", async () => {

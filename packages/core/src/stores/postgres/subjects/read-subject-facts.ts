@@ -45,7 +45,10 @@ interface Version {
 
 interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly instances: readonly (Stored<
-    Omit<InstanceFacts, "chart" | "version" | "calls" | "isCancelling" | "wakeAt" | "failure">
+    Omit<
+      InstanceFacts,
+      "chart" | "version" | "calls" | "isCancelling" | "wakeAt" | "failure" | "cancellation"
+    >
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
@@ -90,10 +93,12 @@ export async function readSubjectFacts(
     instances: row.instances.flatMap(({ chartId, snapshot, failed: _failed, ...instance }, at) => {
       const version = versions.get(chartId);
       if (version === undefined) return [];
+      const isCancelled = instance.status === "cancelled";
       return {
         ...instance,
         ...version,
-        failure: failures[at],
+        failure: isCancelled ? undefined : failures[at],
+        cancellation: isCancelled ? failures[at] : undefined,
         startedAt: new Date(instance.startedAt),
         updatedAt: new Date(instance.updatedAt),
         timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,

@@ -46,7 +46,7 @@ const INSTANCES = `
          (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(pastCallsSql("s.machine_id", "s.subject"))},
                                    'requestLetters', ${list(pastRequestLettersSql("s.machine_id", "s.subject"))})
           FROM sagascope.instance s
-          WHERE i.status = 'done' AND i.states IN ('{failed}', '{compensationFailed}')
+          WHERE i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')
             AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
