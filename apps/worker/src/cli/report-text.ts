@@ -114,7 +114,7 @@ function commonFields(
       : [["states", `${states(before?.states)} → ${states(after.states)}`] as const]),
     ...report.effects.map(({ src }) => ["calls", src] as const),
     ...report.publications.map(({ type }) => ["publishes", type] as const),
-    ...report.branches.map(
+    ...distinctBranches(report).map(
       (branch) =>
         [
           branch.when === "answers" ? "if it succeeds" : "if it fails",
@@ -128,4 +128,9 @@ function commonFields(
     ...report.refusals.map((refusal) => ["refused", refusal] as const),
     ...(report.error === undefined ? [] : [["error", report.error.message] as const]),
   ];
+}
+
+/** A report's branches, without those that differ only in their guards, which are not printed. */
+function distinctBranches({ branches }: Pick<ReplayReport, "branches">): ReplayReport["branches"] {
+  return [...new Map(branches.map((one) => [`${one.when} ${one.states}`, one])).values()];
 }

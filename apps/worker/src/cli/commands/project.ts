@@ -69,17 +69,12 @@ export const projectCheck = defineCommand({
         if (text !== undefined) output.note(`sagascope: warning: ${subjects}: ${text}`);
       if (risk !== undefined) output.note(`${subjects}: ${risk}`);
     }
-    for (const verdict of uncompensated) {
-      const { problem, risk } = verdict;
-      if (problem !== undefined) output.note(`${subjectsOf(verdict)}: ${problem}`);
-      if (risk !== undefined) output.note(`sagascope: warning: ${subjectsOf(verdict)}: ${risk}`);
-    }
-    const stranded = uncompensated
-      .filter(({ problem }) => problem !== undefined)
-      .reduce((sum, { instances }) => sum + instances, 0);
+    const unsafe = uncompensated.filter(({ problem, risk }) => (problem ?? risk) !== undefined);
+    for (const one of unsafe) output.note(`${subjectsOf(one)}: ${one.problem ?? one.risk}`);
+    const stranded = unsafe.reduce((sum, { instances }) => sum + instances, 0);
     if (count === 0 && stranded > 0) {
       throw new CommandFailedError(
-        `this code could not finish compensating ${plural(stranded, "ended saga")}: handle the dead letters first, or list the old definition under 'previous'`,
+        `this code could not safely finish compensating ${plural(stranded, "ended saga")}: handle the dead letters first, or list the old definition under 'previous'`,
       );
     }
     if (count === 0 && atRisk > 0) {
@@ -108,7 +103,7 @@ function uncompensatedText(versions: readonly VersionVerdict[]): string {
     ["MACHINE", "VERSION", "CHART", "ENDED, NOT COMPENSATED", "AFTER THE DEPLOY"],
     versions.map(({ machineId, version, chartId, instances, problem, risk }) => [
       ...[machineId, version, String(chartId), String(instances)],
-      problem ? "cannot be compensated" : risk ? "see the warning" : "can be compensated",
+      problem ? "cannot be compensated" : risk ? "at risk" : "can be compensated",
     ]),
     "",
   );
