@@ -55,7 +55,7 @@ function generatedGuardLabels(
   { kind, from }: GraphTransition,
 ): readonly [string, string?] | undefined {
   if (guard === "sagaWasSkipped") return ["was skipped"];
-  if (guard === "sagaHasUnconfirmedItems") return ["partly done"];
+  if (guard === "sagaHasUnconfirmedItems") return ["done"];
   if (guard === "sagaHasNoWakeTime") return ["invalid time"];
   if (guard === "sagaAnyFailed")
     return kind === "always" ? ["had failed"] : ["any failed", "all done"];

@@ -373,7 +373,7 @@ describe("marksOf for a saga with a request/reply step and a skipped step", () =
 
 it.each([
   [undefined, { mark: "compensated", fact: { kind: "undone" } }],
-  ["sagaHasUnconfirmedItems", { mark: "visited", fact: { text: "left unknown items" } }],
+  ["sagaHasUnconfirmedItems", { mark: "visited", fact: { text: "not for all items" } }],
 ])(
   "marks a forEach as undone only if it left no item with an unknown outcome: %s",
   (guard, mark) => {
@@ -395,3 +395,14 @@ it.each([
     expect(states[undo]).toMatchObject(mark);
   },
 );
+
+it("does not claim that a failed parallel step had nothing to undo", () => {
+  const steps = { a: { invoke: "a", compensate: "undoA" }, b: { invoke: "b" } };
+  const chart = parseChart(sagaBuilder("order").parallel("both", steps).build());
+  const history = [
+    step(1, "steps.both", "done.state.order.steps.both", "compensating.a"),
+    step(2, "compensating.a", "", "failed"),
+  ];
+  const { states } = marksIn(chart, { activeStates: ["failed"], status: "done", history });
+  expect(states["compensating.a"]).toMatchObject({ mark: "visited", fact: { text: "not run" } });
+});

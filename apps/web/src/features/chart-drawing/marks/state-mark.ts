@@ -160,8 +160,15 @@ function factOf(view: InstanceView, path: string, mark: StateName): Fact | undef
     const text = effect?.error ?? (exit?.transition.kind === "after" ? "timed out" : "failed");
     return { kind: "text", text, tone: "red" };
   }
-  if (isPassedOver(view, path)) return { kind: "text", text: "nothing to undo" };
-  if (hasLeftItems(view, path)) return { kind: "text", text: "left unknown items", tone: "amber" };
+  if (isPassedOver(view, path)) {
+    // A parallel step that failed may still have taken effect.
+    const wasSkipped = exit?.transition.guard === "sagaWasSkipped";
+    return { kind: "text", text: wasSkipped ? "nothing to undo" : "not run" };
+  }
+  if (hasLeftItems(view, path)) {
+    const tone = view.facts.hasUnknownOutcome ? "amber" : undefined;
+    return { kind: "text", text: "not for all items", tone };
+  }
   if (mark === "compensated" && exit) return { kind: "undone", at: exit.at };
   return lastAt && { kind: "last", at: lastAt };
 }

@@ -34,6 +34,7 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
 
 /** Notes for resolutions that do not guarantee that the work was completed. */
 const NEXT_STEPS: Readonly<Record<string, string>> = {
+  resolved: "Resolving did not retry or compensate anything.",
   "retried elsewhere": "This dead letter reopens if the job fails again.",
   "removed elsewhere": "The job is no longer in its queue, and may never have completed.",
 };

@@ -95,6 +95,14 @@ describe("ResumeCard", () => {
     expect(await screen.findByText("The dry run failed.")).toBeDefined();
   });
 
+  it("warns that resolving runs no compensation, and does not call the result final", async () => {
+    const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
+    fireEvent.click(await screen.findByText("Resolve without resuming"));
+    expect(screen.getByText(/remaining compensations do not run/)).toBeDefined();
+    draw(<Card letter={{ ...LETTER, resolvedAt: new Date(), resolution: "resolved" } as Letter} />);
+    expect(screen.getByText(/did not retry or compensate anything/)).toBeDefined();
+  });
+
   it("keeps showing the resume's result, and hides the dry run, once the dead letter is resolved", async () => {
     const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
