@@ -85,18 +85,18 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const { total } = (await store().findGroupProgress(group.id)) ?? {};
     const made = itemsOfKey(await store().listItems(group, group.ref), group.idempotencyKey);
     const { undoes } = declared;
-    const conclude = async (count: number): Promise<EffectOutcome> => {
+    const ofStep = undoes ? await store().listItems(group, undoes.step) : [];
+    const conclude = (count: number): EffectOutcome => {
       const outcome = outcomeOfGroup(group, declared, count, made);
       if (outcome.kind !== "answered" || undoes?.isOnFailure !== false) return outcome;
-      const output = outputOfUndo(group, await store().listItems(group, undoes.step));
-      return { ...outcome, output };
+      return { ...outcome, output: outputOfUndo(group, ofStep) };
     };
     if (total !== undefined) {
       contexts.delete(group.id);
       return conclude(total);
     }
     const all = undoes
-      ? itemsToUndo(group, undoes, await store().listItems(group, undoes.step))
+      ? itemsToUndo(group, undoes, ofStep)
       : (await selectItems(deps.env, group)).map((item, index) => ({ index, item }));
     const open = all.filter(({ index }) => made.get(index)?.status !== "done");
     if (open.length === 0) return conclude(all.length);

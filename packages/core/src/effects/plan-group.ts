@@ -3,8 +3,15 @@ import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { ItemsFailedError } from "../dispatcher/errors.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { withQueue } from "../dispatcher/planning/queue-call.ts";
+import { unconfirmedBecause } from "../dispatcher/planning/unknown-outcome-letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { countOfItems, type ItemRecord, itemRef } from "../ports/item-groups.ts";
+import {
+  countOfItems,
+  groupKeyOf,
+  type ItemRecord,
+  itemKeyOf,
+  itemRef,
+} from "../ports/item-groups.ts";
 import { lateOutputOf } from "../ports/late-output.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import {
@@ -69,8 +76,8 @@ export function itemsToUndo(
 function itemsOfStep(call: EffectCall, records: readonly ItemRecord[]): readonly ItemRecord[] {
   // Fall back to the key of the step's last item call, because a step whose compensation was added by a migration has
   // no recorded key.
-  const key = call.stepIdempotencyKey ?? records.at(-1)?.idempotencyKey.replace(/\/\d+$/, "");
-  return [...itemsOfKey(records, key ?? "").values()];
+  const key = call.stepIdempotencyKey ?? groupKeyOf(records.at(-1)?.idempotencyKey ?? "");
+  return [...itemsOfKey(records, key).values()];
 }
 
 /**
@@ -81,7 +88,7 @@ function itemsOfStep(call: EffectCall, records: readonly ItemRecord[]): readonly
  */
 export function outputOfUndo({ call }: EffectRecord, records: readonly ItemRecord[]): JsonValue {
   const left = itemsOfStep(call, records).filter(
-    ({ status, isUnconfirmed }) => status === "failed" && isUnconfirmed,
+    (item) => item.status === "failed" && unconfirmedBecause(item) !== undefined,
   );
   return left.length === 0 ? null : { unconfirmedItems: left.length };
 }
@@ -142,10 +149,6 @@ function itemWrite(
   return { ...write, isQueued: true, call: { ...write.call, context: {} } };
 }
 
-function itemKeyOf(groupKey: string, index: number): string {
-  return `${groupKey}/${index}`;
-}
-
 /**
  * The outcome that the chart receives once all items have ended: the results in item order, or an error that names the
  * failed items.
@@ -164,10 +167,10 @@ export function outcomeOfGroup(
   const failed = items.filter(({ status }) => status === "failed");
   const named = failed
     .slice(0, NAMED_MAX)
-    .map(({ index, lastError }) => `${itemRef(ref, index)}: ${lastError?.message}`);
+    .map(({ index, errors }) => `${itemRef(ref, index)}: ${errors.at(-1)?.message}`);
   const message =
     failed.length === 0
       ? `stopped after ${countOfItems(done.length, total)}`
       : `${countOfItems(failed.length, total)} failed: ${named.join("; ")}${failed.length > NAMED_MAX ? "; …" : ""}`;
-  return { kind: "failed", error: new ItemsFailedError(message, failed[0]?.lastError) };
+  return { kind: "failed", error: new ItemsFailedError(message, failed[0]?.errors.at(-1)) };
 }

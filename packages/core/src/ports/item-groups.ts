@@ -83,9 +83,9 @@ export interface ItemRecord {
   readonly item: JsonValue;
   readonly status: string;
   readonly output: JsonValue;
-  readonly lastError: ErrorRecord | undefined;
-  /** Whether an attempt may have taken effect without returning a result. */
-  readonly isUnconfirmed: boolean;
+  readonly errors: readonly ErrorRecord[];
+  /** How often a worker crashed during the call. */
+  readonly deaths: number;
   readonly late: JsonObject | undefined;
 }
 
@@ -112,6 +112,16 @@ export function itemRef(groupRef: string, index: number): string {
 /** The inverse of {@link itemRef}. */
 export function groupRefOf(ref: string): string {
   return ref.replace(/\[\d+\]$/, "");
+}
+
+/** The idempotency key of an item's call. */
+export function itemKeyOf(groupKey: string, index: number): string {
+  return `${groupKey}/${index}`;
+}
+
+/** The inverse of {@link itemKeyOf}. */
+export function groupKeyOf(itemKey: string): string {
+  return itemKey.replace(/\/\d+$/, "");
 }
 
 /** Format an item count, such as `3 of 1,000 items`. */

@@ -232,7 +232,7 @@ export interface SagaPast {
   /** All of the saga's calls, oldest first. */
   readonly calls: readonly PastCall[];
   /** Oldest first. */
-  readonly requestLetters?: readonly PastRequestLetter[];
+  readonly requestLetters: readonly PastRequestLetter[];
   /** Whether the stored events include a cancellation for this subject, to any machine. */
   readonly isCancelRequested: boolean;
 }

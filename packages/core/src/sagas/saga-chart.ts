@@ -1,20 +1,11 @@
 import type { JsonObject } from "../kernel/json.ts";
-import { type Conditions, choice, choiceState, pastSkipped } from "./conditions.ts";
-import { compensatesItems } from "./for-each.ts";
-import { requestState, undoRequestState } from "./request-chart.ts";
-import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
+import { compensationStates } from "./compensation-chart.ts";
+import { choice, choiceState } from "./conditions.ts";
+import { requestState } from "./request-chart.ts";
+import { announce, type SagaDeclaration } from "./saga-declaration.ts";
+import { compensationsOf, type SagaStage } from "./saga-stage.ts";
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
 import { sleepState } from "./sleep-stage.ts";
-
-/** A saga's complete definition. */
-export interface SagaDeclaration {
-  readonly name: string;
-  readonly version: string | undefined;
-  readonly startEvent: string | undefined;
-  readonly stages: readonly SagaStage[];
-  readonly conditions: Conditions;
-  readonly onFailure: readonly string[];
-}
 
 /** Build a saga's chart as plain JSON. Returns a new object on each call. */
 export function buildSagaChart(saga: SagaDeclaration): JsonObject {
@@ -251,69 +242,4 @@ function retryState(step: SagaStep, { state, failed }: StepPlace): JsonObject {
 function giveUpTarget(saga: SagaDeclaration, at: number): string {
   const latest = compensationsOf(saga.stages.slice(0, at)).at(-1);
   return `#${saga.name}.${latest === undefined ? "failed" : `compensating.${latest.name}`}`;
-}
-
-function compensationStates(
-  saga: SagaDeclaration,
-  latestFirst: readonly Compensable[],
-): JsonObject {
-  const states = latestFirst.map((step, at) => {
-    const next = latestFirst[at + 1];
-    return [step.name, compensationState(saga, step, next)];
-  });
-  return Object.fromEntries(states);
-}
-
-function compensationState(
-  saga: SagaDeclaration,
-  step: Compensable,
-  next: Compensable | undefined,
-): JsonObject {
-  const target = `#${saga.name}.${next === undefined ? "failed" : `compensating.${next.name}`}`;
-  const mayHaveFailed = saga.stages.some(
-    ({ kind, steps }) => kind === "parallel" && steps.some((one) => one === step),
-  );
-  const guard = { type: "sagaAnyFailed", params: { steps: [step.name] } };
-  const passes = [
-    ...(saga.conditions.has(step.name) ? [pastSkipped(step.name, target)] : []),
-    ...(mayHaveFailed && !step.compensateOnFailure ? [{ guard, target }] : []),
-  ];
-  const failed = `#${saga.name}.compensationFailed`;
-  const meta = step.compensateOnFailure ? { compensateOnFailure: true } : undefined;
-  if (step.request !== undefined) {
-    const state = undoRequestState(saga.name, step.name, step.request, passes, {
-      succeeded: target,
-      failed,
-    });
-    return { ...state, meta: { ...(state.meta as JsonObject), ...meta } };
-  }
-  const [pass, ...more] = passes;
-  const compensated = {
-    target,
-    actions: [{ type: "sagaCompensated", params: { step: step.name } }],
-    meta: announce(saga, step, "compensated"),
-  };
-  return {
-    ...(pass === undefined ? {} : { always: more.length === 0 ? pass : passes }),
-    ...(meta === undefined ? {} : { meta }),
-    invoke: {
-      id: `compensate_${step.name}`,
-      src: step.compensate,
-      onDone: compensatesItems(step)
-        ? [{ guard: "sagaHasUnconfirmedItems", target }, compensated]
-        : compensated,
-      onError: {
-        target: failed,
-        actions: [{ type: "sagaFail", params: { step: step.name, reason: "compensation" } }],
-      },
-    },
-  };
-}
-
-function announce(
-  { name }: SagaDeclaration,
-  step: { readonly name: string },
-  what: string,
-): JsonObject {
-  return { publish: { type: `${name}.${step.name}.${what}` } };
 }

@@ -21,6 +21,7 @@ import { pausesSaga, wasPaused } from "./pause-saga.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import type { CallFacts } from "./saga-calls.ts";
+import { unconfirmedBecause } from "./unknown-outcome-letter.ts";
 
 export interface EffectResultWork {
   readonly effect: EffectRecord;
@@ -142,14 +143,13 @@ export function isUnstorable(error: unknown): boolean {
   return error instanceof NotDurableError || error instanceof UnstorableResultError;
 }
 
-/** Why one of a failed call's attempts may have taken effect, or undefined if every attempt definitely failed. */
+/** Describes a failed call that may have taken effect; undefined if every attempt definitely failed. */
 export function unconfirmedOf(
   { ref, attempts, deaths }: EffectRecord,
   errors: readonly ErrorRecord[],
 ): CallFacts["unconfirmed"] {
-  const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
-  if (lost !== undefined) return { ref, attempts, message: lost.message };
-  return deaths === 0 ? undefined : { ref, attempts, message: "a worker crashed during the call" };
+  const message = unconfirmedBecause({ errors, deaths });
+  return message === undefined ? undefined : { ref, attempts, message };
 }
 
 function sentOf({ outcome: { sent } }: EffectResultWork) {

@@ -1,6 +1,6 @@
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
-import type { LetterRecord } from "../../ports/records.ts";
+import type { EffectRecord, LetterRecord } from "../../ports/records.ts";
 import type { OutlineStep } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
@@ -17,6 +17,15 @@ export interface AbandonedCall {
   /** The number of attempts that were made with the call's idempotency key. */
   readonly attempts: number;
   readonly error: Pick<ErrorRecord, "name" | "message" | "causes">;
+}
+
+/** Why one of a failed call's attempts may have taken effect, or undefined if every attempt definitely failed. */
+export function unconfirmedBecause({
+  errors,
+  deaths,
+}: Pick<EffectRecord, "errors" | "deaths">): string | undefined {
+  const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
+  return lost?.message ?? (deaths === 0 ? undefined : "a worker crashed during the call");
 }
 
 /**

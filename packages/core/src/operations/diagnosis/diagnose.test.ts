@@ -357,7 +357,11 @@ describe("the diagnosis of a saga", () => {
 
   it("mentions the cancellation if a compensation failed or an outcome is unknown", () => {
     const failure = {
-      ...{ compensated: [], irreversible: [], unknown: [], resolved: [], repeatable: [] },
+      compensated: [],
+      irreversible: [],
+      unknown: [],
+      resolved: [],
+      repeatable: [],
       outstanding: ["charge"],
       isCancelled: true,
       failedCompensation: { step: "charge", error: "503" },

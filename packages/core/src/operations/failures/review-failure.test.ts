@@ -136,6 +136,27 @@ describe("the review of a failed forEach", () => {
   });
 });
 
+it("the review of a restarted saga ignores the items of its earlier run", async () => {
+  let isOpen = true;
+  const refuse = () => Promise.reject(new Error("declined"));
+  const machine = sagaBuilder("order")
+    .step("open", { invoke: async () => isOpen || refuse(), compensate: async () => {} })
+    .forEach("pay", {
+      items: () => [0, 1],
+      invoke: async ({ index }) => index === 0 || refuse(),
+      compensate: async () => {},
+    })
+    .machine();
+  const bench = sagaBench(() => machine);
+  await bench.client.start("order", "o-1");
+  await bench.advance(MINUTE_MS);
+  expect(await textOf(bench, machine.chart, "order", "o-1")).toBe("Compensated: pay, open.");
+  isOpen = false;
+  await bench.act({ kind: "restart" });
+  await bench.advance(MINUTE_MS);
+  expect(await textOf(bench, machine.chart, "order", "o-1")).toBe("No step needed compensation.");
+});
+
 describe.each([
   ["with a reply", { command: "recall", success: "recalled" }],
   ["without a reply", { command: "recall" }],

@@ -3,6 +3,7 @@ import { requestsOf } from "../../charts/saga-requests.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { requestOfLetter } from "../../dispatcher/planning/request-letter.ts";
+import { stepCallsOf } from "../../dispatcher/planning/saga-calls.ts";
 import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
@@ -46,11 +47,6 @@ export function failureIn(
   return thrown?.message === failure.message ? { ...failure, causes: thrown.causes } : failure;
 }
 
-/** Whether a saga's snapshot records that it accepted a cancellation. */
-export function hasCancellation(snapshot: unknown): boolean {
-  return isJsonObject(contextOf(snapshot).cancellation);
-}
-
 /**
  * Compare the steps that a finished saga executed with those that it compensated.
  *
@@ -92,7 +88,9 @@ export function reviewFailure(
   const requests = reviewRequests(requestLetters);
   const unknown = [...refsOf(false), ...(isUnanswered ? [failure.step] : []), ...requests.unknown];
   const resolved = [...refsOf(true), ...requests.resolved];
-  const items = reviewItems(calls);
+  // The snapshot names the steps of this run, so that the items of a run before a restart are ignored.
+  const reached = [...accounted, ...Object.keys(stepCallsOf(snapshot as JsonObject) ?? {})];
+  const items = reviewItems(calls, reached);
   const notUndone = [...items.withoutSuccess, ...requests.unknown, ...requests.resolved];
   const order = saga.compensations.map(({ step }) => step);
   const bySaga = stepsOf([
@@ -140,7 +138,7 @@ function reviewRequests(
 }
 
 /**
- * The steps and items that were compensated by replaying an unknown outcome's dead letter. Such a compensation has the
+ * The refs of the calls that were compensated by replaying an unknown outcome's dead letter. Such a compensation has the
  * ref `<compensation>#<command>`, and is not recorded in the snapshot.
  */
 function compensatedByReplay(calls: readonly PastCall[]): readonly string[] {

@@ -1,4 +1,4 @@
-import { groupRefOf } from "../../ports/item-groups.ts";
+import { groupKeyOf, groupRefOf } from "../../ports/item-groups.ts";
 import type { PastCall } from "../../ports/records.ts";
 
 /** The most items that a step's label names. */
@@ -19,11 +19,14 @@ interface ItemReview {
   readonly withoutSuccess: readonly string[];
 }
 
-/** Review each `forEach` step's latest run. Earlier runs belong to a saga that was restarted or rewound. */
-export function reviewItems(calls: readonly PastCall[]): ItemReview {
-  const latestKeys = new Map(calls.map(({ ref, idempotencyKey }) => [ref, idempotencyKey]));
+/** Review the latest run of each `forEach` among `reached`. Earlier runs belong to a saga that was restarted or rewound. */
+export function reviewItems(calls: readonly PastCall[], reached: readonly string[]): ItemReview {
+  const groups = calls.filter(({ ref }) => reached.includes(ref));
+  const latestKeys = new Map(groups.map(({ ref, idempotencyKey }) => [ref, idempotencyKey]));
   const items = calls.filter(
-    (call) => isItemRef(call.ref) && groupKeyOf(call) === latestKeys.get(groupRefOf(call.ref)),
+    (call) =>
+      isItemRef(call.ref) &&
+      groupKeyOf(call.idempotencyKey) === latestKeys.get(groupRefOf(call.ref)),
   );
   const undoneKeys = new Set(
     calls.filter(({ status }) => status === "done").map((call) => call.stepIdempotencyKey),
@@ -52,7 +55,7 @@ export function withoutUnstartedItems(calls: readonly PastCall[]): readonly Past
     call.status === "cancelled" &&
     call.deaths + call.errors.length === 0 &&
     !call.hasSucceededLate &&
-    !cancelled.has(groupKeyOf(call));
+    !cancelled.has(groupKeyOf(call.idempotencyKey));
   return calls.filter((call) => !isUnstarted(call));
 }
 
@@ -80,10 +83,6 @@ function labelOf(step: string, refs: readonly string[]): string {
   const more = indexes.length - NAMED_MAX;
   const rest = more > 0 ? ` and ${more.toLocaleString("en-US")} more` : "";
   return `${step}[${indexes.slice(0, NAMED_MAX).join(", ")}${rest}]`;
-}
-
-function groupKeyOf({ idempotencyKey }: PastCall): string {
-  return idempotencyKey.replace(/\/\d+$/, "");
 }
 
 function isItemRef(ref: string): boolean {

@@ -107,10 +107,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
         events: pendingEvents(key),
         calls: db.openEffects
           .rows()
-          .filter(
-            (row) =>
-              isOf(key)(row) && row.kind === "invoke" && ["pending", "dead"].includes(row.status),
-          )
+          .filter((row) => isOf(key)(row) && row.kind === "invoke")
           .map(
             ({
               src,

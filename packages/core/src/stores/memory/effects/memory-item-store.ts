@@ -32,8 +32,8 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
               item: input,
               status,
               output: JSON.parse(output),
-              lastError: errors.at(-1),
-              isUnconfirmed: deaths > 0 || errors.some(({ outcomeUnknown }) => outcomeUnknown),
+              errors,
+              deaths,
               late,
             };
           },

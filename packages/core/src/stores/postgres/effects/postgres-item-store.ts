@@ -52,8 +52,8 @@ export function postgresItemStore(sql: Sql): ItemStore {
           item: call.input,
           status,
           output,
-          lastError: errors.at(-1),
-          isUnconfirmed: deaths > 0 || errors.some(({ outcomeUnknown }) => outcomeUnknown),
+          errors,
+          deaths,
           late: late ?? undefined,
         }),
       );

@@ -1,10 +1,11 @@
 import type { Chart } from "../../../charts/chart.ts";
 import { errorChainText } from "../../../dead-letters/error-chain.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
+import { hasAcceptedCancellation } from "../../../operations/diagnosis/cancellation.ts";
 import type { FailureFacts, Position } from "../../../operations/diagnosis/subject-facts.ts";
 import {
   failureIn,
-  hasCancellation,
   reviewFailure,
   type StepFailure,
   stepsWithoutCompensation,
@@ -53,7 +54,7 @@ export async function readFailureFacts(
   return {
     ...facts,
     ...(isOfStep ? shown(first) : {}),
-    ...(hasCancellation(snapshot) && { isCancelled: true }),
+    ...(hasAcceptedCancellation(graphOf(chart), snapshot) && { isCancelled: true }),
     failedCompensation: shown(last),
   };
 }

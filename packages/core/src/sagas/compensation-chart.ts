@@ -1,0 +1,64 @@
+import type { JsonObject } from "../kernel/json.ts";
+import { pastSkipped } from "./conditions.ts";
+import { compensatesItems } from "./for-each.ts";
+import { undoRequestState } from "./request-chart.ts";
+import { announce, type SagaDeclaration } from "./saga-declaration.ts";
+import type { Compensable } from "./saga-stage.ts";
+
+/** Build the children of a saga's `compensating` state, one for each compensation. */
+export function compensationStates(
+  saga: SagaDeclaration,
+  latestFirst: readonly Compensable[],
+): JsonObject {
+  const states = latestFirst.map((step, at) => {
+    const next = latestFirst[at + 1];
+    return [step.name, compensationState(saga, step, next)];
+  });
+  return Object.fromEntries(states);
+}
+
+function compensationState(
+  saga: SagaDeclaration,
+  step: Compensable,
+  next: Compensable | undefined,
+): JsonObject {
+  const target = `#${saga.name}.${next === undefined ? "failed" : `compensating.${next.name}`}`;
+  const mayHaveFailed = saga.stages.some(
+    ({ kind, steps }) => kind === "parallel" && steps.some((one) => one === step),
+  );
+  const guard = { type: "sagaAnyFailed", params: { steps: [step.name] } };
+  const passes = [
+    ...(saga.conditions.has(step.name) ? [pastSkipped(step.name, target)] : []),
+    ...(mayHaveFailed && !step.compensateOnFailure ? [{ guard, target }] : []),
+  ];
+  const failed = `#${saga.name}.compensationFailed`;
+  const meta = step.compensateOnFailure ? { compensateOnFailure: true } : undefined;
+  if (step.request !== undefined) {
+    const state = undoRequestState(saga.name, step.name, step.request, passes, {
+      succeeded: target,
+      failed,
+    });
+    return { ...state, meta: { ...(state.meta as JsonObject), ...meta } };
+  }
+  const [pass, ...more] = passes;
+  const compensated = {
+    target,
+    actions: [{ type: "sagaCompensated", params: { step: step.name } }],
+    meta: announce(saga, step, "compensated"),
+  };
+  return {
+    ...(pass === undefined ? {} : { always: more.length === 0 ? pass : passes }),
+    ...(meta === undefined ? {} : { meta }),
+    invoke: {
+      id: `compensate_${step.name}`,
+      src: step.compensate,
+      onDone: compensatesItems(step)
+        ? [{ guard: "sagaHasUnconfirmedItems", target }, compensated]
+        : compensated,
+      onError: {
+        target: failed,
+        actions: [{ type: "sagaFail", params: { step: step.name, reason: "compensation" } }],
+      },
+    },
+  };
+}
