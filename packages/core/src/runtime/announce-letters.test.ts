@@ -25,7 +25,7 @@ describe("the announceLetters setting", () => {
     expect(broker.publishedOn("orders.dlq")).toMatchObject([
       { type: "xsm.deadletter", subject: "o-1", causationid: sent.id },
     ]);
-    expect(JSON.stringify(broker.published)).not.toContain("987");
+    expect(JSON.stringify(broker.published)).not.toMatch(/(?<![\w.])987\b/); // not inside an id or a time
     expect(broker.topics()).toEqual(["orders.dlq"]);
     expect(await engine.openLetters()).toHaveLength(2);
   });

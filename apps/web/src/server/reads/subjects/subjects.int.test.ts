@@ -63,7 +63,8 @@ describe("a subject that is stuck in a running engine", () => {
     });
     const seen = [await subjects.diagnosis({ subject }), await subjects.timeline({ subject })];
     expect(JSON.stringify(seen)).toContain("No machine that your role can see publishes it");
-    expect(JSON.stringify(seen)).not.toMatch(/capturePayment|503/);
+    // The status code must stand alone, because a random id or a time's milliseconds can contain its digits.
+    expect(JSON.stringify(seen)).not.toMatch(/capturePayment|(?<![\w.])503\b/);
   });
 
   it("has one timeline for all machines", async () => {
