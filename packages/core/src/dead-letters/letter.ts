@@ -48,6 +48,8 @@ export interface ErrorRecord {
   readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
   /** Set if the failed service call may still have taken effect. */
   readonly outcomeUnknown?: true;
+  /** Set if the error is evidence that this attempt had no effect. With neither flag, that is only assumed. */
+  readonly refused?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
 }

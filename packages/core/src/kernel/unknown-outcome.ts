@@ -1,3 +1,6 @@
+import { SagascopeError } from "./errors.ts";
+import { isNonRetryable } from "./non-retryable.ts";
+
 /**
  * Error codes after which the request may have been sent. A refused connection or a failed DNS lookup means that it was
  * not.
@@ -33,24 +36,32 @@ interface Failure extends HasStatus {
   readonly cause?: unknown;
 }
 
-/**
- * Whether a call that failed with this error may have taken effect. An error can override the result with a boolean
- * `outcomeUnknown`.
- */
-export function isOutcomeUnknown(error: unknown): boolean {
+/** Whether a failed call may have taken effect, had none on evidence, or is only assumed to have had none. */
+export function outcomeOfError(error: unknown): "unknown" | "refused" | "assumed" {
   let current = error as Failure | null | undefined;
   try {
+    let isRefused = isNonRetryable(error) && !(error instanceof SagascopeError);
     for (let depth = 0; depth < CAUSES_MAX && current; depth += 1) {
-      if (typeof current.outcomeUnknown === "boolean") return current.outcomeUnknown;
+      if (typeof current.outcomeUnknown === "boolean")
+        return current.outcomeUnknown ? "unknown" : "refused";
       const status = httpStatusOf(current);
-      if (status !== undefined) return isUndecided(status);
-      if (isLostAnswer(current)) return true;
+      if (status !== undefined) {
+        if (isUndecided(status)) return "unknown";
+        isRefused ||= status >= 400 && ![408, 409, 499, 503].includes(status);
+        break;
+      }
+      if (isLostAnswer(current)) return "unknown";
+      isRefused ||= current.code === "ECONNREFUSED";
       current = current.cause as Failure | undefined;
     }
-    return false;
+    return isRefused ? "refused" : "assumed";
   } catch {
-    return true; // a getter threw
+    return "unknown"; // a getter threw
   }
+}
+
+export function isOutcomeUnknown(error: unknown): boolean {
+  return outcomeOfError(error) === "unknown";
 }
 
 /** Whether an error points to a bug in the code that threw it, rather than to a network failure. */

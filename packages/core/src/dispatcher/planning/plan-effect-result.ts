@@ -8,7 +8,7 @@ import { parseTagged } from "../../kernel/json-text.ts";
 import { isNonRetryable } from "../../kernel/non-retryable.ts";
 import { retryAfterMsOf } from "../../kernel/retry-after.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
-import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
+import { outcomeOfError } from "../../kernel/unknown-outcome.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { type AuditEntry, type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
@@ -320,11 +320,12 @@ export function effectError(
     source: effect.src,
     scrub: (text) => env.capture.scrub(text, effect.machineId, known),
   });
-  const isUnknown = error instanceof UnstorableResultError || isOutcomeUnknown(error);
+  const outcome = error instanceof UnstorableResultError ? "unknown" : outcomeOfError(error);
   const retryAfterMs = retryAfterMsOf(error, env.clock.now());
   return {
     ...record,
-    ...(isUnknown ? { outcomeUnknown: true } : {}),
+    ...(outcome === "unknown" ? { outcomeUnknown: true } : {}),
+    ...(outcome === "refused" ? { refused: true } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
   };
 }
