@@ -101,10 +101,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const pumpNow = (): void => {
     if (isClosed) return;
-    if (!suspects.isAlone() && outage.isOver() && !suspectIsNext()) {
-      startBatches();
-      if (isQuiet()) suspects.noteNormalTurn();
-      suspectIsNext();
+    if (!suspects.isAlone() && outage.isOver()) {
+      if (suspectIsNext()) commitRelayResults();
+      else {
+        startBatches();
+        if (isQuiet()) suspects.noteNormalTurn();
+        suspectIsNext();
+      }
     }
     scheduleDue();
     conditions.check();
@@ -121,14 +124,24 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       works.push(...lanes.takeReady(size - works.length, nowMs(), only));
       if (works.length === 0) break;
       suspects.noteNormalTurn();
-      batches += 1;
-      void run(works).finally(() => {
-        batches -= 1;
-        if (isReadRequested || lanes.refillable(nowMs()).length > 0 || reader.needsRefill())
-          read(false);
-        pumpNow();
-      });
+      startBatch(works);
     }
+  };
+
+  /** A suspect waits until nothing is in flight, and a relay's delivery is in flight until its result is committed. */
+  const commitRelayResults = (): void => {
+    if (batches === 0 && ready.length > 0 && !suspects.isAlone())
+      startBatch(ready.splice(0, RELAY_RESULTS_MAX));
+  };
+
+  const startBatch = (works: readonly Work[]): void => {
+    batches += 1;
+    void run(works).finally(() => {
+      batches -= 1;
+      if (isReadRequested || lanes.refillable(nowMs()).length > 0 || reader.needsRefill())
+        read(false);
+      pumpNow();
+    });
   };
 
   const isWorthOneMore = () => ready.length + lanes.dueLaneCount(nowMs()) >= limits.besideMin;
@@ -252,7 +265,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     pump();
   };
 
-  const outage = createOutage(nowMs, readAndPump);
+  const outage = createOutage(readAndPump);
 
   const failed = (message: string, error: unknown): void => {
     outage.begin();

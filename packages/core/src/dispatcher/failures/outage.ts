@@ -6,14 +6,17 @@ export interface Outage {
   isOver(): boolean;
 }
 
-/** @param onOver - called just after the pause that each `begin` starts */
-export function createOutage(nowMs: () => number, onOver: () => void): Outage {
-  let untilMs = 0;
+/** @param onOver - called when a pause ends. A `begin` during a pause extends it. */
+export function createOutage(onOver: () => void): Outage {
+  let pause: NodeJS.Timeout | undefined;
   return {
     begin() {
-      untilMs = nowMs() + WAIT_MS;
-      setTimeout(onOver, WAIT_MS + 1).unref();
+      clearTimeout(pause);
+      pause = setTimeout(() => {
+        pause = undefined;
+        onOver();
+      }, WAIT_MS).unref();
     },
-    isOver: () => nowMs() >= untilMs,
+    isOver: () => pause === undefined,
   };
 }

@@ -10,6 +10,8 @@ export interface DeliveryClaim {
   end(ids: readonly string[]): void;
   /** Handle one delivery in isolation, so that a crash is attributed to it alone. */
   alone<Result>(id: string, handle: () => Promise<Result>): Promise<Result>;
+  /** Whether a delivery is being handled in isolation, in which case a read must not overwrite the claim. */
+  isAlone(): boolean;
   /** Call before a read that also writes the claim. That claim covers `alsoIds` and the rows read. */
   beginRead(): ClaimingRead;
 }
@@ -25,6 +27,7 @@ export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): D
   const handled = new Set<string>();
   let recorded: ReadonlySet<string> = new Set(); // the ids known to be in the stored claim
   let writes = 0;
+  let isAlone = false;
   let last: Promise<void> = Promise.resolve();
   let next: Promise<void> | undefined;
 
@@ -57,11 +60,17 @@ export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): D
       for (const id of ids) handled.delete(id);
     },
     async alone(id, handle) {
-      await hold([id], true);
-      const result = await handle();
-      await hold([], false).catch(() => undefined); // if this fails, the next claim overwrites it
-      return result;
+      isAlone = true;
+      try {
+        await hold([id], true);
+        const result = await handle();
+        await hold([], false).catch(() => undefined); // if this fails, the next claim overwrites it
+        return result;
+      } finally {
+        isAlone = false;
+      }
     },
+    isAlone: () => isAlone,
     beginRead() {
       const alsoIds = [...handled];
       const before = writes;

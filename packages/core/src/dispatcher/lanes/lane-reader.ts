@@ -40,7 +40,7 @@ export interface LaneReader {
 export function createLaneReader(deps: {
   readonly store: Pick<LaneStore, "readDeliveries" | "dueTimers">;
   readonly lanes: Lanes;
-  readonly claim: Pick<DeliveryClaim, "beginRead">;
+  readonly claim: Pick<DeliveryClaim, "beginRead" | "isAlone">;
   readonly cache: Pick<InstanceCache, "learn">;
   readonly limits: ReaderLimits;
   readonly nowMs: () => number;
@@ -98,7 +98,7 @@ export function createLaneReader(deps: {
    */
   const readAndClaim = async (): Promise<boolean> => {
     const limit = Math.min(CLAIMED_MAX, freeSpace());
-    if (limit <= 0 || shards.length === 0 || stopped || isFull) return true;
+    if (limit <= 0 || shards.length === 0 || stopped || isFull || deps.claim.isAlone()) return true;
     const startedIn = epoch;
     const claiming = deps.claim.beginRead();
     const deliveries = await store.readDeliveries({
