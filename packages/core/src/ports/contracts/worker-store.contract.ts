@@ -172,7 +172,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die while running one service call alone use up an attempt of that call only", async () => {
+    it("that die while running one service call alone use up an attempt of that call only, and leave the outcome of the others unknown", async () => {
       const { stores, under } = bench();
       const {
         effects: [alone],
@@ -185,7 +185,12 @@ export function workerStoreContract(options: EngineContractOptions): void {
 
       expect(await under.inspect.effects()).toMatchObject([
         { ref: "a", attempts: 1, deaths: 1, errors: [{ name: "WorkerDied", attempt: 1 }] },
-        { ref: "b", attempts: 0, deaths: 0, errors: [] },
+        {
+          ref: "b",
+          attempts: 0,
+          deaths: 0,
+          errors: [{ name: "CallInterrupted", outcomeUnknown: true }],
+        },
       ]);
     });
 

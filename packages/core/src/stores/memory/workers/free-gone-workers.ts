@@ -3,7 +3,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { ClaimRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
-import { workerDied } from "../worker-died.ts";
+import { withInterruption, workerDied } from "../worker-died.ts";
 
 /**
  * Release everything held by workers that have sent no heartbeat for a full lease, and count the crash against the work
@@ -57,7 +57,7 @@ function countDeliveries(db: MemoryDatabase, claim: ClaimRow | undefined): void 
 
 /**
  * Release the calls that a dead worker held. If the worker was running one call in isolation, that call caused the
- * crash, and the other calls had not started.
+ * crash. The other calls are not suspected then, but they may have ended with a result that was not committed.
  */
 function freeEffectsOf(db: MemoryDatabase, workerId: string): void {
   const held = db.openEffects
@@ -65,13 +65,13 @@ function freeEffectsOf(db: MemoryDatabase, workerId: string): void {
     .filter(({ leasedBy, status }) => leasedBy === workerId && status === "pending");
   const isOneAlone = held.some(({ alone }) => alone);
   for (const row of held) {
-    const ran = row.alone || !isOneAlone;
+    const isSuspected = row.alone || !isOneAlone;
     putEffect(db, {
       ...row,
       ...(row.alone
         ? { errors: [...row.errors, workerDied(db, "call", row.attempts)] }
         : { attempts: Math.max(0, row.attempts - 1) }),
-      deaths: row.deaths + (ran ? 1 : 0),
+      ...(isSuspected ? { deaths: row.deaths + 1 } : { errors: withInterruption(db, row) }),
       alone: false,
       leasedBy: undefined,
       leasedUntilMs: undefined,

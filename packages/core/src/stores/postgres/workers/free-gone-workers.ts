@@ -1,6 +1,6 @@
 import type { Logger } from "../../../kernel/logger.ts";
 import type { Sql } from "../sql.ts";
-import { withDeath } from "../worker-died.ts";
+import { withDeath, withInterruption } from "../worker-died.ts";
 
 /**
  * How long a worker has to register a new database session after its old one broke. A live worker does so well within
@@ -67,8 +67,8 @@ const COUNT_DELIVERIES = `
 
 /**
  * Releases a gone worker's service calls. An unfinished attempt is not counted in `attempts`, but in `deaths`. If the
- * worker was running one call in isolation, that call caused the crash and its attempt stays counted; the worker's
- * other calls had not started.
+ * worker was running one call in isolation, that call caused the crash and its attempt stays counted. The worker's
+ * other calls are not suspected then, but they may have ended with a result that was not committed.
  */
 const FREE_EFFECTS = `
   WITH alone AS (
@@ -78,7 +78,8 @@ const FREE_EFFECTS = `
   SET leased_by = NULL, leased_until = NULL, alone = false,
       attempts = CASE WHEN e.alone THEN e.attempts ELSE greatest(0, e.attempts - 1) END,
       deaths = e.deaths + CASE WHEN e.alone OR e.leased_by NOT IN (SELECT leased_by FROM alone) THEN 1 ELSE 0 END,
-      errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END
+      errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")}
+                    WHEN e.leased_by IN (SELECT leased_by FROM alone) THEN ${withInterruption("e")} ELSE e.errors END
   WHERE e.leased_by = ANY ($1::text[]) AND e.status = 'pending'`;
 
 /**
