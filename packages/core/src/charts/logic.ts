@@ -134,6 +134,8 @@ export interface MachineLogic {
   readonly keyPerAttempt?: readonly string[];
   /** Set by `sagaBuilder`: whether the error of a step's last attempt pauses the saga instead of failing it. */
   readonly pauseOn?: (error: unknown) => boolean;
+  /** Set by `sagaBuilder`: a call's error has an unknown outcome unless it shows that the call had no effect. */
+  readonly unrecognizedErrors?: "unknown";
   /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */
   readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
   /** Set by `sagaBuilder`: warnings about the saga's definition, which a worker logs at startup. */

@@ -8,7 +8,7 @@ import { refuseUnknownOptions } from "./unknown-options.ts";
 
 const CONCURRENCY_MAX = 1_000;
 const OPTIONS = [
-  ...["items", "concurrency", "invoke", "timeoutMs", "retry", "when"],
+  ...["items", "concurrency", "invoke", "timeoutMs", "retry", "when", "readOnly"],
   ...["compensate", "compensateRetry", "compensateTimeoutMs", "compensateOnFailure"],
 ];
 
@@ -20,7 +20,10 @@ export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results>
 }
 
 interface CommonOptions<Input, Results, Item, Result>
-  extends Pick<SagaStepOptions, "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs"> {
+  extends Pick<
+    SagaStepOptions,
+    "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs" | "readOnly"
+  > {
   /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. */
   readonly items: (args: { readonly context: SagaContext<Input, Results> }) => readonly Item[];
   /**
@@ -94,12 +97,12 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
     );
   }
   const undo = `compensate_${name}`;
-  const { retry, timeoutMs, compensateRetry, compensateTimeoutMs } = declareStep(
+  const { retry, timeoutMs, compensateRetry, compensateTimeoutMs, readOnly } = declareStep(
     name,
     { ...options, invoke: name, compensate: compensate && undo },
     [],
   );
-  const step = { invoke: groupSrcOf(name) };
+  const step = { invoke: groupSrcOf(name), readOnly };
   const group: ItemGroup = { src: name, concurrency, select: items };
   const logic: ForEachLogic = {
     services: { [name]: invoke as unknown as Service, [step.invoke]: selectItems(name, items) },

@@ -16,7 +16,7 @@ interface Targets {
  */
 export function requestState(
   saga: string,
-  { name: step, request }: RequestStage,
+  { name: step, request, readOnly }: RequestStage,
   { succeeded, failed }: Targets,
 ): JsonObject {
   const announce = (what: string) => ({ publish: { type: `${saga}.${step}.${what}` } });
@@ -30,9 +30,10 @@ export function requestState(
     actions: [failAction(step, request, reason)],
     meta: announce("failed"),
   });
-  return sendingState(request, [], {
+  const state = sendingState(request, [], {
     waiting: waitingState(request, success, fail("rejected"), fail("timeout")),
   });
+  return readOnly ? { ...state, meta: { ...(state.meta as JsonObject), readOnly } } : state;
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   checkText,
   checkTimeout,
   declareCompensation,
+  declareReadOnly,
 } from "./saga-step.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 
@@ -22,6 +23,7 @@ export interface RequestStage {
   readonly kind: "request";
   readonly name: string;
   readonly steps: readonly [];
+  readonly readOnly?: true;
   readonly request: Request & { readonly success: string };
   readonly compensation: Compensation & { readonly request: Request | undefined };
 }
@@ -36,10 +38,18 @@ export interface RequestDeclaration extends CommandDeclaration {
   readonly service: string;
   readonly compensate?: CommandDeclaration | null;
   readonly compensateOnFailure?: boolean;
+  readonly readOnly?: boolean;
 }
 
 const COMMAND_OPTIONS = ["command", "data", "success", "failure", "timeoutMs"];
-const STEP_OPTIONS = ["service", ...COMMAND_OPTIONS, "compensate", "compensateOnFailure", "when"];
+const STEP_OPTIONS = [
+  "service",
+  ...COMMAND_OPTIONS,
+  "compensate",
+  "compensateOnFailure",
+  "when",
+  "readOnly",
+];
 
 /** @throws {InvalidSagaError} if an option is missing, unknown or invalid */
 export function requestStage(name: string, options: RequestDeclaration): RequestStage {
@@ -63,6 +73,7 @@ export function requestStage(name: string, options: RequestDeclaration): Request
     kind: "request",
     name,
     steps: [],
+    ...declareReadOnly(name, options),
     request: { ...request, success },
     compensation: { ...compensation, request: undo },
   };

@@ -37,4 +37,6 @@ export interface RequestOptions<Input, Results, Name extends string, Success ext
   > | null;
   /** Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. */
   readonly compensateOnFailure?: boolean;
+  /** Declares that the command changes nothing. A step with neither this nor `compensate` is irreversible. */
+  readonly readOnly?: boolean;
 }

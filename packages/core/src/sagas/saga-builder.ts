@@ -1,6 +1,7 @@
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
+import { pauseLogic, unrecognizedErrorLogic } from "./error-policies.ts";
 import { InvalidSagaError } from "./errors.ts";
 import {
   type AnyForEachOptions,
@@ -9,7 +10,6 @@ import {
   type ForEachOptions,
   mergeForEachLogic,
 } from "./for-each.ts";
-import { pauseLogic } from "./pause-policy.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
 import type { RequestOptions } from "./request-types.ts";
 import { buildSagaChart } from "./saga-chart.ts";
@@ -64,6 +64,11 @@ export interface SagaOptions {
    * failure. Default: none.
    */
   readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
+  /**
+   * What an error means if it shows neither a refusal nor a lost response, such as a plain `Error`. With `unknown`, the
+   * call may have taken effect, so throw `NonRetryableError` for refusals. Default: `assume-no-effect`.
+   */
+  readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
 }
 
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
@@ -196,12 +201,12 @@ type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string> & When;
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
-  { startEvent, version, pauseOn }: SagaOptions = {},
+  { startEvent, version, pauseOn, unrecognizedErrors }: SagaOptions = {},
 ): SagaBuilder<Input, Event> {
   checkIdentifier("saga", name);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
   if (version !== undefined) checkText("version", version);
-  const pause = pauseLogic(pauseOn);
+  const errorPolicies = { ...pauseLogic(pauseOn), ...unrecognizedErrorLogic(unrecognizedErrors) };
   const stages: SagaStage[] = [];
   const onFailure: string[] = [];
   const functions: Record<string, Service> = {};
@@ -251,7 +256,7 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   };
   const stepLogic = (): MachineLogic => ({
     ...sagaLogic(stages, conditions),
-    ...pause,
+    ...errorPolicies,
     ...(startEvent === undefined ? {} : { startEvent }),
     ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
     ...(warnings.length === 0 ? {} : { warnings: [...warnings] }),

@@ -190,6 +190,7 @@ function callStates(saga: SagaDeclaration, step: SagaStep, place: StepPlace): Js
 
 function stepState(saga: SagaDeclaration, step: SagaStep, place: StepPlace): JsonObject {
   return {
+    ...(step.readOnly ? { meta: { readOnly: true } } : {}),
     invoke: {
       id: step.name,
       src: step.invoke,

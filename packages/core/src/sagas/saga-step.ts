@@ -9,6 +9,11 @@ export interface SagaStepOptions {
   /** Name of the service that compensates this step when a later step fails permanently. */
   readonly compensate?: string | null;
   /**
+   * Declares that the step changes nothing, so that its outcome never needs an operator. A step with neither this nor
+   * `compensate` is irreversible.
+   */
+  readonly readOnly?: boolean;
+  /**
    * An attempt fails with an unknown outcome after this many milliseconds. The call may run at least this long, unless
    * the machine's `services` set a shorter timeout.
    */
@@ -41,6 +46,7 @@ export interface SagaStep {
   readonly timeoutMs?: number;
   readonly retry?: RetryPolicy;
   readonly keyPerAttempt?: true;
+  readonly readOnly?: true;
   readonly compensateRetry?: RetryPolicy;
   readonly compensateTimeoutMs?: number;
 }
@@ -106,6 +112,7 @@ export function declareStep(
   checkFlag("keyPerAttempt", keyPerAttempt);
   const step = Object.freeze({
     ...declareCompensation(name, options),
+    ...declareReadOnly(name, options),
     invoke,
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     ...(retry === undefined ? {} : { retry }),
@@ -113,6 +120,17 @@ export function declareStep(
   });
   checkCollisions(step, before);
   return step;
+}
+
+/** @throws {InvalidSagaError} if `readOnly` is not a boolean, or the step also has a compensation */
+export function declareReadOnly(
+  name: string,
+  { readOnly, compensate }: { readonly readOnly?: boolean; readonly compensate?: unknown },
+): Pick<SagaStep, "readOnly"> {
+  checkFlag("readOnly", readOnly);
+  if (!readOnly) return {};
+  if (compensate === undefined || compensate === null) return { readOnly };
+  throw new InvalidSagaError(`step '${name}' is readOnly, so it cannot have a compensate`);
 }
 
 /** @throws {InvalidSagaError} if an option is invalid, or needs a `compensate` that is missing */

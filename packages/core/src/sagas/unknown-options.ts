@@ -10,6 +10,7 @@ const OPTIONS = {
     ...COMPENSATION,
     "compensateOnFailure",
     "when",
+    "readOnly",
   ],
   wait: ["event", "rejectEvent", "timeoutMs", ...COMPENSATION, "when"],
 };

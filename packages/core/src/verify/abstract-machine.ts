@@ -6,7 +6,7 @@ import { requestsOf } from "../charts/saga-requests.ts";
 import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { type LoadedMachine, machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { nodesOf } from "../charts/xstate/mark-machine.ts";
-import { pauseLogic } from "../sagas/pause-policy.ts";
+import { pauseLogic } from "../sagas/error-policies.ts";
 import { abstractCode, type CodeAbstraction } from "./abstract-code.ts";
 import type { GuardChoices } from "./guard-choices.ts";
 import { mapValues, observe } from "./unknown-data.ts";

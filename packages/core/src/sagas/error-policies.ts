@@ -16,3 +16,12 @@ export function pauseLogic(
     `pauseOn must be 'programming-error' or a function, got ${JSON.stringify(pauseOn)}`,
   );
 }
+
+/** Convert a saga's `unrecognizedErrors` option to logic. Like `pauseOn`, it also applies to running instances. */
+export function unrecognizedErrorLogic(option: unknown): Pick<MachineLogic, "unrecognizedErrors"> {
+  if (option === undefined || option === "assume-no-effect") return {};
+  if (option === "unknown") return { unrecognizedErrors: option };
+  throw new InvalidSagaError(
+    `unrecognizedErrors must be 'unknown' or 'assume-no-effect', got ${JSON.stringify(option)}`,
+  );
+}
