@@ -2,7 +2,7 @@ import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/
 import type { JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
-import { serviceOfGroup } from "../sagas/for-each.ts";
+import { serviceOfGroup } from "../sagas/saga-names.ts";
 import type { InstanceState } from "./client.ts";
 import type { InstanceReading, LetterSummary, PendingCall, PendingWork } from "./client-store.ts";
 import { NoResultError } from "./errors.ts";

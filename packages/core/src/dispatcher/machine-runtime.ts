@@ -11,7 +11,7 @@ import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { ChartRecord, EffectRecord } from "../ports/records.ts";
 import type { MachineDefinition } from "../projects/project.ts";
-import { sagaOutlineOf } from "../sagas/saga-outline.ts";
+import { type SagaModel, sagaOfMachine } from "../sagas/saga-model.ts";
 
 /** One registered chart version, compiled with this worker's logic and ready to run. */
 export interface MachineRuntime {
@@ -20,6 +20,8 @@ export interface MachineRuntime {
   readonly version: string;
   readonly compiled: CompiledMachine;
   readonly graph: ChartGraph;
+  /** The declared steps, if the machine is a saga. */
+  readonly saga: SagaModel | undefined;
   readonly definition: MachineDefinition;
   /** State paths tagged `dead-letter`. Entering one writes a dead letter. */
   readonly deadLetterStates: ReadonlySet<string>;
@@ -69,12 +71,14 @@ export function buildMachineRuntime(
 ): MachineRuntime {
   const compiled = compileChart(parseChart(record.chart), definition.logic, { ...options, redact });
   const graph = chartGraph(compiled.chart);
+  const saga = sagaOfMachine(compiled);
   return {
     machineId: record.machineId,
     chartId: record.id,
     version: record.version,
     compiled,
     graph,
+    saga,
     definition,
     deadLetterStates: new Set(
       graph.states.filter(({ tags }) => tags.includes(DEAD_LETTER_TAG)).map(({ path }) => path),
@@ -84,7 +88,7 @@ export function buildMachineRuntime(
         .filter(({ kind }) => kind === "error")
         .map(({ event }) => event.slice(ERROR_PREFIX.length)),
     ),
-    eventKeys: eventKeysOf(graph, sagaOutlineOf(compiled) !== undefined),
+    eventKeys: eventKeysOf(graph, saga !== undefined),
   };
 }
 

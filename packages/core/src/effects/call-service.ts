@@ -11,7 +11,6 @@ import { withSignal } from "../kernel/with-signal.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { limitKeyOf } from "../projects/service-limits.ts";
-import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import { findLimit } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
@@ -113,7 +112,7 @@ function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknow
 /** Whether no step will read the call's result, as for a side-effect action or a saga's compensation. */
 function isResultUnused(machines: MachineCatalog, effect: EffectRecord): boolean {
   const lookup = versionOf(machines, effect);
-  const saga = lookup.kind === "found" ? sagaOutlineOf(lookup.runtime.compiled) : undefined;
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
   return (
     effect.kind === "action" ||
     saga?.compensations.some(({ ref }) => ref === groupRefOf(effect.ref)) === true

@@ -1,7 +1,6 @@
 import { isCancelling } from "../instances/cancel-saga.ts";
 import { WITHDRAWN_QUEUE } from "../ports/call-limits.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import { versionOf } from "./find-service.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
@@ -28,8 +27,7 @@ export async function isStepCancelled(
   effect: EffectRecord,
 ): Promise<boolean> {
   const lookup = versionOf(env.machines, effect);
-  if (lookup.kind === "missing" || !sagaOutlineOf(lookup.runtime.compiled)?.steps.has(effect.ref))
-    return false;
+  if (lookup.kind === "missing" || !lookup.runtime.saga?.calls.has(effect.ref)) return false;
   const instance = (await lanes.load([effect], [])).instance(effect);
   return instance !== undefined && isCancelling(lookup.runtime.compiled, instance.snapshot);
 }

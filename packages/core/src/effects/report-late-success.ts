@@ -9,7 +9,6 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
-import { sagaOutlineOf } from "../sagas/saga-outline.ts";
 import { versionOf } from "./find-service.ts";
 
 export interface LateSuccessDependencies {
@@ -29,7 +28,7 @@ export async function reportLateSuccess(
 ): Promise<void> {
   const lookup = versionOf(env.machines, effect);
   if (lookup.kind === "missing" || effect.kind === "action") return;
-  const step = sagaOutlineOf(lookup.runtime.compiled)?.steps.get(groupRefOf(effect.ref));
+  const step = lookup.runtime.saga?.calls.get(groupRefOf(effect.ref));
   if (step?.compensation === undefined) return;
   const instance = (await lanes.load([effect], [])).instance(effect);
   if (instance === undefined) return;

@@ -2,7 +2,7 @@ import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
-import { sagaOutlineOf } from "../sagas/saga-outline.ts";
+import { sagaOfMachine } from "../sagas/saga-model.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { StepResult } from "./step-result.ts";
 
@@ -14,7 +14,7 @@ type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent)
  */
 export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boolean {
   const { context } = snapshot as { readonly context?: JsonObject };
-  return isJsonObject(context?.cancellation) && sagaOutlineOf(machine) !== undefined;
+  return isJsonObject(context?.cancellation) && sagaOfMachine(machine) !== undefined;
 }
 
 /** Whether a step ends a saga as cancelled: it was cancelled, and all its compensations have succeeded. */
@@ -36,7 +36,7 @@ export function stepCancelling(
 ): StepResult | undefined {
   const isRequest = event.type === CANCEL_EVENT;
   if (isRequest === isCancelling(machine, snapshot)) return undefined;
-  const saga = sagaOutlineOf(machine);
+  const saga = sagaOfMachine(machine);
   const request = isRequest ? cancellationOf(snapshot, event) : event;
   if (saga === undefined || request === undefined) return undefined;
   const result = step(cancellingMachineOf(machine, saga), snapshot, request);

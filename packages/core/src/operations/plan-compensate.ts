@@ -3,7 +3,7 @@ import { takesEvent } from "../dispatcher/machine-runtime.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { type SagaOutline, sagaOutlineOf } from "../sagas/saga-outline.ts";
+import type { SagaModel } from "../sagas/saga-model.ts";
 import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { CompensateAction } from "./instance-action.ts";
@@ -20,7 +20,7 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
   const { lookup, instance } = situation;
   if (lookup.kind === "missing" || instance.status !== "active") return [];
   const { runtime } = lookup;
-  const saga = sagaOutlineOf(runtime.compiled);
+  const { saga } = runtime;
   if (saga === undefined) {
     const why = `the machine has no transition on '${CANCEL_EVENT}': add one, or terminate the instance`;
     return takesEvent(runtime, CANCEL_EVENT)
@@ -39,7 +39,7 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
  * that.
  */
 function sagaFindings(
-  saga: SagaOutline,
+  saga: SagaModel,
   requests: readonly ChartRequest[],
   { instance, work }: ActionContext,
 ): readonly Finding[] {
@@ -51,12 +51,12 @@ function sagaFindings(
   const isRunning = (step: string) =>
     open.some(({ ref }) => ref === step) || awaited.some((one) => one.step === step);
   const isRetrying = (step: string) =>
-    instance.states.includes(saga.steps.get(step)?.retryState ?? "");
+    instance.states.includes(saga.calls.get(step)?.retryState ?? "");
   const undone = saga.compensations.flatMap(({ step, isOnFailure }) => {
     if (isDone(step) || (isOnFailure && (isRunning(step) || isRetrying(step)))) return `'${step}'`;
     return isRunning(step) ? `'${step}' (if it succeeds)` : [];
   });
-  const kept = [...saga.steps.keys(), ...requests.map(({ step }) => step)].filter(
+  const kept = [...saga.calls.keys(), ...requests.map(({ step }) => step)].filter(
     (name) =>
       !saga.compensations.some(({ step }) => step === name) && (isDone(name) || isRunning(name)),
   );

@@ -5,7 +5,7 @@ import { withQueue } from "../dispatcher/planning/queue-call.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
 import { type EffectWrite, settleOnly } from "../ports/step-commit.ts";
-import { type OutlineCompensation, sagaOutlineOf } from "../sagas/saga-outline.ts";
+import type { ModelCompensation } from "../sagas/saga-model.ts";
 import { type Finding, finding, summarizeFindings } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
@@ -15,7 +15,7 @@ import { emptyReport, type ReplayReport } from "./replay-report.ts";
 interface CompensationTarget {
   readonly runtime: MachineRuntime;
   readonly call: EarlierCall;
-  readonly compensation: OutlineCompensation;
+  readonly compensation: Omit<ModelCompensation, "state">;
 }
 
 /**
@@ -78,7 +78,7 @@ async function loadCompensationTarget(
   const ofItem = isItem(call) ? stepOfItem(runtime, step)?.compensation : undefined;
   const compensation = ofItem
     ? { ...ofItem, step, ref: `compensate_${step}` }
-    : sagaOutlineOf(runtime.compiled)?.steps.get(step)?.compensation;
+    : runtime.saga?.calls.get(step)?.compensation;
   if (compensation !== undefined) return { runtime, call, compensation };
   return `step '${step}' has no compensation in version ${runtime.version}`;
 }

@@ -19,7 +19,7 @@ import { declaredIn, moveSnapshot } from "../instances/map-states.ts";
 import { startInstance } from "../instances/step.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChartRecord } from "../ports/records.ts";
-import { serviceOfGroup } from "../sagas/for-each.ts";
+import { serviceOfGroup } from "../sagas/saga-names.ts";
 import {
   type ActionContext,
   activeFinding,

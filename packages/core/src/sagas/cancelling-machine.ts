@@ -4,7 +4,7 @@ import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
 import type { LogicArgs } from "../charts/logic.ts";
 import { requestsOf } from "../charts/saga-requests.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
-import type { SagaOutline } from "./saga-outline.ts";
+import type { SagaModel } from "./saga-model.ts";
 
 const variants = new WeakMap<CompiledMachine, CompiledMachine>();
 
@@ -13,7 +13,7 @@ const variants = new WeakMap<CompiledMachine, CompiledMachine>();
  * would start a step or an attempt goes to compensation instead. These transitions are kept out of the stored chart, so
  * that its structure hash is unchanged and sagas that are already running can be cancelled.
  */
-export function cancellingMachineOf(machine: CompiledMachine, saga: SagaOutline): CompiledMachine {
+export function cancellingMachineOf(machine: CompiledMachine, saga: SagaModel): CompiledMachine {
   const known = variants.get(machine);
   if (known !== undefined) return known;
   const { chart, logic, internals } = machine;
@@ -43,7 +43,7 @@ function recordCancellation({ context }: LogicArgs): object {
   return { error: { step, reason: "cancelled", type: "Cancelled", message } };
 }
 
-function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
+function cancellingChart(chart: Chart, saga: SagaModel): Chart {
   const undo = (step: string) => [`#${chart.id}.compensating.${step}`];
   const undoLatest: readonly ChartTransition[] = [
     ...saga.compensations.map(({ step }) => ({
@@ -52,7 +52,7 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
     })),
     { target: [`#${chart.id}.failed`] },
   ];
-  const steps = [...saga.steps.values()];
+  const steps = [...saga.calls.values()];
   const requests = requestsOf(chart).filter(({ isCompensation }) => !isCompensation);
   /**
    * The transitions that start compensation after `step` succeeds. `undoLatest` alone would miss this step, because

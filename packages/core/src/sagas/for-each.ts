@@ -2,6 +2,7 @@ import type { ItemGroup, MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
 import type { SagaCall, SagaContext, Stored } from "./saga-types.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -69,8 +70,6 @@ export type ForEachOptions<Input, Results, Item, Result> = CommonOptions<
       }
   );
 
-const GROUP_PREFIX = "forEach_";
-
 export type AnyForEachOptions = ForEachOptions<unknown, unknown, unknown, unknown>;
 
 /** The logic that the engine needs to run the items of a saga's `forEach` steps. */
@@ -133,22 +132,12 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
   };
 }
 
-/** The `invoke.src` of the group whose items call this service. */
-function groupSrcOf(service: string): string {
-  return `${GROUP_PREFIX}${service}`;
-}
-
 /** Whether a step's compensation is that of a `forEach`. */
 export function compensatesItems(step: {
   readonly name: string;
   readonly compensate: string;
 }): boolean {
   return step.compensate === groupSrcOf(`compensate_${step.name}`);
-}
-
-/** The inverse of {@link groupSrcOf}; undefined for any other call. */
-export function serviceOfGroup(src: string): string | undefined {
-  return src.startsWith(GROUP_PREFIX) ? src.slice(GROUP_PREFIX.length) : undefined;
 }
 
 /** Add the logic of a `forEach` to other logic. */

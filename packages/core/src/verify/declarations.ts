@@ -4,7 +4,7 @@ import { machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { InvalidProjectError } from "../projects/errors.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
-import type { SagaOutline } from "../sagas/saga-outline.ts";
+import type { SagaModel } from "../sagas/saga-model.ts";
 
 /** The engine's names for a call: its invoke id (`ref`) and its service (`src`). */
 interface CallNames {
@@ -41,10 +41,7 @@ const SETTINGS = Object.keys({
 } satisfies Record<keyof VerifySettings, true>);
 
 /** @throws {InvalidProjectError} if a setting is unknown, or names a call, state or event that the machine does not have */
-export function declarationsOf(
-  runtime: MachineRuntime,
-  saga: SagaOutline | undefined,
-): Declarations {
+export function declarationsOf(runtime: MachineRuntime, saga: SagaModel | undefined): Declarations {
   const settings = runtime.definition.verify ?? {};
   checkSettings(runtime, settings);
   const undoes = new Map<string, readonly string[]>([
@@ -56,7 +53,7 @@ export function declarationsOf(
   const compensable = new Set([...undoes.values()].flat());
   const names = new Set([
     ...[...undoes.keys(), ...compensable],
-    ...[...(settings.once ?? []), ...(saga?.steps.keys() ?? [])],
+    ...[...(settings.once ?? []), ...(saga?.calls.keys() ?? [])],
     ...requestsOf(runtime.compiled.chart).map(({ step }) => step),
   ]);
   return {

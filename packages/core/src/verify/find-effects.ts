@@ -77,7 +77,7 @@ function appliedTwice(model: Model, node: Node): readonly Defect[] {
       .slice(0, at + 1)
       .filter((one) => one.name === name && one.status === "applied");
     const isTwice = status === "repeated" || (status === "applied" && copies.length > 1);
-    const step = saga?.steps.get(name);
+    const step = saga?.calls.get(name);
     if (!isTwice || (step !== undefined && isForEach(model, step))) return [];
     const isReported = status === "applied" && copies.slice(0, -1).every((one) => one.isReported);
     const what = declared.undoes.has(name) ? `compensation '${name}'` : `'${name}'`;

@@ -96,7 +96,7 @@ function abandonsSecondStep(
   const name = runtime.compiled.logic.keyPerAttempt?.find((step) =>
     timer === undefined
       ? isUnknown && step === stimulus.name
-      : saga?.steps.get(step)?.state === timer.state,
+      : saga?.calls.get(step)?.state === timer.state,
   );
   return name !== undefined && ledger.some((one) => one.name !== name && !one.isConfirmed);
 }
@@ -113,12 +113,12 @@ function abandonsSecondStep(
 function parallelStepsOf({ saga, runtime }: Model, { calls }: World): readonly OpenCall[] {
   const stages = runtime.graph.states.filter(({ kind }) => kind === "parallel");
   const isInStage = (state = "") => stages.some(({ path }) => state.startsWith(`${path}.`));
-  return calls.filter(({ ref, isDead }) => !isDead && isInStage(saga?.steps.get(ref)?.state));
+  return calls.filter(({ ref, isDead }) => !isDead && isInStage(saga?.calls.get(ref)?.state));
 }
 
 function resultsOf({ saga, runtime }: Model, call: OpenCall): readonly CallResult[] {
   if (isCallback(call.call)) return ["failure"];
-  const step = saga?.steps.get(call.ref);
+  const step = saga?.calls.get(call.ref);
   return [
     ...(["success", "failure", "timeout"] as const),
     ...(step?.retryState === undefined ? [] : (["final_failure"] as const)),

@@ -5,7 +5,7 @@ import { buildMachineRuntime, type MachineRuntime } from "../dispatcher/machine-
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { chartVersionOf } from "../projects/chart-version.ts";
 import type { MachineDefinition } from "../projects/project.ts";
-import { type SagaOutline, sagaOutlineOf } from "../sagas/saga-outline.ts";
+import { type SagaModel, sagaOfMachine } from "../sagas/saga-model.ts";
 import { abstractLogic } from "./abstract-machine.ts";
 import { type Declarations, declarationsOf } from "./declarations.ts";
 import { GuardChoices } from "./guard-choices.ts";
@@ -16,7 +16,7 @@ export interface Model {
   readonly env: PlanEnvironment;
   readonly choices: GuardChoices;
   /** The saga's steps; undefined unless `sagaBuilder` wrote the chart. */
-  readonly saga: SagaOutline | undefined;
+  readonly saga: SagaModel | undefined;
   readonly declared: Declarations;
 }
 
@@ -43,7 +43,7 @@ const NOW = new Date("2000-01-01T00:00:00Z");
  */
 export function modelOf(project: string, definition: MachineDefinition, isReduced: boolean): Model {
   const original = compileChart(parseChart(definition.chart), definition.logic);
-  const saga = sagaOutlineOf(original);
+  const saga = sagaOfMachine(original);
   const choices = new GuardChoices(saga !== undefined && isReduced ? CONDITIONS_MAX : undefined);
   const logic = abstractLogic(definition.logic, choices, saga && original.chart);
   const runtime = buildMachineRuntime(

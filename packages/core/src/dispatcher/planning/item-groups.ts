@@ -3,7 +3,6 @@ import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import { groupRefOf, type ItemSettlement } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
@@ -24,7 +23,7 @@ export function itemGroupOf({ compiled }: MachineRuntime, src: string): ItemGrou
 
 /** The `forEach` step of an item; undefined for an item's compensation. */
 export function stepOfItem(runtime: MachineRuntime, ref: string): ItemGroup | undefined {
-  const step = sagaOutlineOf(runtime.compiled)?.steps.get(groupRefOf(ref));
+  const step = runtime.saga?.calls.get(groupRefOf(ref));
   return step && itemGroupOf(runtime, step.src);
 }
 

@@ -1,7 +1,6 @@
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import { retryPrefix } from "../../sagas/saga-step.ts";
 import { ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
@@ -20,11 +19,11 @@ export function pausesSaga(
   step: StepResult,
   error: unknown,
 ): boolean {
-  const { compiled } = runtime;
+  const { compiled, saga } = runtime;
   const { pauseOn, guards } = compiled.logic;
   // The items of a `forEach` pause individually.
   if (pauseOn === undefined || error instanceof ItemsFailedError) return false;
-  const declared = sagaOutlineOf(compiled)?.steps.get(ref);
+  const declared = saga?.calls.get(ref);
   if (declared === undefined || isCancelling(compiled, instance.snapshot)) return false;
   const canRetry = guards?.[`${retryPrefix(declared)}CanRetry`];
   if (canRetry?.({ context: step.context, event: undefined }, undefined)) return false;
@@ -41,10 +40,10 @@ export function matchesPausePolicy({ compiled }: MachineRuntime, error: unknown)
 }
 
 /** Whether this call is an operator's replay of a saga step that had paused. */
-export function wasPaused({ compiled }: MachineRuntime, effect: EffectRecord): boolean {
+export function wasPaused({ saga }: MachineRuntime, effect: EffectRecord): boolean {
   return (
     effect.commandId !== undefined &&
     effect.errors.at(-1)?.code !== "UNSTORABLE_RESULT" &&
-    sagaOutlineOf(compiled)?.steps.has(effect.ref) === true
+    saga?.calls.has(effect.ref) === true
   );
 }

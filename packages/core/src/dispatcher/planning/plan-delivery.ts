@@ -17,7 +17,6 @@ import { parseExact } from "../../kernel/json-text.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { MISSING_KEY } from "../../projects/instance-key.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import {
   type DeliverySettlements,
   type DeliveryWork,
@@ -212,8 +211,8 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
  * Whether a cancellation had no effect and was not deferred. Always false for a saga, which ignores a cancellation only
  * when it is already compensating, or is about to.
  */
-function isIgnoredCancel({ compiled }: MachineRuntime, step: StepResult): boolean {
-  if (step.transitions.length > 0 || sagaOutlineOf(compiled) !== undefined) return false;
+function isIgnoredCancel({ saga }: MachineRuntime, step: StepResult): boolean {
+  if (step.transitions.length > 0 || saga !== undefined) return false;
   return deferredEventsOf(step.snapshot).at(-1)?.type !== CANCEL_EVENT;
 }
 

@@ -11,7 +11,6 @@ import { NotDurableError } from "../../kernel/stored-value.ts";
 import { outcomeOfError } from "../../kernel/unknown-outcome.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { type AuditEntry, type Settlement, settleOnly } from "../../ports/step-commit.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { EffectOutcome } from "../batches/work.ts";
 import { UnstorableResultError } from "../errors.ts";
 import { handlesError, type MachineRuntime } from "../machine-runtime.ts";
@@ -233,10 +232,9 @@ function deadLetterReasonOf({ call }: EffectRecord, error: unknown): DeadLetterR
  * The timeout timers of a saga step, to cancel when its call is dead-lettered. The step then waits for an operator; its
  * timeout would otherwise retry or abandon a call that has already returned.
  */
-function stepTimeoutsOf({ compiled }: MachineRuntime, { ref }: EffectRecord): readonly string[] {
-  const step = sagaOutlineOf(compiled)?.steps.get(ref);
-  const timers = [...compiled.internals.timers];
-  return timers.filter(([, { state }]) => state === step?.state).map(([timer]) => timer);
+function stepTimeoutsOf({ saga }: MachineRuntime, { ref }: EffectRecord): readonly string[] {
+  const timer = saga?.calls.get(ref)?.timer;
+  return timer === undefined ? [] : [timer.ref];
 }
 
 export function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Settlement[] {

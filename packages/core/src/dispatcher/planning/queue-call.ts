@@ -1,6 +1,5 @@
 import type { EffectWrite, TimerWrite } from "../../ports/step-commit.ts";
 import { queueOf, type ServiceLimit, serviceLimitOf } from "../../projects/service-limits.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 
 /** The limits that apply to a call. An event for a running callback is not limited, because it calls no service. */
@@ -27,17 +26,16 @@ export function withQueue(
  * the call spends queued does not count towards the timeout.
  */
 export function callRefOf(
-  { compiled, definition }: MachineRuntime,
+  { saga, definition }: MachineRuntime,
   { state }: Pick<TimerWrite, "state">,
 ): Pick<TimerWrite, "callRef"> {
   if (definition.services === undefined) return {};
-  const steps = [...(sagaOutlineOf(compiled)?.steps.values() ?? [])];
+  const steps = [...(saga?.calls.values() ?? [])];
   const step = steps.find((one) => one.state === state);
   return step && serviceLimitOf(definition, step.src) ? { callRef: step.name } : {};
 }
 
 /** The ref of this call's timeout timer; undefined unless the call belongs to a saga step with a timeout. */
-export function timerRefOf({ compiled }: MachineRuntime, callRef: string): string | undefined {
-  const step = sagaOutlineOf(compiled)?.steps.get(callRef);
-  return step && [...compiled.internals.timers].find(([, { state }]) => state === step.state)?.[0];
+export function timerRefOf({ saga }: MachineRuntime, callRef: string): string | undefined {
+  return saga?.calls.get(callRef)?.timer?.ref;
 }

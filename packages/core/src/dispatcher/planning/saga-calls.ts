@@ -1,7 +1,7 @@
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import { type OutlineStep, sagaOutlineOf } from "../../sagas/saga-outline.ts";
+import type { CallStep } from "../../sagas/saga-model.ts";
 import { attemptField } from "../../sagas/saga-step.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import type { AbandonedCall } from "./unknown-outcome-letter.ts";
@@ -66,7 +66,7 @@ export function withoutOpenCalls(snapshot: JsonValue): JsonValue {
 
 /** Whether the saga has the step's result, or is still trying to get it. */
 export function isKept(
-  step: OutlineStep,
+  step: CallStep,
   { snapshot, states }: Pick<StepResult, "snapshot" | "states">,
 ): boolean {
   const isActive = states.some((state) => state === step.state || state === step.retryState);
@@ -85,14 +85,14 @@ export function trackCalls(
   step: StepResult,
   facts: CallFacts,
 ): TrackedCalls {
-  const saga = sagaOutlineOf(runtime.compiled);
+  const { saga } = runtime;
   if (saga === undefined) return { snapshot: step.snapshot, abandoned: [] };
   const before = stepCallsOf(instance?.snapshot) ?? {};
   // Start from the previous snapshot's calls. The step's snapshot has its own `stepCalls` only if an operator restored
   // it.
   const calls = new Map(Object.entries(stepCallsOf(step.snapshot) ?? before));
   for (const { ref } of step.effects) {
-    const declared = saga.steps.get(ref);
+    const declared = saga.calls.get(ref);
     if (declared?.retryState === undefined && declared?.compensation === undefined) continue;
     const isRetry = isRetryWithSameKey(runtime, declared, step) && calls.has(ref);
     if (!isRetry && !facts.repeatedRefs?.includes(ref))
@@ -100,7 +100,7 @@ export function trackCalls(
   }
 
   const abandoned: AbandonedCall[] = [];
-  for (const declared of saga.steps.values()) {
+  for (const declared of saga.calls.values()) {
     const { name, compensation } = declared;
     const own = Object.hasOwn(before, name) ? before[name] : undefined;
     const unconfirmed = newDoubt(name, step, facts) ?? own?.unconfirmed;
@@ -127,7 +127,7 @@ export function trackCalls(
  */
 export function attemptsOf(
   runtime: MachineRuntime,
-  declared: OutlineStep,
+  declared: CallStep,
   { snapshot, states }: Pick<InstanceRecord, "snapshot" | "states">,
   running: number,
 ): number {
@@ -136,18 +136,18 @@ export function attemptsOf(
   return states.includes(declared.state) ? failures + running : Math.max(failures, running);
 }
 
-function failuresOf(declared: OutlineStep, snapshot: JsonValue): number {
+function failuresOf(declared: CallStep, snapshot: JsonValue): number {
   const failures = (snapshot as { readonly context: JsonObject }).context[attemptField(declared)];
   return typeof failures === "number" ? failures : 0;
 }
 
-function sharesKey({ compiled }: MachineRuntime, { name }: OutlineStep): boolean {
+function sharesKey({ compiled }: MachineRuntime, { name }: CallStep): boolean {
   return compiled.logic.keyPerAttempt?.includes(name) !== true;
 }
 
 function isRetryWithSameKey(
   runtime: MachineRuntime,
-  declared: OutlineStep,
+  declared: CallStep,
   { exited }: StepResult,
 ): boolean {
   if (declared.retryState === undefined || !exited.includes(declared.retryState)) return false;
@@ -180,10 +180,10 @@ export interface CallLineage {
  * @param snapshot - the snapshot that {@link trackCalls} returned
  */
 export function lineageOf(runtime: MachineRuntime, snapshot: JsonValue, ref: string): CallLineage {
-  const saga = sagaOutlineOf(runtime.compiled);
+  const { saga } = runtime;
   if (saga === undefined) return {};
   const revisionOf = (step: string) => stepCallsOf(snapshot)?.[step]?.revision;
-  const declared = saga.steps.get(ref);
+  const declared = saga.calls.get(ref);
   if (declared === undefined) {
     const step = saga.compensations.find((one) => one.ref === ref)?.step;
     return step === undefined ? {} : { compensates: { step, revision: revisionOf(step) } };

@@ -2,7 +2,6 @@ import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { Publication, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import type { LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
@@ -97,9 +96,7 @@ export function unansweredRequestLetters(
         ({ from, event }) => from === waiting && event.startsWith("after."),
       );
       if (isCompensation || !hasTimedOut) return [];
-      const compensation = sagaOutlineOf(runtime.compiled)?.compensations.find(
-        (one) => one.step === step,
-      );
+      const compensation = runtime.saga?.compensations.find((one) => one.step === step);
       const ofStep = stepCallsOf(position.snapshot)?.[step]?.requestId;
       if (compensation === undefined || compensation.isOnFailure || ofStep === undefined) return [];
       const message = `step '${step}' may have taken effect and was not compensated: ${service} did not reply to '${command}' in time`;

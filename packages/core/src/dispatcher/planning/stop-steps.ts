@@ -2,7 +2,6 @@ import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { itemGroupOf } from "./item-groups.ts";
 
@@ -12,9 +11,9 @@ export function stopsOfStep(
   instance: InstanceRecord | undefined,
   step: StepResult,
 ): readonly Settlement[] {
-  const { compiled, machineId } = runtime;
+  const { compiled, saga, machineId } = runtime;
   if (instance === undefined || !isCancelling(compiled, step.snapshot)) return [];
-  return [...(sagaOutlineOf(compiled)?.steps.values() ?? [])]
+  return [...(saga?.calls.values() ?? [])]
     .filter(({ state }) => step.states.includes(state))
     .map(({ name: ref, src }) =>
       itemGroupOf(runtime, src) === undefined

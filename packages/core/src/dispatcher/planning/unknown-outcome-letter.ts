@@ -1,14 +1,14 @@
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import type { EffectRecord, LetterRecord } from "../../ports/records.ts";
-import type { OutlineStep } from "../../sagas/saga-outline.ts";
+import type { CallStep } from "../../sagas/saga-model.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
 /** A saga step's call that may have taken effect, although the saga has no result for it. */
 export interface AbandonedCall {
-  readonly step: Pick<OutlineStep, "name" | "src">;
+  readonly step: Pick<CallStep, "name" | "src">;
   /**
    * The instance revision at which the first attempt with the call's idempotency key was made, or a later revision
    * while that attempt was running.

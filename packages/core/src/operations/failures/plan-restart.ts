@@ -8,7 +8,6 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
-import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import {
   type ActionContext,
   causeOf,
@@ -62,7 +61,7 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
     versionFinding(lookup),
     ...(lookup.kind === "missing"
       ? []
-      : sagaOutlineOf(lookup.runtime.compiled) === undefined
+      : lookup.runtime.saga === undefined
         ? [finding("Saga", "refusal", "only a saga can be restarted")]
         : [
             ...restartFindings(situation, lookup.runtime, past, parents),

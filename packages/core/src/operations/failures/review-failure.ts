@@ -8,7 +8,7 @@ import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { PastCall, PastRequestLetter } from "../../ports/records.ts";
-import { outlineOfChart, type SagaOutline } from "../../sagas/saga-outline.ts";
+import { type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 import { type ReviewedItems, reviewItems, withoutUnstartedItems } from "./review-items.ts";
 
@@ -59,7 +59,7 @@ export function reviewFailure(
   calls: readonly PastCall[],
   requestLetters: readonly PastRequestLetter[] = [],
 ): FailureReview | undefined {
-  const saga = outlineOfChart(chart);
+  const saga = sagaModelOf(chart);
   const failure = failureIn(snapshot);
   if (saga === undefined || failure === undefined) return undefined;
   const context = contextOf(snapshot);
@@ -152,9 +152,9 @@ function compensatedByReplay(calls: readonly PastCall[]): readonly string[] {
 
 /** The steps that call a service or send a command, and have no compensation. */
 export function stepsWithoutCompensation(chart: Chart): readonly string[] {
-  const saga = outlineOfChart(chart);
+  const saga = sagaModelOf(chart);
   if (saga === undefined) return [];
-  const steps = new Set([...saga.steps.keys(), ...requestsOf(chart).map(({ step }) => step)]);
+  const steps = new Set([...saga.calls.keys(), ...requestsOf(chart).map(({ step }) => step)]);
   return [...steps].filter((name) => !saga.compensations.some(({ step }) => step === name));
 }
 
@@ -165,7 +165,7 @@ export function stepsWithoutCompensation(chart: Chart): readonly string[] {
  *   an operator
  */
 function unsettledCalls(
-  saga: SagaOutline,
+  saga: SagaModel,
   calls: readonly PastCall[],
   accounted: readonly string[],
   isDoubtful: (call: PastCall) => boolean,
@@ -178,7 +178,7 @@ function unsettledCalls(
   ]);
   return calls
     .filter((call) => !settledKeys.has(call.idempotencyKey) && isDoubtful(call))
-    .filter(({ ref }) => saga.steps.has(groupRefOf(ref)));
+    .filter(({ ref }) => saga.calls.has(groupRefOf(ref)));
 }
 
 function mayHaveTakenEffect({ status, deaths, errors, hasSucceededLate }: PastCall): boolean {

@@ -1,0 +1,23 @@
+// Names that the builder writes into charts. Stored charts contain them, so they never change. Browser-safe.
+
+/** The top-level states of a saga's chart. */
+export const SAGA_STATES = {
+  idle: "idle",
+  steps: "steps",
+  compensating: "compensating",
+  completed: "completed",
+  failed: "failed",
+  compensationFailed: "compensationFailed",
+} as const;
+
+const GROUP_PREFIX = "forEach_";
+
+/** The `invoke.src` of the `forEach` group whose items call this service. */
+export function groupSrcOf(service: string): string {
+  return `${GROUP_PREFIX}${service}`;
+}
+
+/** The inverse of {@link groupSrcOf}; undefined for any other call. */
+export function serviceOfGroup(src: string): string | undefined {
+  return src.startsWith(GROUP_PREFIX) ? src.slice(GROUP_PREFIX.length) : undefined;
+}
