@@ -37,7 +37,8 @@ function emptyTables(db: MemoryDatabase): void {
     for (const { machineId, subject, revision } of db.history.rows()) {
       db.history.remove(keyOf(machineId, subject, revision));
     }
-    for (const { seq } of db.events.rows()) {
+    for (const { seq, id } of db.events.rows()) {
+      db.eventsById.remove(id);
       db.events.remove(keyOf(seq));
       db.untaken.remove(keyOf(seq));
     }

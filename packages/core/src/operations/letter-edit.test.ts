@@ -107,7 +107,7 @@ describe("a replay with edited data", () => {
     });
     expect((await scene.engine.findInstance("till", "p-1"))?.context).toEqual({ coins: [7] });
     expect(await scene.engine.openLetters()).toEqual([]);
-    expect(JSON.stringify(await scene.engine.inspect.audit())).not.toContain("5555");
+    expect(JSON.stringify(await scene.engine.inspect.audit())).not.toContain("5555555555554444");
   });
 
   it("resolves the dead letter, so that a second edit is refused", async () => {

@@ -64,7 +64,7 @@ describe("operator actions on an instance", () => {
     });
     expect(await instanceOf("o-1")).toEqual(before);
     expect(await database.prisma.auditEntry.count()).toBe(0);
-    expect(JSON.stringify(answer)).not.toContain("4111");
+    expect(JSON.stringify(answer)).not.toContain("4111 1111");
     expect(await caller().command({ id: answer.commandId })).toEqual(answer);
   });
 

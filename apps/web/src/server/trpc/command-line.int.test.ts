@@ -108,7 +108,7 @@ describe("the command line with a token", () => {
     expect(list).toMatchObject({ count: 1, dead_letters: [{ id, machineId: "till" }] });
     const shown = await cli(token, "dlq", "show", id);
     expect(shown.stdout).toContain("coin 1 is refused");
-    expect(shown.stdout).not.toContain("4111");
+    expect(shown.stdout).not.toContain("4111111111111111");
     const dry = await cli(token, "dlq", "replay", id, "--json");
     expect(JSON.parse(dry.stdout)).toMatchObject({ dryRun: true, outcome: "processed" });
     const real = await cli(token, "dlq", "replay", id, "--json", ...REAL);

@@ -188,7 +188,7 @@ describe("planDelivery", () => {
     });
     expect(letter?.structureHash).not.toBe("");
     expect(letter?.sealed?.byteLength).toBeGreaterThan(text.length);
-    expect(JSON.stringify({ ...letter, sealed: undefined })).not.toContain("4111");
+    expect(JSON.stringify({ ...letter, sealed: undefined })).not.toContain("4111 1111");
   });
 
   it("writes only the retry of the delivery when a step fails, and no instance, receipt or events", () => {

@@ -41,6 +41,8 @@ export interface MemoryTables {
   readonly charts: Table<ChartRow>;
   readonly machines: Table<MachineRow>;
   readonly events: Table<EventRow>;
+  /** The first event with each id. For users' tests only: the engine reads `events`, because ids are not unique. */
+  readonly eventsById: Table<EventRow>;
   /** Events that had no subscriber, kept until a run collects them to report them as ignored. */
   readonly untaken: Table<EventRow>;
   readonly scheduled: Table<ScheduledEventRow>;
@@ -165,6 +167,7 @@ function createTables(journal: Journal): MemoryTables {
     charts: createTable(journal),
     machines: createTable(journal),
     events: createTable(journal),
+    eventsById: createTable(journal),
     untaken: createTable(journal),
     scheduled: createTable(journal),
     schedules: createTable(journal),

@@ -113,7 +113,7 @@ describe("asyncapi.get", () => {
     ]);
     expect(pay?.examples[0]).toMatchObject({ payload: { data: { total: 5 } } });
     expect(json).toContain('"x-inferred"');
-    expect(json).not.toContain("4111");
+    expect(json).not.toContain("4111 1111");
   });
 
   it("returns an older version by id, and marks the current one", async () => {

@@ -113,6 +113,7 @@ function insertEvent(
     envelope: text,
   };
   db.events.put(keyOf(row.seq), row);
+  if (db.eventsById.get(id) === undefined) db.eventsById.put(id, row);
   if (consumers.length === 0) db.untaken.put(keyOf(row.seq), row);
   for (const consumer of consumers) insertDelivery(db, row, consumer, storedAtMs);
   return consumers;
