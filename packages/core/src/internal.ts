@@ -72,6 +72,7 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
+export { maskLedger } from "./operations/ledger/ledger-of.ts";
 export {
   type DifferenceGroup,
   type HistoryReport,
@@ -86,6 +87,7 @@ export {
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
 export { PAUSED_DUE_AT } from "./ports/call-limits.ts";
+export { LEDGER_STATES } from "./ports/ledger-entry.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";

@@ -1,6 +1,7 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 
 /** An open dead letter of an instance. Its message was masked when it was captured. */
@@ -19,6 +20,12 @@ export interface InstanceReading {
    * from a step whose outcome is unknown.
    */
   readonly blocker: LetterSummary | undefined;
+}
+
+/** A saga and its ledger, as of the same moment. */
+export interface SagaReading {
+  readonly instance: NonNullable<InstanceReading["instance"]>;
+  readonly ledger: readonly LedgerEntry[];
 }
 
 /** What an unfinished instance waits for. */
@@ -63,6 +70,8 @@ export interface ClientStore {
    * settled (see {@link isSettled}) may be reported as missing.
    */
   read(keys: readonly InstanceKey[], settledOnly?: boolean): Promise<readonly InstanceReading[]>;
+  /** Undefined unless the instance is a saga. It reads all of its calls, so it is not for polling. */
+  readLedger(key: InstanceKey): Promise<SagaReading | undefined>;
   findPending(key: InstanceKey): Promise<PendingWork>;
 }
 

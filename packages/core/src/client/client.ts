@@ -1,3 +1,4 @@
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { MachineRef, TypesOf } from "../projects/machine-types.ts";
 
 /** The current state of an instance. */
@@ -8,6 +9,8 @@ export interface InstanceState<Ref = string> {
   readonly context: TypesOf<Ref>["context"];
   /** Undefined until the instance is done. */
   readonly output: TypesOf<Ref>["output"] | undefined;
+  /** For a saga: what each of its steps did, and whether that was undone. */
+  readonly ledger?: readonly LedgerEntry[];
 }
 
 /** Options of `start` and `send`. */

@@ -138,12 +138,13 @@ export function createHttpClient(options: HttpClientOptions): Client {
     },
 
     async get(machine, subject) {
-      const { code, status, value, context, output } = await request({
+      const { code, status, value, context, output, ledger } = await request({
         machine,
         subject,
         path: "",
       });
-      return code === undefined ? ({ status, value, context, output } as never) : undefined;
+      if (code !== undefined) return undefined;
+      return { status, value, context, output, ...(ledger !== undefined && { ledger }) } as never;
     },
 
     async result(

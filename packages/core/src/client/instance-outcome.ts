@@ -97,7 +97,7 @@ function callTexts(calls: readonly PendingCall[]): readonly string[] {
 }
 
 /** Detects a saga by the context that `sagaBuilder` gives it. */
-function isSaga(snapshot: Instance["snapshot"]): boolean {
+export function isSaga(snapshot: Instance["snapshot"]): boolean {
   const { context } = snapshot as { readonly context?: JsonObject };
   const hasFields = ["results", "compensated", "error", "input"].every(
     (key) => key in (context ?? {}),

@@ -7,7 +7,7 @@ import type { InstanceKey } from "../ports/engine-store.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
-import { failureOf, stateOf, timeoutOf } from "./instance-outcome.ts";
+import { failureOf, isSaga, stateOf, timeoutOf } from "./instance-outcome.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
@@ -91,8 +91,12 @@ export function createStoreClient(
       send(machine, subject, { type: CANCEL_EVENT, data: cancelJson(options?.reason) }, options),
 
     async get(machine, subject) {
-      const [reading] = await store.read([await keyOf(machine, subject)]);
-      return reading?.instance && (stateOf(reading.instance) as never);
+      const key = await keyOf(machine, subject);
+      const instance = (await store.read([key]))[0]?.instance;
+      if (instance === undefined) return undefined;
+      const saga = isSaga(instance.snapshot) ? await store.readLedger(key) : undefined;
+      if (saga === undefined) return stateOf(instance) as never;
+      return { ...stateOf(saga.instance), ledger: saga.ledger } as never;
     },
 
     async result(

@@ -114,6 +114,12 @@ export function groupRefOf(ref: string): string {
   return ref.replace(/\[\d+\]$/, "");
 }
 
+/** The index in an {@link itemRef}; undefined for any other ref. */
+export function itemIndexOf(ref: string): number | undefined {
+  const [, index] = /\[(\d+)\]$/.exec(ref) ?? [];
+  return index === undefined ? undefined : Number(index);
+}
+
 /** The idempotency key of an item's call. */
 export function itemKeyOf(groupKey: string, index: number): string {
   return `${groupKey}/${index}`;

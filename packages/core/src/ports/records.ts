@@ -210,29 +210,40 @@ export interface RevisionRecord {
 
 /** A service call of any status. */
 export interface PastCall
-  extends Pick<EffectRecord, "ref" | "idempotencyKey" | "deaths" | "errors"> {
+  extends Pick<
+    EffectRecord,
+    "id" | "revision" | "ref" | "src" | "idempotencyKey" | "attempts" | "deaths" | "errors"
+  > {
   readonly status: string;
   /** For a compensation: the idempotency key of the call that it undoes. */
   readonly stepIdempotencyKey: string | undefined;
   /** Whether the call returned after the instance had stopped waiting for it. */
   readonly hasSucceededLate: boolean;
-  /** Whether an operator resolved the dead letter of the call's unknown outcome, instead of replaying it. */
-  readonly isResolved: boolean;
+  /** Whether the call is a `forEach` item whose result an operator supplied by skipping it. */
+  readonly isSupplied: boolean;
 }
 
-/** The dead letter of a request step's unknown outcome. A request has no call that could record its compensation. */
-export interface PastRequestLetter {
+/** A dead letter that a saga's ledger depends on. */
+export interface PastLetter {
+  readonly id: string;
   readonly workKey: string;
+  readonly source: string;
+  readonly effectId: string | null;
+  /** The name of the last error of a state's dead letter. */
+  readonly errorName: string | null;
   /** Null while the dead letter is open. */
   readonly resolution: string | null;
 }
 
-/** The parts of a saga's history that its snapshot does not contain. */
-export interface SagaPast {
-  /** All of the saga's calls, oldest first. */
+/** The records that a saga's ledger needs besides its snapshot, oldest first. */
+export interface SagaRecords {
   readonly calls: readonly PastCall[];
-  /** Oldest first. */
-  readonly requestLetters: readonly PastRequestLetter[];
+  /** The dead letters of unknown outcomes, that of the saga's current state, and the open ones of its calls. */
+  readonly letters: readonly PastLetter[];
+}
+
+/** The parts of a saga's history that its snapshot does not contain. */
+export interface SagaPast extends SagaRecords {
   /** Whether the stored events include a cancellation for this subject, to any machine. */
   readonly isCancelRequested: boolean;
 }

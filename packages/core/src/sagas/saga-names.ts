@@ -21,3 +21,11 @@ export function groupSrcOf(service: string): string {
 export function serviceOfGroup(src: string): string | undefined {
   return src.startsWith(GROUP_PREFIX) ? src.slice(GROUP_PREFIX.length) : undefined;
 }
+
+/** The prefix of the id of a compensation's call. The step's name follows. */
+export const COMPENSATION_PREFIX = "compensate_";
+
+/** The step that the call with this id compensates; undefined for any other call. */
+export function stepOfCompensation(ref: string): string | undefined {
+  return ref.startsWith(COMPENSATION_PREFIX) ? ref.slice(COMPENSATION_PREFIX.length) : undefined;
+}

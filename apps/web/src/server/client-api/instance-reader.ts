@@ -1,5 +1,5 @@
-import type { Client } from "@sagascope/core";
-import { answerJson, type TokenGrant } from "@sagascope/core/internal";
+import type { Client, InstanceState } from "@sagascope/core";
+import { answerJson, maskLedger, type TokenGrant } from "@sagascope/core/internal";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import { AccessRefusedError } from "../access/errors.ts";
 import { ownersMayUnseal } from "../access/unmasked-access.ts";
@@ -12,6 +12,7 @@ export interface InstanceReader {
   readonly client: Client;
   /** Prepare the response fields that hold an instance's data. */
   data(fields: Readonly<Record<string, unknown>>): Promise<object>;
+  ledger(state: InstanceState): Promise<InstanceState["ledger"]>;
   errorText(message: string): Promise<string>;
 }
 
@@ -33,6 +34,7 @@ export async function readerFor(token: TokenGrant, machine: string): Promise<Ins
     return {
       client: unmasked,
       data: async (fields) => answerJson(fields),
+      ledger: async ({ ledger }) => ledger,
       errorText: async (message) => message,
     };
   }
@@ -45,6 +47,10 @@ export async function readerFor(token: TokenGrant, machine: string): Promise<Ins
       return Object.fromEntries(
         present.map(([name, value]) => [name, shown(value, redactor).value]),
       );
+    },
+    async ledger({ ledger, context }) {
+      if (ledger === undefined) return undefined;
+      return maskLedger(ledger, await readRedactor(), context);
     },
     errorText: async (message) => (await readRedactor()).redactErrorText(message, undefined),
   };

@@ -1,4 +1,4 @@
-import { HTTP_WAIT_MAX_MS } from "@sagascope/core/internal";
+import { HTTP_WAIT_MAX_MS, LEDGER_STATES } from "@sagascope/core/internal";
 import { z } from "zod";
 
 /** The path prefix of all operations, as spelled by the folders of `app/`. */
@@ -72,11 +72,34 @@ const revive = z
     "In unmasked answers: [path, kind] of each part that was not JSON, such as a date or a bigint.",
   );
 
+const attempts = z.object({
+  attempts: z.number(),
+  error: z
+    .object({ name: z.string(), message: z.string(), code: z.string().optional() })
+    .optional()
+    .describe(MASKED),
+});
+
+const ledgerEntry = z.object({
+  step: z.string(),
+  item: z.number().optional().describe("The index of a forEach item."),
+  key: z.string().optional().describe("The idempotency key or request id."),
+  state: z.enum(LEDGER_STATES),
+  declared: z.enum(["applied", "undone", "resolved"]).optional(),
+  ...attempts.shape,
+  compensation: attempts.optional(),
+  deadLetterId: z.string().optional(),
+  isPending: z.literal(true).optional(),
+  isSuperseded: z.literal(true).optional(),
+  isReadOnly: z.literal(true).optional(),
+});
+
 export const instanceState = z.object({
   status: z.enum(["active", "done", "cancelled"]),
   value: z.unknown().describe("XState's state value."),
   context: z.unknown().describe(MASKED),
   output: z.unknown().optional().describe(`Present once the instance is done. ${MASKED}`),
+  ledger: z.array(ledgerEntry).optional().describe("For a saga: what each of its steps did."),
   revive,
 });
 

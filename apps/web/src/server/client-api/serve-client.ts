@@ -76,12 +76,12 @@ export const answerCancel: Answer = operation("/cancel", async (call) => {
 
 /** `GET …`: read an instance's current state. */
 export const answerGet: Answer = operation("", async ({ token, machine, subject }) => {
-  const { client, data } = await readerFor(token, machine);
+  const { client, data, ledger } = await readerFor(token, machine);
   const state = await client.get(machine, subject);
   if (state === undefined)
     return refuse(404, "UNKNOWN_INSTANCE", `${machine} has no instance for this subject`);
   const { status, value, context, output } = state;
-  return ok({ status, value, ...(await data({ context, output })) });
+  return ok({ status, value, ...(await data({ context, output })), ledger: await ledger(state) });
 });
 
 /** `GET …/result`. An instance without a result gets a normal response, not an HTTP error. */

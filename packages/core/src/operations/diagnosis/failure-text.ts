@@ -1,3 +1,4 @@
+import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { FailureFacts } from "./subject-facts.ts";
 
 /** How a saga failed, as a clause to follow its name: `failed at step charge (card answered 503)`. */
@@ -10,29 +11,37 @@ export function failureClause(failure: FailureFacts): string {
 }
 
 /** What a cancelled saga left in place, as sentences to append; empty if it left nothing. */
-export function remainderText(cancellation: FailureFacts | undefined): string {
-  if (cancellation === undefined) return "";
-  const { outstanding, irreversible, unknown, resolved } = cancellation;
-  const isClean = [outstanding, irreversible, unknown, resolved].every((one) => one.length === 0);
-  return isClean ? "" : ` ${compensationText(cancellation)}`;
+export function remainderText(summary: LedgerSummary | undefined): string {
+  const isClean = summary === undefined || remainderSentences(summary).length === 0;
+  return isClean ? "" : ` ${compensationText(summary)}`;
 }
 
 /** What a failed saga did and did not undo, as sentences. */
-export function compensationText(failure: FailureFacts): string {
-  const { compensated, outstanding, irreversible, unknown, resolved } = failure;
-  const left = [...outstanding, ...irreversible.map((step) => `${step} (has no compensation)`)];
+export function compensationText(summary: LedgerSummary): string {
   const sentences = [
-    ...(compensated.length === 0 ? [] : [`Compensated: ${compensated.join(", ")}.`]),
-    ...(left.length === 0 ? [] : [`Not compensated: ${left.join(", ")}.`]),
-    ...(unknown.length === 0
-      ? []
-      : [`May have taken effect, and not compensated: ${unknown.join(", ")}.`]),
-    ...(resolved.length === 0
-      ? []
-      : [
-          `Unknown outcome resolved by an operator, without running the compensation: ${resolved.join(", ")}.`,
-        ]),
+    ...listing("Compensated", summary.compensated),
+    ...remainderSentences(summary),
   ];
-  if (sentences.length === 0) return "No step needed compensation.";
-  return sentences.join(" ");
+  return sentences.join(" ") || "No step needed compensation.";
+}
+
+function remainderSentences(summary: LedgerSummary): readonly string[] {
+  const { outstanding, irreversible, unknown, resolved, skipped = [], unconfirmed = [] } = summary;
+  return [
+    ...listing("Not compensated", [
+      ...outstanding.filter((step) => !unconfirmed.includes(step)),
+      ...irreversible.map((step) => `${step} (has no compensation)`),
+    ]),
+    ...listing("Compensation failed, but may have taken effect", unconfirmed),
+    ...listing("Compensation skipped by an operator", skipped),
+    ...listing("May have taken effect, and not compensated", unknown),
+    ...listing(
+      "Unknown outcome resolved by an operator, without running the compensation",
+      resolved,
+    ),
+  ];
+}
+
+function listing(label: string, steps: readonly string[]): readonly string[] {
+  return steps.length === 0 ? [] : [`${label}: ${steps.join(", ")}.`];
 }

@@ -1,7 +1,7 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
-import type { FailureReview } from "../failures/review-failure.ts";
+import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 
 /** Identifies an instance. */
 export interface Position {
@@ -47,7 +47,7 @@ export interface InstanceFacts extends Position {
 }
 
 /** Why a saga failed, and what it undid. Errors are masked and include their causes. Steps may name items: `pay[0, 2]`. */
-export interface FailureFacts extends Omit<FailureReview, "items"> {
+export interface FailureFacts extends LedgerSummary {
   /** The step that failed. Absent if a compensation failed after a cancellation, or if the history has expired. */
   readonly step?: string;
   readonly error?: string;

@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { parseChart } from "../../charts/parse-chart.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { failureTitle, groupFailure } from "./failure-group.ts";
 import { minutesSinceRise, RISE_MINUTES } from "./failure-rise.ts";
-import { reviewFailure, type StepFailure } from "./review-failure.ts";
+import type { StepFailure } from "./step-failure.ts";
 
 const group = (message: string, more: Partial<StepFailure> = {}) =>
   groupFailure(
@@ -70,60 +68,5 @@ describe("minutesSinceRise", () => {
     ],
   ])("reports whether and when the saga failure rate rose, given %s", (_, counts, minutes) => {
     expect(minutesSinceRise(counts)).toBe(minutes);
-  });
-});
-
-describe("reviewFailure for a saga that failed on an older Sagascope version", () => {
-  const chart = parseChart(
-    sagaBuilder("fulfil").step("charge", { invoke: "charge", compensate: "refund" }).build(),
-  );
-
-  it.each([
-    [{ name: "Error", message: "socket hang up", code: "ECONNRESET" }, ["charge"]],
-    [{ name: "Error", message: "card answered 504" }, ["charge"]],
-    [{ name: "Error", message: "card answered 503" }, []],
-  ])("infers from the stored error %o whether the step may have taken effect", (error, unknown) => {
-    const context = { results: {}, compensated: [], error: { step: "charge", reason: "error" } };
-    const call = {
-      ref: "charge",
-      status: "failed",
-      idempotencyKey: "k",
-      deaths: 0,
-      stepIdempotencyKey: undefined,
-      hasSucceededLate: false,
-      isResolved: false,
-      errors: [{ ...error, at: "", attempt: 1 }],
-    };
-    expect(reviewFailure(chart, { context }, [call])?.unknown).toEqual(unknown);
-  });
-});
-
-describe("reviewFailure after an operator replayed a step's unknown outcome", () => {
-  const chart = parseChart(
-    sagaBuilder("pay").step("hold", { invoke: "hold", compensate: "release" }).build(),
-  );
-  const context = { results: {}, compensated: [], error: { step: "hold", reason: "error" } };
-  const call = {
-    deaths: 0,
-    hasSucceededLate: false,
-    isResolved: false,
-    errors: [],
-    stepIdempotencyKey: undefined,
-  };
-  const hold = { ...call, ref: "hold", status: "failed", idempotencyKey: "k", deaths: 1 };
-  const release = {
-    ...call,
-    ref: "compensate_hold#7",
-    idempotencyKey: "r",
-    stepIdempotencyKey: "k",
-  };
-
-  it.each([
-    ["done", { compensated: ["hold"], unknown: [] }],
-    ["pending", { compensated: [], unknown: ["hold"] }],
-    ["failed", { compensated: [], unknown: ["hold"] }],
-  ])("lists the step as compensated only if the compensation is done: %s", (status, review) => {
-    const calls = [hold, { ...release, status }];
-    expect(reviewFailure(chart, { context, stepCalls: {} }, calls)).toMatchObject(review);
   });
 });

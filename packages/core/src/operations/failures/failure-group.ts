@@ -2,7 +2,7 @@ import { causeOf } from "../../dead-letters/cause.ts";
 import { errorChainText } from "../../dead-letters/error-chain.ts";
 import { normaliseMessage } from "../../dead-letters/normalise-message.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
-import type { StepFailure } from "./review-failure.ts";
+import type { StepFailure } from "./step-failure.ts";
 
 const TITLE_CHARACTERS_MAX = 200;
 

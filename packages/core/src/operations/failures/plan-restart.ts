@@ -25,7 +25,7 @@ import { type Finding, finding } from "../findings.ts";
 import type { RestartAction } from "../instance-action.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { type Parent, restartFindings } from "./restart-findings.ts";
-import { failureIn } from "./review-failure.ts";
+import { failureIn } from "./step-failure.ts";
 
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;

@@ -1,12 +1,15 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
 import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
+import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
 import type { ActionContext } from "../action-context.ts";
 import { awaitedEvents } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { RestartAction } from "../instance-action.ts";
-import { type FailureReview, reviewFailure, stepsWithoutCompensation } from "./review-failure.ts";
-import { labelItems } from "./review-items.ts";
+import { ledgerOf } from "../ledger/ledger-of.ts";
+import { type Remainder, remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
+import { progressOf } from "../ledger/saga-progress.ts";
 
 /** A machine of the project that has routes for a saga's events. */
 export interface Parent {
@@ -27,7 +30,7 @@ const refuse = (name: string, why: string): Finding => finding(name, "refusal", 
 /** Check whether running a saga again could repeat an effect, or contradict a decision made since it failed. */
 export function restartFindings(
   situation: Restart,
-  { compiled: { chart } }: MachineRuntime,
+  { saga }: MachineRuntime,
   past: SagaPast | undefined,
   parents: readonly Parent[],
 ): readonly Finding[] {
@@ -35,20 +38,21 @@ export function restartFindings(
   const notFailed = whyNotFailed(instance);
   if (notFailed !== undefined) return [refuse("Saga", notFailed)];
   if (past === undefined) return [refuse("Store", "this store cannot list a saga's earlier calls")];
-  const review = reviewFailure(chart, instance.snapshot, past.calls, past.requestLetters);
-  if (review === undefined) return [refuse("Saga", "only a saga can be restarted")];
-  const bare = stepsWithoutCompensation(chart);
-  const repeat = (action.repeat ?? []).filter((step) => bare.includes(step));
+  if (saga === undefined) return [refuse("Saga", "only a saga can be restarted")];
+  const ledger = ledgerOf(saga, instance, past);
+  const { repeat = [] } = action;
+  const mayRepeat = (name: string): boolean =>
+    saga.steps.some((step) => step.name === name && (isIrreversible(step) || step.isReadOnly));
   const cancelled = "a cancellation was requested for this subject";
   return [
-    ...(action.repeat ?? [])
-      .filter((step) => !bare.includes(step))
+    ...repeat
+      .filter((step) => !mayRepeat(step))
       .map((step) => refuse("Repeat", `'${step}' is not a step without a compensation`)),
     ...(past.isCancelRequested ? [refuse("Cancellation", cancelled)] : []),
-    ...effectFindings(review, repeat, bare),
-    ...openWorkFindings(situation, review),
+    ...effectFindings(saga, ledger, repeat),
+    ...openWorkFindings(situation, saga, ledger),
     ...parents.map(parentFinding),
-    ...awaitFindings(situation, chart),
+    ...awaitFindings(situation, saga),
     finding(
       "Published events",
       "warning",
@@ -68,53 +72,73 @@ function whyNotFailed({ status, phase }: InstanceRecord): string | undefined {
   return phase === "completed" ? "it has completed" : undefined;
 }
 
+/** What remains of a step, as the name of a finding and a predicate for the step. */
+const REMAINDERS = {
+  outstanding: ["Not compensated", "was not compensated"],
+  irreversible: ["Not compensated", "took effect and has no compensation"],
+  skipped: [
+    "Not compensated",
+    "may still be in effect, because an operator skipped its compensation",
+  ],
+  unconfirmed: ["Unknown outcome", "may still be in effect, because its compensation failed"],
+  unknown: ["Unknown outcome", "may have taken effect and was not compensated"],
+  resolved: [
+    "Unknown outcome",
+    "may have taken effect, and its dead letter was resolved without compensation",
+  ],
+} as const satisfies Record<Exclude<Remainder, "compensated">, readonly [string, string]>;
+
+/**
+ * A compensable step that an operator settled has no safe key. If it is still in effect, a new key applies it twice. If
+ * it was undone by hand, its old key returns the result that was undone.
+ */
 function effectFindings(
-  review: FailureReview,
+  saga: SagaModel,
+  ledger: readonly LedgerEntry[],
   repeat: readonly string[],
-  bare: readonly string[],
 ): readonly Finding[] {
-  const { irreversible, outstanding, unknown, resolved } = review;
-  const { compensated } = labelItems(review, review.items);
-  const unlessRepeated = (name: string, step: string, fact: string) => {
-    if (repeat.includes(step)) return finding(name, "warning", `${fact}, and runs again`);
-    const advice = bare.includes(step) ? ": if it is safe to run twice, allow it to repeat" : "";
-    return refuse(name, `${fact}${advice}`);
-  };
+  const { compensated } = summarizeLedger(saga, ledger);
   const undone =
     compensated.length === 0
       ? "the failed run compensated no step"
       : `the failed run compensated '${compensated.join("', then '")}'`;
-  return [
-    finding("Compensation", "fine", undone),
-    ...outstanding.map((step) => refuse("Not compensated", `step '${step}' was not compensated`)),
-    ...irreversible.map((step) =>
-      unlessRepeated("Not compensated", step, `step '${step}' took effect and has no compensation`),
-    ),
-    ...unknown.map((step) =>
-      unlessRepeated(
-        "Unknown outcome",
-        step,
-        `step '${step}' may have taken effect and was not compensated`,
-      ),
-    ),
-    // The new run uses a new idempotency key, so a mistaken resolution would apply the step twice.
-    ...resolved.map((step) =>
-      refuse(
-        "Unknown outcome",
-        `step '${step}' may have taken effect, and its dead letter was resolved without compensation: force a replay of that dead letter first`,
-      ),
-    ),
-  ];
+  const remaining = Object.entries(REMAINDERS).flatMap(([remainder, [name, predicate]]) => {
+    const entries = ledger.filter((entry) => remainderOf(saga, entry) === remainder);
+    return [...new Set(entries.map(({ step }) => step))].map((step) => {
+      const fact = `step '${step}' ${predicate}`;
+      const declared = findStep(saga, step);
+      if (declared === undefined)
+        return finding(name, "warning", `${fact}, and is no longer in the saga`);
+      if (declared.compensation !== undefined) {
+        const advice = remainder === "resolved" ? ": force a replay of that dead letter first" : "";
+        return refuse(name, fact + advice);
+      }
+      return repeat.includes(step)
+        ? finding(name, "warning", `${fact}, and runs again`)
+        : refuse(name, `${fact}: if it is safe to run twice, allow it to repeat`);
+    });
+  });
+  return [finding("Compensation", "fine", undone), ...remaining];
 }
 
-function openWorkFindings({ work }: Restart, { unknown }: FailureReview): readonly Finding[] {
-  const hasUnknown = work.letters.some(({ reason }) => reason === "unknown_outcome");
-  const lead = unknown.length === 0 ? "a step may have taken effect: " : "";
+function openWorkFindings(
+  { work }: Restart,
+  saga: SagaModel,
+  ledger: readonly LedgerEntry[],
+): readonly Finding[] {
+  const stepsByLetter = new Map(ledger.map(({ deadLetterId, step }) => [deadLetterId, step]));
+  const advice = work.letters
+    .filter(({ reason }) => reason === "unknown_outcome")
+    .map(({ id }) => {
+      const step = stepsByLetter.get(id);
+      if (step !== undefined && findStep(saga, step)?.compensation === undefined)
+        return `check whether step '${step}' took effect, and resolve its dead letter first`;
+      const lead = step === undefined ? "a step may have taken effect: " : "";
+      return `${lead}replay its dead letter to compensate the step first`;
+    });
   return [
-    ...(hasUnknown
-      ? [refuse("Dead letter", `${lead}replay its dead letter to compensate the step first`)]
-      : []),
-    ...(!hasUnknown && work.letters.length > 0
+    ...[...new Set(advice)].map((why) => refuse("Dead letter", why)),
+    ...(advice.length === 0 && work.letters.length > 0
       ? [finding("Dead letter", "warning", "its open dead letters stay open")]
       : []),
     ...work.calls
@@ -151,14 +175,8 @@ function parentFinding(parent: Parent): Finding {
  * Warn about steps that will wait for an event again, because the events that the failed run consumed are not
  * redelivered.
  */
-function awaitFindings(
-  { instance }: Restart,
-  chart: MachineRuntime["compiled"]["chart"],
-): readonly Finding[] {
-  const { results } = (instance.snapshot as { readonly context: { readonly results: object } })
-    .context;
-  const steps = chart.states?.steps?.states ?? {};
-  return Object.keys(results)
-    .filter((step) => steps[step]?.invoke === undefined && steps[step]?.on !== undefined)
-    .map((step) => finding("Wait", "warning", `step '${step}' waits for its event again`));
+function awaitFindings({ instance }: Restart, { steps }: SagaModel): readonly Finding[] {
+  return steps
+    .filter((step) => step.kind === "wait" && progressOf(step, instance).result !== undefined)
+    .map(({ name }) => finding("Wait", "warning", `step '${name}' waits for its event again`));
 }

@@ -128,7 +128,10 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
    * The counters of a `forEach` group. On a group's row, `next` is the id of the next item to admit; on an item's row,
    * it is the id of the following item.
    */
-  readonly items?: GroupProgress & { readonly next?: number | undefined };
+  readonly items?: GroupProgress & {
+    readonly next?: number | undefined;
+    readonly isSupplied?: true;
+  };
   readonly progress?: string;
 }
 

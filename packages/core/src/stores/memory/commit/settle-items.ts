@@ -71,7 +71,9 @@ function stopItems(db: MemoryDatabase, { machineId, subject, ref }: Of<"items-st
 
 function supplyResult(db: MemoryDatabase, { effectId, output }: Of<"item-supplied">): void {
   const row = db.effects.get(effectId);
-  if (row !== undefined) putEffect(db, { ...row, status: "done", output: JSON.stringify(output) });
+  if (row === undefined) return;
+  const items = { ...row.items, isSupplied: true as const };
+  putEffect(db, { ...row, items, status: "done", output: JSON.stringify(output) });
 }
 
 function openItemsOf(db: MemoryDatabase, group: EffectRow): readonly EffectRow[] {

@@ -1,12 +1,19 @@
-import { unknownOutcomeWorkKey } from "../../../dead-letters/unknown-outcome-work-key.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { EarlierCall, InstanceWork, OpenCall, SagaPast } from "../../../ports/records.ts";
+import type {
+  EarlierCall,
+  InstanceWork,
+  OpenCall,
+  SagaPast,
+  SagaRecords,
+} from "../../../ports/records.ts";
+import { stepOfCompensation } from "../../../sagas/saga-names.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
 /** An instance's open calls, timers and dead letters. */
@@ -84,36 +91,48 @@ export function findCalls(
 }
 
 /** See {@link SagaPast}. */
-export function findPast(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaPast {
-  const resolved = db.letters.rows().filter(({ resolution }) => resolution === "resolved");
+export function findPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
+  const isCancelRequested = db.events
+    .rows()
+    .some((row) => row.subject === key.subject && defaultEventName(row.type) === CANCEL_EVENT);
+  return { ...findSagaRecords(db, key), isCancelRequested };
+}
+
+/** See {@link SagaRecords}. */
+export function findSagaRecords(
+  db: MemoryDatabase,
+  { machineId, subject }: InstanceKey,
+): SagaRecords {
   const calls = db.effects
     .rows()
     .filter((row) => row.machineId === machineId && row.subject === subject)
-    .filter(({ kind, ref }) => kind === "invoke" || ref.startsWith("compensate_"))
+    .filter(({ kind, ref }) => kind === "invoke" || stepOfCompensation(ref) !== undefined)
     .sort((first, second) => first.revision - second.revision || first.id - second.id)
     .map((row) => {
-      const { ref, idempotencyKey, deaths, errors, call } = toEffectRecord(db, row);
+      const { call, ...record } = toEffectRecord(db, row);
       const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
-      const workKey = unknownOutcomeWorkKey(machineId, subject, ref, row.revision);
       return {
-        ref,
-        idempotencyKey,
-        deaths,
-        errors,
+        ...record,
         hasSucceededLate,
-        isResolved: row.status !== "done" && resolved.some((letter) => letter.workKey === workKey),
+        isSupplied: row.items?.isSupplied === true,
         status: row.status,
         stepIdempotencyKey: call.stepIdempotencyKey,
       };
     });
-  const isCancelRequested = db.events
-    .rows()
-    .some((row) => row.subject === subject && defaultEventName(row.type) === CANCEL_EVENT);
-  const requestLetters = db.letters
+  const current = db.instances.get(keyOf(machineId, subject))?.revision;
+  const letters = db.letters
     .rows()
     .filter((row) => row.consumer === machineId && row.subject === subject)
-    .filter(({ reason, workKey }) => reason === "unknown_outcome" && workKey.startsWith("effect:"))
+    .filter(
+      ({ reason, source, revision, resolvedAtMs }) =>
+        reason === "unknown_outcome" ||
+        (source === "state" && revision === current) ||
+        (source === "effect" && resolvedAtMs === undefined),
+    )
     .sort((first, second) => first.lastSeenAtMs - second.lastSeenAtMs)
-    .map(({ workKey, resolution }) => ({ workKey, resolution: resolution ?? null }));
-  return { calls, requestLetters, isCancelRequested };
+    .map(({ id, workKey, source, errors, effectId = null, resolution = null }) => {
+      const errorName = source === "state" ? (errors.at(-1)?.name ?? null) : null;
+      return { id, workKey, source, effectId, errorName, resolution };
+    });
+  return { calls, letters };
 }

@@ -10,6 +10,7 @@ import { START_EVENT } from "../../../envelope/event-names.ts";
 import { PAUSED_DUE_AT, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/direct-topic.ts";
+import { readLedger } from "../instances/read-ledger.ts";
 import type { Published } from "../outbox/publish-and-wake.ts";
 import { lookUpAndInsert } from "../outbox/publish-events.ts";
 import type { Sql } from "../sql.ts";
@@ -121,6 +122,8 @@ export function postgresClientStore(sql: Sql): ClientStore {
       }
       return readings;
     },
+
+    readLedger: (key) => readLedger(sql, key),
 
     async findPending({ machineId, subject }) {
       type Row = PendingWork & { readonly letter: LetterSummary | null };

@@ -83,8 +83,9 @@ const STOP_GROUP = `
       AND finished_at IS NULL AND status <> 'waiting'
     FOR NO KEY UPDATE SKIP LOCKED))`;
 
-const SUPPLY_RESULT =
-  "UPDATE sagascope.effect SET status = 'done', output = $2::json WHERE id = $1";
+const SUPPLY_RESULT = `
+  UPDATE sagascope.effect SET status = 'done', output = $2::json, items = coalesce(items, '{}') || '{"isSupplied": true}'
+  WHERE id = $1`;
 
 /**
  * The statements that settle `forEach` items. They must run after the commits' new calls are written. All workers lock

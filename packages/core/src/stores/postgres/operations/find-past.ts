@@ -2,63 +2,73 @@ import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { PastCall, PastRequestLetter, SagaPast } from "../../../ports/records.ts";
+import type { PastCall, PastLetter, SagaPast, SagaRecords } from "../../../ports/records.ts";
+import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import type { Sql } from "../sql.ts";
 
-/** A row of {@link pastCallsSql}. */
-export interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate"> {
+interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate"> {
   readonly late: JsonObject | null;
   /** The stored call; set only for a compensation. */
   readonly call: { readonly stepIdempotencyKey?: string } | null;
 }
 
-/**
- * A query for all service calls of the instance whose key is these two SQL expressions. A replayed compensation is
- * stored as an action. The work key is that of `unknownOutcomeWorkKey`.
- */
-export const pastCallsSql = (machineId: string, subject: string): string => `
-  SELECT e.ref, e.status, e.idempotency_key AS "idempotencyKey", e.deaths, e.errors, e.late,
-         CASE WHEN starts_with(e.ref, 'compensate_') THEN e.call END AS call,
-         e.status <> 'done' AND EXISTS (
-           SELECT FROM sagascope.dead_letter resolved
-           WHERE resolved.work_key = 'call:' || e.machine_id || '/' || e.subject || '/' || e.ref || '/' || e.revision
-             AND resolved.consumer = e.machine_id AND resolved.resolution = 'resolved') AS "isResolved"
-  FROM sagascope.effect e WHERE e.machine_id = ${machineId} AND e.subject = ${subject}
-    AND (e.kind = 'invoke' OR starts_with(e.ref, 'compensate_'))
+/** The value of {@link SAGA_RECORDS}. */
+export interface SagaRecordsRow {
+  readonly calls: readonly PastCallRow[];
+  readonly letters: readonly PastLetter[];
+}
+
+const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
+
+/** A replayed compensation is stored as an action. */
+const CALLS = `
+  SELECT e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
+         e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied",
+         CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call
+  FROM sagascope.effect e
+  WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status <> 'waiting' AND (e.kind = 'invoke' OR ${IS_COMPENSATION})
   ORDER BY e.revision, e.id`;
 
-/** A query for the {@link PastRequestLetter}s of the instance whose key is these two SQL expressions. */
-export const pastRequestLettersSql = (machineId: string, subject: string): string => `
-  SELECT l.work_key AS "workKey", CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
+/** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
+const LETTERS = `
+  SELECT l.id, l.work_key AS "workKey", l.source, l.effect_id::text AS "effectId",
+         CASE WHEN l.source = 'state' THEN l.errors -> -1 ->> 'name' END AS "errorName",
+         CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
-  WHERE l.subject = ${subject} AND l.consumer = ${machineId} AND l.reason = 'unknown_outcome' AND starts_with(l.work_key, 'effect:')
+  WHERE l.subject = i.subject AND l.consumer = i.machine_id AND (l.resolved_at IS NULL OR l.resolved_at >= i.started_at)
+    AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND l.revision = i.revision)
+         OR (l.source = 'effect' AND l.resolved_at IS NULL))
   ORDER BY l.last_seen_at, l.id`;
 
-/**
- * Finds a cancellation event. A compensating or failed saga ignores a cancellation, so the event is the only record of
- * it.
- */
-const FIND_CANCELLATION = `
-  SELECT FROM sagascope.event WHERE subject = $1 AND (type = '${CANCEL_EVENT}' OR type LIKE 'xsm.%.${CANCEL_EVENT}') LIMIT 1`;
+/** A JSON expression for the {@link SagaRecords} of a row `i` of `sagascope.instance`. */
+export const SAGA_RECORDS = `json_build_object(
+  'calls', (SELECT coalesce(json_agg(r), '[]') FROM (${CALLS}) r),
+  'letters', (SELECT coalesce(json_agg(r), '[]') FROM (${LETTERS}) r))`;
 
-export function toPastCall({ late, call, ...row }: PastCallRow): PastCall {
+/**
+ * Whether event `e` is a cancellation. A compensating or failed saga ignores a cancellation, so the event is the only
+ * record of it.
+ */
+export const IS_CANCELLATION = `(e.type = '${CANCEL_EVENT}' OR e.type LIKE 'xsm.%.${CANCEL_EVENT}')`;
+
+const FIND_PAST = `
+  SELECT ${SAGA_RECORDS} AS records,
+         EXISTS (SELECT FROM sagascope.event e WHERE e.subject = $2 AND ${IS_CANCELLATION}) AS "isCancelRequested"
+  FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
+
+export function toSagaRecords({ calls, letters }: SagaRecordsRow): SagaRecords {
+  return { calls: calls.map(toPastCall), letters };
+}
+
+function toPastCall({ late, call, ...row }: PastCallRow): PastCall {
   const { hasSucceededLate = false } = lateOutputOf([late]);
   return { ...row, hasSucceededLate, stepIdempotencyKey: call?.stepIdempotencyKey };
 }
 
 /** See {@link SagaPast}. */
 export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): Promise<SagaPast> {
-  const [calls, requestLetters, cancellations] = await Promise.all([
-    sql.query<PastCallRow>("list past calls", pastCallsSql("$1", "$2"), [machineId, subject]),
-    sql.query<PastRequestLetter>("list past requests", pastRequestLettersSql("$1", "$2"), [
-      machineId,
-      subject,
-    ]),
-    sql.query("find a cancellation", FIND_CANCELLATION, [subject]),
-  ]);
-  return {
-    calls: calls.map(toPastCall),
-    requestLetters,
-    isCancelRequested: cancellations.length > 0,
-  };
+  type Row = { readonly records: SagaRecordsRow; readonly isCancelRequested: boolean };
+  const [row] = await sql.query<Row>("list past calls", FIND_PAST, [machineId, subject]);
+  const { records = { calls: [], letters: [] }, isCancelRequested = false } = row ?? {};
+  return { ...toSagaRecords(records), isCancelRequested };
 }

@@ -1,5 +1,5 @@
 import { groupFailure } from "../../../operations/failures/failure-group.ts";
-import { failureIn } from "../../../operations/failures/review-failure.ts";
+import { failureIn } from "../../../operations/failures/step-failure.ts";
 import type { PastCall } from "../../../ports/records.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";

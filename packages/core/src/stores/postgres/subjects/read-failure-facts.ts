@@ -4,25 +4,20 @@ import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
 import { hasAcceptedCancellation } from "../../../operations/diagnosis/cancellation.ts";
 import type { FailureFacts, Position } from "../../../operations/diagnosis/subject-facts.ts";
-import {
-  failureIn,
-  reviewFailure,
-  type StepFailure,
-  stepsWithoutCompensation,
-} from "../../../operations/failures/review-failure.ts";
-import { labelItems } from "../../../operations/failures/review-items.ts";
-import type { PastRequestLetter } from "../../../ports/records.ts";
-import { type PastCallRow, toPastCall } from "../operations/find-past.ts";
+import { failureIn, type StepFailure } from "../../../operations/failures/step-failure.ts";
+import { ledgerOf } from "../../../operations/ledger/ledger-of.ts";
+import { summarizeLedger } from "../../../operations/ledger/ledger-summary.ts";
+import type { SagaPosition } from "../../../operations/ledger/saga-progress.ts";
+import { isIrreversible, sagaModelOf } from "../../../sagas/saga-model.ts";
+import { type SagaRecordsRow, toSagaRecords } from "../operations/find-past.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import type { Sql } from "../sql.ts";
 
 /** An instance that has ended in `failed` or `compensationFailed`. */
-export interface FailedInstance extends Position {
+export interface FailedInstance extends Position, SagaPosition {
   readonly revision: number;
   readonly chart: Chart;
-  readonly snapshot: unknown;
-  readonly calls: readonly PastCallRow[];
-  readonly requestLetters: readonly PastRequestLetter[];
+  readonly records: SagaRecordsRow;
 }
 
 /** Why a saga failed and what it compensated, masked; undefined for any other machine. */
@@ -32,19 +27,18 @@ export async function readFailureFacts(
   redactor: Redactor,
 ): Promise<FailureFacts | undefined> {
   const { chart, snapshot, revision } = instance;
-  const calls = instance.calls.map(toPastCall);
+  const records = toSagaRecords(instance.records);
+  const { calls } = records;
   const last = failureIn(snapshot, calls);
-  const review = reviewFailure(chart, snapshot, calls, instance.requestLetters);
-  if (last === undefined || review === undefined) return undefined;
+  const saga = sagaModelOf(chart);
+  if (last === undefined || saga === undefined) return undefined;
   const shown = (failure: StepFailure) => ({
     step: failure.step,
     error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
   });
-  const { items, ...steps } = review;
   const facts = {
-    ...steps,
-    ...labelItems(steps, items),
-    repeatable: stepsWithoutCompensation(chart),
+    ...summarizeLedger(saga, ledgerOf(saga, instance, records)),
+    repeatable: saga.steps.filter(isIrreversible).map(({ name }) => name),
   };
   if (last.reason !== "compensation") return { ...facts, ...shown(last) };
   // A compensation's failure overwrites the step's failure in the context, so read the previous revision.

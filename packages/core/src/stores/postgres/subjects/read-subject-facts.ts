@@ -1,5 +1,3 @@
-import type { Chart } from "../../../charts/chart.ts";
-import { parseChart } from "../../../charts/parse-chart.ts";
 import { errorChainText } from "../../../dead-letters/error-chain.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
@@ -15,17 +13,11 @@ import type {
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
+import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { type FailedInstance, readFailureFacts } from "./read-failure-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
-
-const CHARTS_MAX = 2_000;
-const READ_CHARTS =
-  "SELECT machine_id || ' ' || content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1)";
-
-/** A cache of parsed charts, keyed by machine and content hash because chart ids differ between databases. */
-const chartsByKey = new Map<string, Chart>();
 
 /** The type of `Facts` after a JSON round trip. */
 type Stored<Facts> = {
@@ -37,12 +29,6 @@ type Stored<Facts> = {
 };
 type WithErrors<Facts> = Stored<Omit<Facts, "error">> & { readonly errors: unknown };
 
-interface Version {
-  readonly id: number;
-  readonly version: string;
-  readonly hash: string;
-}
-
 interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly instances: readonly (Stored<
     Omit<
@@ -52,7 +38,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
-    readonly failed: Pick<FailedInstance, "snapshot" | "calls" | "requestLetters"> | null;
+    readonly failed: Pick<FailedInstance, "snapshot" | "records"> | null;
     readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
   })[];
   readonly letters: readonly (WithErrors<LetterFacts> & { readonly title: string })[];
@@ -61,7 +47,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly machines: readonly (Stored<Omit<MachineFacts, "chart">> & {
     readonly chartId: number;
   })[];
-  readonly versions: readonly Version[];
+  readonly versions: readonly ChartVersion[];
 }
 
 /** Read what a diagnosis needs, with error texts masked. */
@@ -72,7 +58,7 @@ export async function readSubjectFacts(
   const [row] = await sql.query<Row>("read subject", READ_SUBJECT, [subject]);
   if (row === undefined) throw new Error("the subject was not read"); // unreachable: a SELECT without FROM always returns a row
   const redaction = await readDisplayRedaction(sql);
-  const versions = await withCharts(sql, row.versions);
+  const versions = await readCharts(sql, row.versions);
   const failures = await Promise.all(
     row.instances.map(({ failed, ...instance }) => {
       const chart = versions.get(instance.chartId)?.chart;
@@ -143,26 +129,4 @@ function lastError(errors: unknown, redactor: Redactor, context?: unknown): stri
     : undefined;
   if (!last) return undefined;
   return errorChainText(last, (text) => redactor.redactErrorText(text, context));
-}
-
-async function withCharts(sql: Sql, versions: readonly Version[]) {
-  const charts = new Map(versions.map(({ hash }) => [hash, chartsByKey.get(hash)]));
-  const missing = versions.filter(({ hash }) => !charts.get(hash)).map(({ id }) => id);
-  if (missing.length > 0) {
-    const rows = await sql.query<{ hash: string; chart: unknown }>("read charts", READ_CHARTS, [
-      missing,
-    ]);
-    if (chartsByKey.size > CHARTS_MAX) chartsByKey.clear();
-    for (const { hash, chart } of rows) {
-      const parsed = parseChart(chart);
-      charts.set(hash, parsed);
-      chartsByKey.set(hash, parsed);
-    }
-  }
-  return new Map(
-    versions.flatMap(({ id, version, hash }) => {
-      const chart = charts.get(hash);
-      return chart === undefined ? [] : [[id, { version, chart }] as const];
-    }),
-  );
 }

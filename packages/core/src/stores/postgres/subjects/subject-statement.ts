@@ -1,5 +1,6 @@
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
-import { pastCallsSql, pastRequestLettersSql } from "../operations/find-past.ts";
+import { VERSION_COLUMNS } from "../instances/read-charts.ts";
+import { SAGA_RECORDS } from "../operations/find-past.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
@@ -43,8 +44,7 @@ const INSTANCES = `
          (SELECT s.snapshot FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
-         (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(pastCallsSql("s.machine_id", "s.subject"))},
-                                   'requestLetters', ${list(pastRequestLettersSql("s.machine_id", "s.subject"))})
+         (SELECT json_build_object('snapshot', s.snapshot, 'records', ${SAGA_RECORDS})
           FROM sagascope.instance s
           WHERE i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')
             AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
@@ -82,7 +82,7 @@ const MACHINES = `
   FROM sagascope.machine m ORDER BY m.machine_id`;
 
 const VERSIONS = `
-  SELECT id, version, machine_id || ' ' || content_hash AS hash FROM sagascope.machine_version
+  SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version
   WHERE id IN (SELECT chart_id FROM involved UNION SELECT chart_id FROM sagascope.machine)`;
 
 const COLUMNS =

@@ -10,25 +10,22 @@ import { parseChart } from "../../charts/parse-chart.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { findPast } from "../../stores/memory/operations/find-work.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { compensationText } from "../diagnosis/failure-text.ts";
 import type { InstanceAction } from "../instance-action.ts";
-import { reviewFailure } from "./review-failure.ts";
-import { labelItems } from "./review-items.ts";
+import { summarizeLedger } from "./ledger-summary.ts";
 
 const MINUTE_MS = 60_000;
 const lostAnswer = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
 
 /** What a diagnosis says about the compensation of an instance. */
 async function textOf(engine: MemoryEngine, chart: unknown, machineId: string, subject: string) {
-  const key = { machineId, subject };
-  const { snapshot } = (await engine.inspect.history(key)).at(-1) ?? {};
-  const { calls, requestLetters } = findPast(engine.database, key);
-  const review = reviewFailure(parseChart(chart), snapshot, calls, requestLetters);
-  if (review === undefined) throw new Error("the saga has not failed");
-  return compensationText({ ...review, ...labelItems(review, review.items), repeatable: [] });
+  const { ledger } = (await engine.client.get(machineId, subject)) ?? {};
+  const saga = sagaModelOf(parseChart(chart));
+  if (saga === undefined || ledger === undefined) throw new Error("there is no such saga");
+  return compensationText(summarizeLedger(saga, ledger));
 }
 
 async function settle(engine: MemoryEngine, kind: "replay" | "resolve", letterId = "") {
@@ -37,7 +34,7 @@ async function settle(engine: MemoryEngine, kind: "replay" | "resolve", letterId
   return engine.database.commands.get(id)?.result;
 }
 
-describe("the review of a failed forEach", () => {
+describe("the summary of a failed forEach", () => {
   async function start(names: Iterable<string>, options: PayrollOptions = { concurrency: 1 }) {
     const bank = createBank();
     const { machine, project } = payroll(bank, options);
@@ -136,7 +133,7 @@ describe("the review of a failed forEach", () => {
   });
 });
 
-it("the review of a restarted saga ignores the items of its earlier run", async () => {
+it("the summary of a restarted saga ignores the items of its earlier run", async () => {
   let isOpen = true;
   const refuse = () => Promise.reject(new Error("declined"));
   const machine = sagaBuilder("order")
@@ -160,7 +157,7 @@ it("the review of a restarted saga ignores the items of its earlier run", async 
 describe.each([
   ["with a reply", { command: "recall", success: "recalled" }],
   ["without a reply", { command: "recall" }],
-])("the review of an unanswered request whose compensation is sent %s", (_name, compensate) => {
+])("the summary of an unanswered request whose compensation is sent %s", (_name, compensate) => {
   async function start() {
     const request = { service: "bank", command: "wire", success: "wired", timeoutMs: 1_000 };
     const machine = sagaBuilder("order")

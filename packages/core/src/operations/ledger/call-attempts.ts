@@ -1,0 +1,75 @@
+import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { statusCodesOf } from "../../dead-letters/status-codes.ts";
+import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
+import type { PastCall } from "../../ports/records.ts";
+import type { Attempts } from "./evidence.ts";
+
+/**
+ * Combine the calls that share a key. Without any call, the outcome is unknown.
+ *
+ * @param isPassed - whether the saga went on as if the last call had succeeded
+ */
+export function attemptsOfCalls(calls: readonly PastCall[], isPassed: boolean): Attempts {
+  const errors = calls.flatMap((call) => call.errors);
+  const outcome = outcomeOf(calls, isPassed);
+  const error = errors.findLast(({ outcomeUnknown }) => outcomeUnknown) ?? errors.at(-1);
+  return {
+    outcome,
+    attempts: calls.reduce((sum, call) => sum + countAttempts(call), 0),
+    error: outcome === "succeeded" ? undefined : error,
+    isPending: calls.some(({ status }) => status === "pending" || status === "dead"),
+  };
+}
+
+/** Whether the service, and not an operator, gave the call's result. */
+export function isAnswered({ status, isSupplied }: PastCall): boolean {
+  return status === "done" && !isSupplied;
+}
+
+function outcomeOf(calls: readonly PastCall[], isPassed: boolean): Attempts["outcome"] {
+  if (calls.length === 0) return "unknown";
+  if (calls.some((call) => isAnswered(call) || call.hasSucceededLate)) return "succeeded";
+  if (isPassed || calls.some(({ isSupplied }) => isSupplied)) return "skipped";
+  if (calls.some(mayHaveTakenEffect)) return "unknown";
+  return calls.every(({ errors }) => errors.every(({ refused }) => refused))
+    ? "refused"
+    : "assumed";
+}
+
+function mayHaveTakenEffect({ status, deaths, errors }: PastCall): boolean {
+  // A call is also dead-lettered if it succeeded and the saga's next transition threw.
+  const hasFailed = status === "failed" || (status === "dead" && errors.at(-1)?.refused);
+  return (
+    !hasFailed ||
+    deaths > 0 ||
+    errors.length === 0 ||
+    errors.some(({ outcomeUnknown }) => outcomeUnknown)
+  );
+}
+
+/** A replay resets a call's counter, but keeps its errors. */
+function countAttempts(call: PastCall): number {
+  return Math.max(call.attempts, call.errors.length + Number(isAnswered(call)));
+}
+
+/** Releases before 0.3 did not record `outcomeUnknown`, so infer it from what they stored of each error. */
+export function withInferredOutcomes(call: PastCall): PastCall {
+  const errors = call.errors.map(
+    (error): ErrorRecord =>
+      !error.refused && looksUndecided(error) ? { ...error, outcomeUnknown: true } : error,
+  );
+  return { ...call, errors };
+}
+
+function looksUndecided({ causes = [], ...error }: ErrorRecord): boolean {
+  const chain = [error, ...causes].reduceRight<object | undefined>(
+    (cause, { name, code, message }) => ({
+      name,
+      code,
+      cause,
+      status: Number(statusCodesOf(message)[0]),
+    }),
+    undefined,
+  );
+  return isOutcomeUnknown(chain);
+}

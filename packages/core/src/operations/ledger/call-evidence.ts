@@ -1,0 +1,164 @@
+import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
+import { itemIndexOf } from "../../ports/item-groups.ts";
+import type { PastCall, PastLetter } from "../../ports/records.ts";
+import type { ModelStep } from "../../sagas/saga-model.ts";
+import { serviceOfGroup } from "../../sagas/saga-names.ts";
+import { attemptsOfCalls, isAnswered } from "./call-attempts.ts";
+import { type Attempts, type Evidence, errorOfFailure } from "./evidence.ts";
+import type { StepProgress } from "./saga-progress.ts";
+
+/** The stored records of one step, from all runs and oldest first. */
+export interface StepRecords {
+  /** Undefined if a migration has removed the step from the saga's chart. */
+  readonly step: ModelStep | undefined;
+  readonly progress: StepProgress;
+  /** Whether the current run has reached the step. */
+  readonly isReached: boolean;
+  readonly isActive: boolean;
+  readonly calls: readonly PastCall[];
+  readonly compensations: readonly PastCall[];
+  /** The dead letters of the whole instance. */
+  readonly letters: readonly PastLetter[];
+}
+
+/** The evidence for each idempotency key of a step or its items, in the order of their last use. */
+export function callEvidence(records: StepRecords): readonly Evidence[] {
+  const { progress, isActive } = records;
+  const made = madeCalls(records.calls);
+  const callsByKey = groupBy(made, (call) => call.idempotencyKey);
+  const callsByRef = groupBy(made, (call) => call.ref);
+  const keyAt = (calls: readonly PastCall[] | undefined, revision: number): string | undefined =>
+    calls?.findLast((call) => call.revision <= revision)?.idempotencyKey;
+  // Releases before 0.3 did not record the key that a compensation undoes: it is that of the step's latest call.
+  const compensationsByKey = groupBy(
+    madeCalls(records.compensations),
+    (call) => call.stepIdempotencyKey ?? keyAt(made, call.revision),
+  );
+  const lettersByKey = groupBy(records.letters, (letter) => {
+    const call = abandonedCallOf(letter);
+    return call && keyAt(callsByRef.get(call.step), call.revision);
+  });
+  const lettersByCall = groupBy(records.letters, ({ effectId }) => effectId ?? undefined);
+  const current = currentRevisions(records);
+
+  const found = [...callsByKey].map(([key, calls]): Evidence => {
+    const item = itemIndexOf(calls.at(-1)?.ref ?? "");
+    const isCurrent = calls.some(({ revision }) => current.has(revision));
+    const isWholeStep = isCurrent && item === undefined;
+    const step = attemptsOfCalls(calls, isWholeStep && progress.result !== undefined);
+    const hasResult = step.outcome === "succeeded" || step.outcome === "skipped";
+    const compensations = compensationsByKey.get(key) ?? [];
+    // The compensation of a `forEach` leaves out the items that failed.
+    const isCovered = isWholeStep || (isCurrent && calls.at(-1)?.status === "done");
+    const letters = lettersByKey.get(key) ?? [];
+    const dead = [...calls, ...compensations].find(({ status }) => status === "dead");
+    return {
+      item,
+      key,
+      step: {
+        ...step,
+        // A step's timeout cancels its call, and leaves no error on it.
+        error:
+          step.error ?? (isWholeStep && !hasResult ? errorOfFailure(progress.failure) : undefined),
+        isPending: step.isPending || (isWholeStep && isActive && progress.isAtStep),
+      },
+      compensation: compensationOf(records, compensations, isCovered),
+      letter: letters.find(({ resolution }) => resolution === null) ?? letters.at(-1),
+      blocker: dead && lettersByCall.get(dead.id)?.[0],
+      isAnswered: calls.some(isAnswered),
+      isCurrent,
+    };
+  });
+  return found.some(({ isCurrent }) => isCurrent) ? found : [...found, ...withoutCall(records)];
+}
+
+/** @param isCovered - whether the saga's own compensation of the step applies to this key */
+function compensationOf(
+  { progress, compensations: ofStep }: StepRecords,
+  calls: readonly PastCall[],
+  isCovered: boolean,
+): Attempts | undefined {
+  const isPassed = isCovered && progress.hasPassedCompensation;
+  if (calls.length > 0) return attemptsOfCalls(calls, isPassed);
+  if (!isPassed) return undefined;
+  const isGroupSkipped = ofStep.findLast(isGroup)?.status === "cancelled";
+  return { outcome: isGroupSkipped ? "skipped" : "unknown", attempts: 0 };
+}
+
+/** The evidence for a step that only the snapshot records: a `waitFor`, or a step whose calls are not stored. */
+function withoutCall(records: StepRecords): readonly Evidence[] {
+  const { step, progress, compensations, calls } = records;
+  const { result, failure, isAtStep } = progress;
+  const hasResult = result !== undefined;
+  const isListed =
+    step?.kind === "wait"
+      ? hasResult && step.compensation !== undefined
+      : calls.some(isGroup)
+        ? Array.isArray(result) && result.length > 0
+        : hasResult || isAtStep || failure !== undefined;
+  if (step === undefined || !isListed) return [];
+  // Without a key to match, only the snapshot shows whether the latest compensation belongs to this run.
+  const isCompensating =
+    progress.isAtCompensation || progress.hasPassedCompensation || progress.compensationFailure;
+  const key = isCompensating ? compensations.at(-1)?.idempotencyKey : undefined;
+  const own = madeCalls(compensations).filter(({ idempotencyKey }) => idempotencyKey === key);
+  return [
+    {
+      step: hasResult
+        ? { outcome: calls.length > 0 ? "skipped" : "succeeded", attempts: 0 }
+        : { outcome: "unknown", attempts: 0, error: errorOfFailure(failure) },
+      compensation: compensationOf(records, own, true),
+      isAnswered: hasResult,
+      isCurrent: true,
+    },
+  ];
+}
+
+/** The revisions of the calls with the step's current key. Items have the revision of their group. */
+function currentRevisions({ calls, progress, isReached }: StepRecords): ReadonlySet<number> {
+  const whole = isReached ? calls.filter(({ ref }) => itemIndexOf(ref) === undefined) : [];
+  // After a rewind, the latest call need not be the one whose result the saga holds.
+  const recorded: { readonly revision?: number; readonly firstRevision?: number } =
+    progress.call ?? {};
+  const first = recorded.firstRevision ?? recorded.revision;
+  const key = (whole.find(({ revision }) => revision === first) ?? whole.at(-1))?.idempotencyKey;
+  return new Set(whole.filter((call) => call.idempotencyKey === key).map((call) => call.revision));
+}
+
+/**
+ * Omit the calls that reach no service: `forEach` groups, and items that never started. An item whose group had
+ * stopped is stored as cancelled, like the items in flight of a group that an operator cancelled.
+ */
+function madeCalls(calls: readonly PastCall[]): readonly PastCall[] {
+  const uncancelled = new Set(
+    calls.filter((call) => isGroup(call) && call.status !== "cancelled").map((one) => one.revision),
+  );
+  const isUnstarted = (call: PastCall): boolean =>
+    call.status === "waiting" ||
+    (call.status === "cancelled" &&
+      call.deaths + call.errors.length === 0 &&
+      !call.hasSucceededLate &&
+      uncancelled.has(call.revision));
+  return calls.filter((call) => !isGroup(call) && !isUnstarted(call));
+}
+
+function isGroup({ src, ref }: PastCall): boolean {
+  return serviceOfGroup(src) === ref;
+}
+
+/** Groups are ordered by their last member. Members without a key are dropped. */
+function groupBy<Member>(
+  members: readonly Member[],
+  keyOf: (member: Member) => string | undefined,
+): ReadonlyMap<string, readonly Member[]> {
+  const groups = new Map<string, Member[]>();
+  for (const member of members) {
+    const key = keyOf(member);
+    if (key === undefined) continue;
+    const group = groups.get(key) ?? [];
+    group.push(member);
+    groups.delete(key);
+    groups.set(key, group);
+  }
+  return groups;
+}

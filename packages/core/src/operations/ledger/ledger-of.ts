@@ -1,0 +1,124 @@
+import { requestOfLetter } from "../../dispatcher/planning/request-letter.ts";
+import { stepCallsOf } from "../../dispatcher/planning/saga-calls.ts";
+import type { JsonValue } from "../../kernel/json.ts";
+import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { PastCall, SagaRecords } from "../../ports/records.ts";
+import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
+import { stepOfCompensation } from "../../sagas/saga-names.ts";
+import { withInferredOutcomes } from "./call-attempts.ts";
+import { callEvidence, type StepRecords } from "./call-evidence.ts";
+import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
+import { requestEvidence } from "./request-evidence.ts";
+import { progressOf, type SagaPosition } from "./saga-progress.ts";
+
+/**
+ * What a running or finished saga has done: one entry per idempotency key or request id, in step order and then oldest
+ * first. It includes earlier runs, and steps that a migration has removed. Errors are not masked for display.
+ */
+export function ledgerOf(
+  saga: SagaModel,
+  instance: SagaPosition,
+  { calls: stored, letters }: SagaRecords,
+): readonly LedgerEntry[] {
+  const isLegacy = stepCallsOf(instance.snapshot as JsonValue) === undefined;
+  const calls = (isLegacy ? stored.map(withInferredOutcomes) : stored).map((call) => ({
+    ...call,
+    ...ownerOf(saga, call),
+  }));
+  const latest = calls.findLast(({ isCompensation }) => !isCompensation);
+  const isErrorOverwritten = saga.steps.some(
+    (step) => progressOf(step, instance).compensationFailure !== undefined,
+  );
+  const names = new Set([
+    ...saga.steps.filter(({ kind }) => kind !== "sleep").map(({ name }) => name),
+    ...calls.map(({ step }) => step),
+    ...letters.flatMap((letter) => requestOfLetter(letter)?.step ?? []),
+  ]);
+  return [...names].flatMap((name) => {
+    const step = findStep(saga, name);
+    const progress = progressOf(step ?? { name }, instance);
+    const own = calls.filter((call) => call.step === name);
+    const records: StepRecords = {
+      step,
+      progress,
+      isReached:
+        progress.isAtStep ||
+        [progress.result, progress.failure, progress.call].some((one) => one !== undefined) ||
+        (isErrorOverwritten && latest?.step === name),
+      isActive: instance.status === "active",
+      calls: own.filter(({ isCompensation }) => !isCompensation),
+      compensations: own.filter(({ isCompensation }) => isCompensation),
+      letters,
+    };
+    const ofCalls = step?.kind === "request" && own.length === 0 ? [] : callEvidence(records);
+    return [...ofCalls, ...requestEvidence(name, records)].map((evidence) =>
+      entryOf(name, records, evidence),
+    );
+  });
+}
+
+/**
+ * A copy of a ledger whose errors are masked for display.
+ *
+ * @param context - values under its secret keys are masked in the errors too
+ */
+export function maskLedger(
+  ledger: readonly LedgerEntry[],
+  redactor: Redactor,
+  context: unknown,
+): readonly LedgerEntry[] {
+  // Masking searches the context, and the items of a `forEach` often fail with the same text.
+  const masked = new Map<string, string>();
+  const mask = (text: string): string => {
+    const shown = masked.get(text) ?? redactor.redactErrorText(text, context);
+    masked.set(text, shown);
+    return shown;
+  };
+  return ledger.map((entry) => ({
+    ...entry,
+    ...shownAttempts(entry, mask),
+    ...(entry.compensation && { compensation: shownAttempts(entry.compensation, mask) }),
+  }));
+}
+
+/** The step of a call. A replayed compensation has the ref `<compensation>#<command>`. */
+function ownerOf(
+  saga: SagaModel,
+  { ref }: PastCall,
+): { readonly step: string; readonly isCompensation: boolean } {
+  const name = groupRefOf(ref.replace(/#.*/s, ""));
+  const undone = saga.calls.has(name) ? undefined : stepOfCompensation(name);
+  return { step: undone ?? name, isCompensation: undone !== undefined };
+}
+
+function entryOf(name: string, records: StepRecords, evidence: Evidence): LedgerEntry {
+  const { item, key, step, compensation, letter, blocker, isCurrent } = evidence;
+  const ofSaga =
+    records.progress.compensationFailure && compensation?.error
+      ? records.letters.find(({ source }) => source === "state")
+      : undefined;
+  const deadLetterId = (letter ?? blocker ?? ofSaga)?.id;
+  return {
+    step: name,
+    ...(item !== undefined && { item }),
+    ...(key !== undefined && { key }),
+    ...verdictOf(evidence),
+    ...shownAttempts(step),
+    ...(compensation && { compensation: shownAttempts(compensation) }),
+    ...(deadLetterId !== undefined && { deadLetterId }),
+    ...((step.isPending || compensation?.isPending) && { isPending: true }),
+    ...(!isCurrent && { isSuperseded: true }),
+    ...(records.step?.isReadOnly && { isReadOnly: true }),
+  };
+}
+
+type Shown = Pick<Attempts, "attempts" | "error">;
+
+function shownAttempts({ attempts, error }: Shown, mask: (text: string) => string = String): Shown {
+  if (error === undefined) return { attempts };
+  const { name, message, code } = error;
+  const shown = { name: mask(name), message: mask(message) };
+  return { attempts, error: code === undefined ? shown : { ...shown, code: mask(String(code)) } };
+}

@@ -1,0 +1,44 @@
+import type { ErrorRecord } from "../dead-letters/letter.ts";
+
+/** See {@link LedgerEntry.state}. */
+export const LEDGER_STATES = [
+  "applied",
+  "undone",
+  "refused",
+  "assumed",
+  "unknown",
+  "declared",
+] as const;
+
+/** What is known about the effect of one idempotency key or request id of a saga. */
+export interface LedgerEntry {
+  readonly step: string;
+  /** The index of a `forEach` item. */
+  readonly item?: number;
+  /** The idempotency key or request id. Absent for a `waitFor`, and if no call of the step is stored. */
+  readonly key?: string;
+  /**
+   * - `applied`: it took effect, and has not been compensated.
+   * - `undone`: its compensation succeeded.
+   * - `refused`: every attempt failed with evidence that it had no effect.
+   * - `assumed`: it failed, and is assumed to have had no effect.
+   * - `unknown`: it may be in effect.
+   * - `declared`: an operator settled it, and no service confirmed that.
+   */
+  readonly state: (typeof LEDGER_STATES)[number];
+  /** What the operator did: skipped the step (`applied`), skipped its compensation (`undone`), or `resolved` its dead letter. */
+  readonly declared?: "applied" | "undone" | "resolved";
+  readonly attempts: number;
+  /** The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. */
+  readonly error?: Pick<ErrorRecord, "name" | "message" | "code">;
+  /** Present once a compensation has been requested. */
+  readonly compensation?: Pick<LedgerEntry, "attempts" | "error">;
+  /** The dead letter of the unknown outcome, or the open one of the call or its compensation. */
+  readonly deadLetterId?: string;
+  /** Set while the step or its compensation is queued, in flight, paused or waiting for a retry. */
+  readonly isPending?: true;
+  /** Set if the saga no longer uses this key, because of a restart, a rewind or an attempt with another key. */
+  readonly isSuperseded?: true;
+  /** Set if the step is declared `readOnly`, so that it has no effect in any state. */
+  readonly isReadOnly?: true;
+}
