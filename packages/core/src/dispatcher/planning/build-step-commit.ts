@@ -17,7 +17,7 @@ import type {
 import { outboundTopicOf } from "../../projects/define-project.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { phaseOf } from "../phase.ts";
-import { DEPTH_EXTENSION } from "./causation-depth.ts";
+import { DEPTH_EXTENSION, depthAfterTimer } from "./causation-depth.ts";
 import { idempotencyKeyOf } from "./idempotency-key.ts";
 import type { LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
@@ -100,7 +100,7 @@ export function buildStepCommit(
       ...timer,
       ...callRefOf(runtime, timer),
       causeEventId: cause.causeEventId,
-      causeDepth: cause.causeDepth,
+      causeDepth: depthAfterTimer(timer.delayMs, cause.causeDepth),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     })),
     cancelledTimers: step.stoppedTimers,

@@ -14,3 +14,11 @@ export function causationDepthOf(envelope: Envelope): number {
   const depth = envelope.extensions[DEPTH_EXTENSION];
   return typeof depth === "number" && Number.isInteger(depth) && depth > 0 ? depth : 0;
 }
+
+/** A loop that waits at least this long in each round is paced by time, and so is not a runaway chain. */
+const PACING_DELAY_MIN_MS = 1_000;
+
+/** The causation depth of the step that a timer causes, given that of the step that started the timer. */
+export function depthAfterTimer(delayMs: number, depth: number): number {
+  return delayMs >= PACING_DELAY_MIN_MS ? 0 : depth;
+}
