@@ -16,10 +16,10 @@ import {
 } from "./batches/settle-result.ts";
 import { type BatchWork, type CommandWork, sortWork } from "./batches/sort-work.ts";
 import { traceResults } from "./batches/trace-work.ts";
-import type { EffectOutcome } from "./batches/work.ts";
 import { laneOf, type Work } from "./batches/work.ts";
 import { createConditions } from "./conditions.ts";
 import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
+import { type DispatcherProgress, describeWait } from "./dispatcher-progress.ts";
 import { createOutage } from "./failures/outage.ts";
 import { createSuspectScheduler } from "./failures/suspect-scheduler.ts";
 import { tryAlone } from "./failures/try-alone.ts";
@@ -62,8 +62,7 @@ export interface Dispatcher {
   poke(): void;
   /** Run the scheduler without reading, because other work may be ready. */
   wake(): void;
-  add(work: CommandWork): void;
-  onEffectResult(effect: EffectRecord, outcome: EffectOutcome): void;
+  add(work: Extract<Work, { readonly kind: "command" | "effect-result" }>): void;
   /** Finished service calls whose results are not committed yet. */
   heldEffectIds(): readonly string[];
   start(effects: EffectCalls): void;
@@ -74,6 +73,7 @@ export interface Dispatcher {
   /** Stop retrying results that could not be committed. */
   close(): void;
   counts(): { readonly held: number; readonly busy: number };
+  progress(): DispatcherProgress;
 }
 
 export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
@@ -86,6 +86,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   let shards: readonly ShardFence[] = [];
   let effects: EffectCalls | undefined;
   let batches = 0;
+  let settledCount = 0;
   let isReadRequested = false;
   let backgroundTasks = 0; // relay claims and commands in flight
   let stopped = true;
@@ -136,12 +137,14 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const startBatch = (works: readonly Work[]): void => {
     batches += 1;
-    void run(works).finally(() => {
-      batches -= 1;
-      if (isReadRequested || lanes.refillable(nowMs()).length > 0 || reader.needsRefill())
-        read(false);
-      pumpNow();
-    });
+    void run(works).finally(endBatch);
+  };
+
+  const endBatch = (): void => {
+    batches -= 1;
+    if (isReadRequested || lanes.refillable(nowMs()).length > 0 || reader.needsRefill())
+      read(false);
+    pumpNow();
   };
 
   const isWorthOneMore = () => ready.length + lanes.dueLaneCount(nowMs()) >= limits.besideMin;
@@ -183,7 +186,10 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     if (outcome.hasDeliveries) poke();
   };
 
-  const commitAlone = (one: BatchWork) => commitBatch([one], async () => undefined);
+  const commitAlone = async (one: BatchWork): Promise<void> => {
+    batches += 1;
+    await commitBatch([one], async () => undefined).finally(endBatch);
+  };
 
   /** An uncommitted relay result is requeued unchanged. Other work returns to its lane. */
   const retryLater = (work: BatchWork): void => {
@@ -193,6 +199,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const settle = (settling: ResultSettling, result: BatchResult): void => {
     const { work } = result;
+    settledCount += 1;
     callResultHook(deps.onResult, logger, result);
     if (result.kind === "held" && !isRelayOutage(result)) logHeld(work, result.why);
     settleResult(settling, result);
@@ -253,6 +260,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     } catch (error) {
       logger.error("an operator's command failed", { lane: laneOf(work), error });
     }
+    settledCount += 1;
     cache.drop(work.lane);
     lanes.finish(work);
     readAfterCommands();
@@ -312,16 +320,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       lanes.dropShards(new Set(lost.map(({ shard }) => shard)));
       if (lost.length > 0) cache.clear();
       reader.setShards(next, hasGained);
+      pump(); // a suspect that other work was waiting for may have been dropped
     },
     idleAmong: (candidates) => candidates.filter((shard) => !lanes.isBusyIn(shard)),
     poke,
     wake: pump,
     add(work) {
       lanes.add(work);
-      pump();
-    },
-    onEffectResult(effect, outcome) {
-      lanes.add({ kind: "effect-result", effect, outcome });
       pump();
     },
     heldEffectIds: () => lanes.heldEffectIds(),
@@ -342,5 +347,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       isClosed = true;
     },
     counts: () => ({ held: lanes.heldDeliveries(), busy: lanes.busyLanes() }),
+    progress() {
+      const due = ready.length + lanes.dueLaneCount(nowMs());
+      const isIsolating = suspects.isAlone() || offers.inFlight() > 0;
+      return {
+        settledCount,
+        waitsFor: describeWait({ due, batches, backgroundTasks, isIsolating }),
+      };
+    },
   };
 }

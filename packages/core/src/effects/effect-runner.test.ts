@@ -44,6 +44,7 @@ function setUp(concurrency = 10) {
   const runner = createEffectRunner({
     env: testPlanEnvironment([machine]),
     intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
+    findOpenCalls: async () => [],
     prepareCharts: async () => undefined,
     store,
     lanes: { load: unused, commit: unused },
@@ -98,6 +99,16 @@ describe("the effect runner", () => {
     runner.abort(["1"]);
     await end;
     await Promise.resolve();
+    expect(called).toEqual(["1", "3"]);
+    await runner.stop(0);
+  });
+
+  it("never starts a call whose lease it lost while the call waited for a free slot", async () => {
+    const { runner, held, called, effect, nextEnd } = setUp(1);
+    runner.start([effect("1"), effect("2"), effect("3")]);
+    held.delete("1");
+    held.delete("2");
+    await Promise.all([nextEnd(), runner.renew([])]);
     expect(called).toEqual(["1", "3"]);
     await runner.stop(0);
   });

@@ -8,6 +8,7 @@ import { createCallAdmission } from "./call-admission.ts";
 import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { createCallLog } from "./call-log.ts";
+import { createCallbackMailboxes } from "./callback-mailboxes.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
@@ -40,6 +41,12 @@ export interface EffectRunner extends EffectCalls {
    * that commits its instance's steps, or the events sent to it would not reach it.
    */
   releaseCallbacksOutside(shards: readonly number[]): Promise<void>;
+  /**
+   * Start the waiting messages to callbacks whose turn has come, and release those outside these shards.
+   *
+   * @returns how many were started
+   */
+  deliverMessages(shards: readonly number[]): Promise<number>;
   /** Whether any callback is running, and so may send an event at any time. */
   hasCallbacks(): boolean;
   /**
@@ -62,6 +69,11 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const backlog = createCallBacklog();
   const overflowing = new Set<string>(); // ids being released to the store
   const callbacks = createRunningCallbacks(deps.logger);
+  const mailboxes = createCallbackMailboxes({
+    isRunning: (message) => callbacks.find(message, message.call.actor?.serial ?? 0) !== undefined,
+    findOpenCalls: deps.findOpenCalls,
+    onWaiting: () => deps.onRescheduled(0),
+  });
   const log = createCallLog(deps.logger, () => deps.env.clock.now().getTime());
   const admission = createCallAdmission({
     store: deps.store,
@@ -121,6 +133,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       )
       .then(() => {
         if (running.get(effect.id)?.controller === controller) running.delete(effect.id);
+        mailboxes.noteReturn(effect);
         pump();
         askForBacklog();
         if (effect.permitId !== undefined) deps.onLimited?.();
@@ -155,27 +168,49 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const forget = (isMeant: (effect: EffectRecord) => boolean): void => {
     waiting.splice(0, waiting.length, ...waiting.filter((effect) => !isMeant(effect)));
     suspects.remove(isMeant);
+    mailboxes.remove(isMeant);
   };
 
   const runnerIds = (): readonly string[] => [
     ...running.keys(),
-    ...[...waiting, ...callbacks.effects()].map(({ id }) => id),
+    ...[...waiting, ...callbacks.effects(), ...mailboxes.waiting()].map(({ id }) => id),
     ...suspects.heldIds(),
   ];
   const heldIds = () => [...runnerIds(), ...admission.heldIds()];
 
+  const schedule = (effects: readonly EffectRecord[]): void => {
+    const isToTryAlone = (effect: EffectRecord) =>
+      deps.onSuspect !== undefined &&
+      isSuspectCall(effect) &&
+      !isPoisonCall(effect, policyOf(deps.env, effect));
+    enqueue(effects.filter((effect) => !isToTryAlone(effect)));
+    pump();
+    suspects.add(effects.filter(isToTryAlone));
+  };
+
+  const releaseOutside = async (
+    shards: readonly number[],
+    candidates: readonly EffectRecord[],
+  ): Promise<void> => {
+    if (candidates.length === 0) return;
+    const moved = new Set(
+      await deps.store.findOutside?.(
+        candidates.map(({ id }) => id),
+        shards,
+      ),
+    );
+    const isMoved = ({ id }: EffectRecord) => moved.has(id);
+    if (moved.size > 0) release([...callbacks.stop(isMoved), ...mailboxes.remove(isMoved)]);
+  };
+
   return {
     start(leased) {
       const effects = leased.filter(admission.admits);
-      if (stopping) return release(effects);
-      const isToTryAlone = (effect: EffectRecord) =>
-        deps.onSuspect !== undefined &&
-        isSuspectCall(effect) &&
-        !isPoisonCall(effect, policyOf(deps.env, effect));
-      enqueue(effects.filter((effect) => !isToTryAlone(effect)));
-      pump();
-      suspects.add(effects.filter(isToTryAlone));
+      if (stopping) release(effects);
+      else schedule(effects.filter((effect) => !mailboxes.keeps(effect)));
     },
+
+    noteStep: mailboxes.noteStep,
 
     cancel(machineId, subject, refs) {
       const isMeant = (effect: EffectRecord) =>
@@ -209,22 +244,27 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     async renew(alsoIds) {
       await admission.report({ renew: true });
       const asked = [...running.values()];
-      const listening = new Set(callbacks.effects());
+      const others = new Set([...waiting, ...callbacks.effects(), ...mailboxes.waiting()]);
       const ids = [...heldIds(), ...alsoIds];
+      mailboxes.prune(ids);
       if (ids.length === 0) return;
       const held = new Set(await deps.store.renewEffects(ids));
       // The lease was lost: an operator ended the call through another worker, or another worker took it over.
       for (const { effect, controller } of asked) {
         if (!held.has(effect.id)) controller.abort(new StateLeftError());
       }
-      callbacks.stop((effect) => listening.has(effect) && !held.has(effect.id));
+      const isLost = (effect: EffectRecord) => others.has(effect) && !held.has(effect.id);
+      callbacks.stop(isLost);
+      forget(isLost);
     },
 
-    async releaseCallbacksOutside(shards) {
-      const ids = callbacks.effects().map(({ id }) => id);
-      if (ids.length === 0) return;
-      const moved = new Set(await deps.store.findOutside?.(ids, shards));
-      release(callbacks.stop(({ id }) => moved.has(id)));
+    releaseCallbacksOutside: (shards) =>
+      releaseOutside(shards, [...callbacks.effects(), ...mailboxes.waiting()]),
+
+    async deliverMessages(shards) {
+      const count = await mailboxes.deliverNext(schedule);
+      await releaseOutside(shards, mailboxes.waiting());
+      return count;
     },
 
     hasCallbacks: () => callbacks.effects().length > 0,
@@ -236,6 +276,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       release([
         ...waiting.splice(0),
         ...suspects.remove(() => true),
+        ...mailboxes.remove(() => true),
         ...callbacks.stop(() => true),
       ]);
       const all = [...running.values()];

@@ -23,6 +23,7 @@ import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
 import { callService } from "./call-service.ts";
+import type { MailboxDependencies } from "./callback-mailboxes.ts";
 import { isStepCancelled, isWithdrawn, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { createCallHost } from "./create-call-host.ts";
 import {
@@ -49,15 +50,16 @@ export interface EffectRunnerDependencies {
   readonly lanes: Pick<LaneStore, "load" | "commit">;
   /** Stores the events that callbacks and other code of XState machines send. */
   readonly intake: IntakeStore;
+  readonly findOpenCalls: MailboxDependencies["findOpenCalls"];
   readonly logger: Logger;
   readonly concurrency: number;
   /** Receives a call's final result, to be added to the instance's lane. */
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
-  /** Called when a call is rescheduled, with its delay. */
+  /** Called when a call is rescheduled, with its delay, and with 0 when a message waits for its callback. */
   readonly onRescheduled: (delayMs: number) => void;
   /**
-   * Called when a suspected poison call is waiting for its turn, or when other work may resume. If absent, as in single
-   * runs, calls are never isolated.
+   * Called when a suspected poison call is waiting for its turn, or when other work may resume. If absent, as on a
+   * simulated clock, calls are never isolated.
    */
   readonly onSuspect?: () => void;
   /** Called when a slot is free and calls are waiting in the store. If absent, all calls wait in memory. */

@@ -48,6 +48,7 @@ function setUp(attemptsMax = 5) {
     env: testPlanEnvironment([machine]),
     intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
     lanes: { load: unused, commit: unused },
+    findOpenCalls: async () => [],
     prepareCharts: async () => undefined,
     store,
     logger: silentLogger,

@@ -4,6 +4,7 @@ import type { Logger } from "../kernel/logger.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { WORKER_DIED } from "../ports/worker-died.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /**
@@ -126,7 +127,10 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
     heldIds: () => [...waiting.keys()],
     isAlone: () => isAlone,
     next() {
-      const [effect] = isAlone || isPostponed ? [] : waiting.values();
+      if (isAlone || isPostponed || waiting.size === 0) return undefined;
+      // A call that has crashed in isolation goes last, so that the others finish before it crashes again.
+      const all = [...waiting.values()];
+      const effect = all.find(({ errors }) => errors.at(-1)?.name !== WORKER_DIED) ?? all[0];
       return effect === undefined ? undefined : () => tryAlone(effect);
     },
   };

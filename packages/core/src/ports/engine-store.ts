@@ -294,8 +294,12 @@ export interface WorkerStore {
   }>;
   /** Replace the stored status of this worker's dead-letter sources and intakes. */
   reportInputs?(reports: readonly InputReport[]): Promise<void>;
-  /** Deregister, which releases everything that this worker holds immediately. */
-  leave(): Promise<void>;
+  /**
+   * Deregister, which releases everything that this worker holds immediately.
+   *
+   * @param stalledOn - what the worker is waiting for, if it leaves because it makes no progress
+   */
+  leave(stalledOn?: string): Promise<void>;
 }
 
 export interface WorkerRegistration {

@@ -1,9 +1,7 @@
 import type { InputReport } from "../dead-letters/input-report.ts";
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
-import { createDispatcher } from "../dispatcher/dispatcher.ts";
+import { createDispatcher, type Dispatcher } from "../dispatcher/dispatcher.ts";
 import { DEFAULT_LIMITS, type DispatcherLimits } from "../dispatcher/dispatcher-limits.ts";
-import { createEffectRunner } from "../effects/effect-runner.ts";
-import { createLostCalls } from "../effects/lost-calls.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { every, type PeriodicTask } from "../kernel/every.ts";
@@ -17,21 +15,19 @@ import { runCommand } from "../operations/run-command.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
-import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { abortEnded } from "./abort-ended.ts";
-import { announceLetters } from "./announce-letters.ts";
 import { createCommandPoller } from "./command-poller.ts";
+import { assembleEngine } from "./engine-assembly.ts";
 import { createEngineFeeds } from "./engine-feeds.ts";
 import { createEngineIntakes } from "./engine-intakes.ts";
-import { createEngineParts } from "./engine-parts.ts";
-import { changesLimited, claimLimitedCalls, makesCallsDue } from "./limited-calls.ts";
+import { changesLimited, makesCallsDue } from "./limited-calls.ts";
+import { watchProgress } from "./progress-watch.ts";
 import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import { requireConnections } from "./require-connections.ts";
-import { createRetentionTask, type EngineRetention } from "./retention-task.ts";
+import type { EngineRetention } from "./retention-task.ts";
 import { createSealGuard } from "./seal-guard.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
-import { followStoreClock } from "./store-clock.ts";
 import { watchStore } from "./store-watch.ts";
 import { upkeepTasks } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
@@ -63,11 +59,6 @@ export const DEFAULT_EFFECT_CONCURRENCY = 256;
  * calls have ended.
  */
 const JOB_POLL_MS = 50;
-/**
- * After a connection breaks during a commit, wait this long for the server to commit or roll back before searching for
- * the service calls that the commit leased.
- */
-const LOST_CALL_SEARCH_DELAY_MS = 500;
 
 export interface EngineOptions {
   readonly project: Project;
@@ -88,7 +79,7 @@ export interface EngineOptions {
   readonly limits?: Partial<DispatcherLimits>;
   readonly timings?: Partial<EngineTimings>;
   readonly effectConcurrency?: number;
-  /** How long the worker may be unable to read or commit before it releases its shards; default 30 s. */
+  /** How long the worker may make no progress before it releases its shards; default 30 s. */
   readonly stallMs?: number;
   readonly onResult?: (result: BatchResult) => void;
 }
@@ -105,6 +96,8 @@ export interface Engine {
 /** An engine that reports whether it can work. */
 export interface MonitoredEngine extends Engine {
   status(): "ok" | "database-unavailable" | "stalled";
+  /** False while the engine is stalled without a database outage, so that restarting its process may help. */
+  isLive?(): boolean;
   /** Status reports for the engine's dead-letter sources and intakes. A broken input does not affect `status`. */
   inputs?(): readonly InputReport[];
 }
@@ -122,18 +115,24 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
   const feeds = createEngineFeeds(options);
   const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
-  const lost = createLostCalls({ ...options.stores, lanes: watch.lanes }, () =>
-    claims.runIn(LOST_CALL_SEARCH_DELAY_MS),
+  const registration = createRegistration(options.stores.workers, options);
+  const { parts, stores, effects, limits, startLostCalls, claimCalls } = assembleEngine(
+    {
+      ...options,
+      stores: { ...options.stores, lanes: watch.lanes },
+      onMissingVersion: registration.reportMissing,
+    },
+    {
+      followsStoreClock: true,
+      concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,
+      add: (work) => dispatcher.add(work),
+      heldEffectIds: () => dispatcher.heldEffectIds(),
+      claimIn: (delayMs) => claims.runIn(delayMs),
+      onSuspect: () => dispatcher.wake(),
+      onBacklog: () => claims.runIn(0),
+    },
   );
-  const { clock, stores: timed } = followStoreClock(lost.stores, options.clock);
-  const stores = announceLetters(options.project, timed, clock);
-  const registration = createRegistration(stores.workers, options);
-  const { env, prepareCharts, relays, ...parts } = createEngineParts({
-    ...options,
-    stores,
-    clock,
-    onMissingVersion: registration.reportMissing,
-  });
+  const { env, prepareCharts, relays } = parts;
   const operations = { ...parts.operations, lanes: groupLoads(groupCommits(stores.lanes)) };
   /** Wake the job runner when a replay job's command ends, so that the job issues its next commands immediately. */
   const wakeJob = ({ parameters }: CommandRecord): void => {
@@ -141,9 +140,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   };
   const sinks = createProjectSinks(options.project, logger, options.onResult);
 
-  const limits = serviceLimitsOf(options.project.machines);
-
-  const dispatcher = createDispatcher({
+  const dispatcher: Dispatcher = createDispatcher({
     env,
     store: stores.lanes,
     prepareCharts,
@@ -161,21 +158,6 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
       sinks.onResult(result);
     },
   });
-  const runner = createEffectRunner({
-    env,
-    prepareCharts,
-    store: stores.effects,
-    lanes: stores.lanes,
-    intake: stores.intake,
-    logger,
-    concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,
-    onResult: (effect, outcome) => dispatcher.onEffectResult(effect, outcome),
-    onRescheduled: (delayMs) => claims.runIn(delayMs),
-    onSuspect: () => dispatcher.wake(),
-    onBacklog: () => claims.runIn(0),
-    onLimited: () => claims.runIn(0),
-  });
-  const effects = lost.startThrough(runner);
   const sealGuard = createSealGuard(options, env.capture);
   const intakes = createEngineIntakes({
     project: options.project,
@@ -187,10 +169,18 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     sources: parts.sources,
     reportMs: 2 * timings.balanceMs,
   });
-  const shards = createShardKeeper(stores.workers, dispatcher, { watch, stallMs, logger });
+  const progress = watchProgress({
+    store: watch,
+    dispatcher: dispatcher.progress,
+    stallMs,
+    sampleMaxMs: 2 * timings.balanceMs,
+  });
+  const shards = createShardKeeper(stores.workers, dispatcher, { ...progress, watch, logger });
+  const isLive = () => shards.stall()?.isOutage ?? true;
   let renewedAtMs = performance.now();
   const renewEffects = async () => {
-    await effects.renew(dispatcher.heldEffectIds());
+    // Let the leases of results that cannot be committed expire, so that another worker repeats those calls.
+    await effects.renew(isLive() ? dispatcher.heldEffectIds() : []);
     renewedAtMs = performance.now();
     await effects.releaseCallbacksOutside(shards.held());
   };
@@ -198,15 +188,8 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     // After an outage our own leases may have expired. Renew them first, so that we do not claim our own running calls
     // again.
     if (performance.now() - renewedAtMs > timings.effectLeaseMs / 2) await renewEffects();
-    effects.start(await lost.find([...effects.heldIds(), ...dispatcher.heldEffectIds()]));
-    const held = shards.held();
-    if (held.length === 0) return;
-    await claimLimitedCalls(stores.effects, effects, limits, claims.runIn);
-    const room = effects.room();
-    if (room === 0) return;
-    const claimed = await stores.effects.claimEffects(held, room, limits);
-    effects.noteClaim(claimed.length === room);
-    effects.start(claimed);
+    await startLostCalls();
+    if (shards.held().length > 0) await claimCalls(shards.held());
   };
   const claims: PeriodicTask = every(
     timings.claimMs,
@@ -230,7 +213,12 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   );
   const balances: PeriodicTask = every(
     timings.balanceMs,
-    () => shards.balance(),
+    async () => {
+      const before = shards.held();
+      await shards.balance();
+      const after = new Set(shards.held());
+      if (before.some((shard) => !after.has(shard))) renewals.runIn(0); // releases the callbacks of those shards
+    },
     logger,
     "shards could not be balanced",
   );
@@ -254,12 +242,11 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     "bulk replays could not be polled",
   );
   const repeated: readonly PeriodicTask[] = [
-    ...upkeepTasks(stores.upkeep, options.project, timings.upkeepMs, logger),
+    ...upkeepTasks({ ...options, env, upkeepMs: timings.upkeepMs }, stopped.signal),
     balances,
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
     jobs,
-    createRetentionTask(options.retention, timings.upkeepMs, logger, stopped.signal),
     claims,
   ];
   let listening: { close(): Promise<void> } | undefined;
@@ -272,13 +259,14 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     const bounded = (task: Promise<void> | undefined) => Promise.race([task, overtime.reached]);
     const balanced = balances.stop();
     const quiet = Promise.all(repeated.map((task) => task.stop()));
-    await bounded(listening?.close());
     const intakesStopped = intakes.stop(); // events stored meanwhile are left to another worker
     const feedsStopped = feeds.stop(deadline.leftMs());
     await Promise.race([dispatcher.drain(), deadline.reached]);
     await Promise.race([balanced, deadline.reached]); // wait, because a rebalance in flight could acquire shards again
     // From here on, other workers may take over. Calls that are still running finish under their own leases.
     await bounded(leave(stores, logger));
+    // Not earlier: other workers treat a registered worker without this session as crashed, and repeat its calls.
+    await bounded(listening?.close());
     await bounded(effects.stop(deadline.leftMs()));
     await Promise.race([dispatcher.settled(), deadline.reached]);
     dispatcher.close();
@@ -297,7 +285,9 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     dispatcher.start(effects);
     listening = await stores.wakeUps.listen(
       (about) => {
-        if (about === "workers") return balances.runIn(0);
+        if (stopped.signal.aborted) return;
+        // A stalled worker announces each of its own heartbeats, so reacting to them would be an endless loop.
+        if (about === "workers") return shards.stall() ? undefined : balances.runIn(0);
         if (typeof about === "object") return feeds.hint(about.topic);
         if (about !== "commands") dispatcher.poke();
         if (about === "deliveries") return;
@@ -305,6 +295,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
         jobs.runIn(0);
       },
       (backendPid) => {
+        if (stopped.signal.aborted) return;
         feeds.hint(); // notifications may have been missed while disconnected
         registration.reportSession(backendPid);
       },
@@ -330,9 +321,10 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     },
     stop: (deadlineMs = DEFAULT_STOP_MS) => end(deadlineMs),
     status() {
-      if (shards.isStalled()) return "stalled";
+      if (shards.stall()) return "stalled";
       return watch.isUnavailable() ? "database-unavailable" : "ok";
     },
+    isLive,
     inputs: intakes.reports,
     counts: () => ({ ...dispatcher.counts(), shards: shards.held().length }),
   };

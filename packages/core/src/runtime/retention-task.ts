@@ -1,4 +1,3 @@
-import { every, type PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { RetentionPolicy, RetentionStore } from "../ports/retention.ts";
 
@@ -6,20 +5,6 @@ import type { RetentionPolicy, RetentionStore } from "../ports/retention.ts";
 export interface EngineRetention {
   readonly store: RetentionStore;
   readonly policy: RetentionPolicy;
-}
-
-/**
- * The periodic task that deletes expired data. Expired data that cannot be deleted is logged as a warning, since an
- * operator has to act.
- */
-export function createRetentionTask(
-  retention: EngineRetention | undefined,
-  intervalMs: number,
-  logger: Logger,
-  signal: AbortSignal,
-): PeriodicTask {
-  const purge = () => purgeExpired(retention, logger, signal);
-  return every(intervalMs, purge, logger, "retention failed");
 }
 
 /** Delete expired data once, and log what was deleted and what could not be. */

@@ -1,5 +1,6 @@
 import type { LaneName } from "../dispatcher/batches/work.ts";
 import type { Lanes } from "../dispatcher/lanes/lanes.ts";
+import { shardChangeOf } from "../dispatcher/lanes/shard-change.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import type { ShardFence } from "../ports/step-commit.ts";
 
@@ -55,9 +56,7 @@ export function createRoundBuffer(
 
   return {
     setShards(next) {
-      const nameOf = ({ shard, token }: ShardFence) => `${shard}:${token}`;
-      const kept = new Set(next.map(nameOf));
-      const lost = shards.filter((fence) => !kept.has(nameOf(fence)));
+      const { lost } = shardChangeOf(shards, next);
       lanes.dropShards(new Set(lost.map(({ shard }) => shard)));
       shards = next;
     },

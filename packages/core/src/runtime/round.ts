@@ -10,17 +10,13 @@ import type { Lanes } from "../dispatcher/lanes/lanes.ts";
 import { ALWAYS_EXPECTED } from "../dispatcher/lanes/redelivery-watch.ts";
 import type { TimerReader } from "../dispatcher/lanes/timer-reader.ts";
 import { createRelayRunner } from "../dispatcher/relays/relay-runner.ts";
-import type { EffectRunner } from "../effects/effect-runner.ts";
-import type { LostCalls } from "../effects/lost-calls.ts";
 import type { ChangeSignal } from "../kernel/change-signal.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { advanceJobs } from "../operations/jobs/advance-jobs.ts";
 import { runCommand } from "../operations/run-command.ts";
-import type { EngineStores } from "../ports/engine-stores.ts";
-import type { ServiceLimit } from "../projects/service-limits.ts";
 import { abortEnded } from "./abort-ended.ts";
+import type { EngineAssembly } from "./engine-assembly.ts";
 import type { EngineParts } from "./engine-parts.ts";
-import { claimLimitedCalls } from "./limited-calls.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import type { RoundBuffer } from "./round-buffer.ts";
 import type { Tally } from "./run-result.ts";
@@ -36,17 +32,12 @@ type CommandWork = Extract<Work, { readonly kind: "command" }>;
 type BatchWork = Exclude<Work, CommandWork>;
 
 /** The state of a runner. Lanes and calls persist across rounds. */
-export interface RoundContext {
-  readonly parts: EngineParts;
-  readonly stores: EngineStores;
+export interface RoundContext extends EngineAssembly {
   readonly lanes: Lanes;
   readonly stock: RoundBuffer;
   readonly timers: TimerReader;
   readonly keeper: ShardKeeper;
   readonly claim: DeliveryClaim;
-  readonly effects: EffectRunner;
-  readonly limits: readonly ServiceLimit[];
-  readonly lost: Pick<LostCalls<EngineStores>, "find">;
   readonly pollCommands: () => Promise<void>;
   /** Whether any call in flight can finish without a simulated clock being advanced. */
   readonly isAwaitingCalls: () => boolean;
@@ -86,7 +77,8 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
     } else if (
       !(await context.stock.refill()) &&
       !(await readWaitingTimers()) &&
-      !(await claimCalls(context, shards))
+      !(await context.claimCalls(shards)) &&
+      !(await runSuspectCall(context))
     ) {
       return;
     }
@@ -95,14 +87,14 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
 
 /** @returns the leased shards */
 async function loadDueWork(context: RoundContext, tally: Tally): Promise<readonly number[]> {
-  const { stores, lanes, timers, effects, lost, stock, keeper } = context;
+  const { stores, lanes, timers, effects, stock, keeper } = context;
   await promoteScheduled(stores.schedule);
   await context.parts.runSchedules();
   await keeper.balance();
   const shards = keeper.held();
   await effects.renew(lanes.heldEffectIds());
   await effects.releaseCallbacksOutside(shards);
-  effects.start(await lost.find([...effects.heldIds(), ...lanes.heldEffectIds()]));
+  await context.startLostCalls();
   await stock.take();
   await timers.read(shards);
   if ((await advanceJobs(stores.jobs)).some(({ ended, handedOut }) => ended + handedOut > 0)) {
@@ -112,16 +104,11 @@ async function loadDueWork(context: RoundContext, tally: Tally): Promise<readonl
   return shards;
 }
 
-/** @returns whether any calls were claimed */
-async function claimCalls(
-  { stores, effects, limits }: RoundContext,
-  shards: readonly number[],
-): Promise<boolean> {
-  const admitted = await claimLimitedCalls(stores.effects, effects, limits);
-  const room = effects.room();
-  const claimed = room === 0 ? [] : await stores.effects.claimEffects(shards, room, limits);
-  effects.start(claimed);
-  return admitted + claimed.length > 0;
+/** Call it only when nothing else is in flight. @returns whether there was a suspected poison call to run */
+async function runSuspectCall({ effects }: RoundContext): Promise<boolean> {
+  const run = effects.nextSuspect();
+  await run?.();
+  return run !== undefined;
 }
 
 /** @param room - how many more deliveries this round may handle. At zero, only call results are taken. */

@@ -3,12 +3,11 @@ import { createFeedRunner } from "../feeds/feed-runner.ts";
 import { every } from "../kernel/every.ts";
 import { DEFAULT_TIMINGS, type EngineOptions } from "./engine.ts";
 import { nextAdmissionMs } from "./next-admission.ts";
-import { purgeExpired } from "./retention-task.ts";
 import type { RoundContext } from "./round.ts";
 import { assembleOnceRunner, DEFAULT_ROUNDS_MAX, type OnceRunner } from "./run-once.ts";
 import { isQuiet } from "./run-result.ts";
 import { createSealGuard } from "./seal-guard.ts";
-import { doUpkeep } from "./upkeep.ts";
+import { maintainOnce } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
 
 /** The longest sleep while waiting for a rate limit window, so that other work is still polled. */
@@ -46,7 +45,7 @@ export async function runDueWork(
   waitUntilMs = 0,
 ): Promise<DueWorkResult> {
   const { project, stores, logger } = options;
-  const { balanceMs } = { ...DEFAULT_TIMINGS, ...options.timings };
+  const { balanceMs, upkeepMs } = { ...DEFAULT_TIMINGS, ...options.timings };
   if (project.intakes?.length || project.deadLetterSources?.length) {
     logger.warn("runOnce does not read intakes or dead-letter sources; they need a running worker");
   }
@@ -70,7 +69,7 @@ export async function runDueWork(
     await createSealGuard(withoutSources, context.parts.env.capture).check();
     const counts = await runRounds(runner, context, timeUp, waitUntilMs);
     const failedFeeds = await deliverFeeds(options);
-    await maintain(options, timeUp);
+    await maintainOnce({ ...options, env: context.parts.env, upkeepMs }, timeUp);
     return { ...counts, failedFeeds };
   } finally {
     await context.effects.stop(0);
@@ -114,22 +113,4 @@ async function deliverFeeds({ project, feeds: stores, keys, logger }: EngineOpti
     logger.error("a feed failed", { feed, partition, error });
   }
   return [...new Set(failed.map(({ feed }) => feed))];
-}
-
-/** Run a worker's periodic maintenance once. A failure is only logged, because the run's work is already committed. */
-async function maintain(options: EngineOptions, timeUp: AbortSignal): Promise<void> {
-  const { project, stores, retention, logger } = options;
-  await doUpkeep(stores.upkeep, project.letterRetention, logger);
-  const tasks = [
-    () => stores.upkeep.foldCounts(),
-    () => stores.upkeep.foldTallies(),
-    async () => {
-      let hasMore = true;
-      while (hasMore) hasMore = (await stores.upkeep.groupFailures?.()) === true && !timeUp.aborted;
-    },
-    () => purgeExpired(retention, logger, timeUp),
-  ];
-  for (const task of tasks) {
-    await task().catch((error: unknown) => logger.warn("upkeep failed", { error }));
-  }
 }

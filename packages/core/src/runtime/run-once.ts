@@ -2,16 +2,13 @@ import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { createDeliveryClaim } from "../dispatcher/lanes/delivery-claim.ts";
 import { createLanes } from "../dispatcher/lanes/lanes.ts";
 import { createTimerReader } from "../dispatcher/lanes/timer-reader.ts";
-import { createEffectRunner } from "../effects/effect-runner.ts";
-import { createLostCalls } from "../effects/lost-calls.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { createChangeSignal } from "../kernel/change-signal.ts";
 import { systemClock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import { serviceLimitsOf } from "../projects/service-limits.ts";
-import { announceLetters } from "./announce-letters.ts";
 import { createCommandPoller } from "./command-poller.ts";
-import { createEngineParts, type EnginePartsOptions } from "./engine-parts.ts";
+import { assembleEngine } from "./engine-assembly.ts";
+import type { EnginePartsOptions } from "./engine-parts.ts";
 import { NotQuietError } from "./errors.ts";
 import { handleEnvelope } from "./handle-envelope.ts";
 import { createProjectSinks } from "./project-sinks.ts";
@@ -26,7 +23,6 @@ import {
   type RunResult,
 } from "./run-result.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
-import { followStoreClock } from "./store-clock.ts";
 
 /** The default number of concurrent service calls in a single run. */
 export const DEFAULT_CONCURRENCY = 16;
@@ -177,32 +173,24 @@ export function createRoundContext(
   options: OnceRunnerOptions,
   notify: RoundContext["notify"],
 ): RoundContext {
-  const { logger, clock = systemClock, timers, random, sleepers } = options;
+  const { logger, clock = systemClock, sleepers } = options;
   const { concurrency = DEFAULT_CONCURRENCY, deliveriesMax = DEFAULT_DELIVERIES_MAX } = options;
   requireCount("concurrency", concurrency);
   requireCount("deliveriesMax", deliveriesMax);
-  const lost = createLostCalls(options.stores);
-  // Synchronize with the store's clock only if the caller passed no clock, since the caller's may be simulated.
-  const timed = options.clock ? { stores: lost.stores, clock } : followStoreClock(lost.stores);
-  const stores = announceLetters(options.project, timed.stores, timed.clock);
-  const parts = createEngineParts({ ...options, stores, clock: timed.clock });
   const nowMs = () => clock.now().getTime();
   const changes = createChangeSignal();
   const lanes = createLanes();
-  const effects = createEffectRunner({
-    env: parts.env,
-    prepareCharts: parts.prepareCharts,
-    store: stores.effects,
-    lanes: stores.lanes,
-    intake: stores.intake,
-    logger,
+  const assembly = assembleEngine(options, {
+    followsStoreClock: false, // the caller's clock may be simulated
     concurrency,
-    onResult: (effect, outcome) => lanes.add({ kind: "effect-result", effect, outcome }),
-    onRescheduled: () => undefined,
+    add: lanes.add,
+    heldEffectIds: lanes.heldEffectIds,
+    claimIn: () => undefined, // a round claims whenever it runs out of work
     onEnded: changes.raise,
-    ...(timers === undefined ? {} : { timers }),
-    ...(random === undefined ? {} : { random }),
+    // Isolation waits for other calls, which on a simulated clock may never end.
+    onSuspect: sleepers === undefined ? changes.raise : undefined,
   });
+  const { parts, stores, effects } = assembly;
   const commands = createCommandPoller({
     ...parts.operations,
     logger,
@@ -217,16 +205,12 @@ export function createRoundContext(
   });
   sleepers?.onSleep(changes.raise);
   return {
-    parts,
-    stores,
+    ...assembly,
     lanes,
     stock,
     timers: createTimerReader(stores.lanes, lanes, { readMax: TIMERS_READ_MAX, heldMax: HELD_MAX }),
     keeper,
     claim: createDeliveryClaim(stores.lanes),
-    lost,
-    limits: serviceLimitsOf(options.project.machines),
-    effects: lost.startThrough(effects),
     pollCommands: commands.poll,
     isAwaitingCalls: () => concurrency - effects.room() > (sleepers?.count() ?? 0),
     changes,

@@ -7,6 +7,7 @@ import { registerProject } from "../stores/postgres/projects/register-project.ts
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
 import { endAbandonedSessions } from "../stores/postgres/workers/end-abandoned-sessions.ts";
 import { listStalledWork } from "../stores/postgres/workers/list-stalled-work.ts";
+import { listWorkers } from "../stores/postgres/workers/list-workers.ts";
 import { startFaultProxy } from "../testing/fixtures/fault-proxy.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
@@ -155,12 +156,31 @@ it("a worker that renews its leases but cannot commit releases its shards, and r
   await send();
   await eventually("the stall", async () => stuck.status() === "stalled");
   expect(stuck.logged("releasing its shards")).toBe(1);
+  expect(stuck.isLive?.()).toBe(false);
+  const stalls = async () =>
+    (await listWorkers(fromPg(database.pool))).map(({ stalledOn }) => stalledOn);
+  expect(await eventually("its report", async () => (await stalls())[0] ?? undefined)).toMatch(
+    /the database|a batch/,
+  );
 
   const other = await start();
   await drained();
   await eventually("the takeover", async () => other.counts().shards === 64);
   openGate();
   await eventually("its share", async () => stuck.counts().shards === 32);
+  expect([stuck.isLive?.(), await stalls()]).toEqual([true, [null, null]]);
+  expect(await rows("SELECT revision FROM sagascope.instance")).toEqual([{ revision: 1 }]);
+});
+
+it("a worker that releases its shards because the database refuses its commits stays live", async () => {
+  const engine = await start({ stallMs: 3_000 });
+  await rows("ALTER TABLE sagascope.history RENAME TO away");
+  await send();
+  await eventually("the outage", async () => engine.logged("outage started") > 0);
+  await eventually("the stall", async () => engine.status() === "stalled");
+  expect(engine.isLive?.()).toBe(true);
+  await rows("ALTER TABLE sagascope.away RENAME TO history");
+  await drained();
   expect(await rows("SELECT revision FROM sagascope.instance")).toEqual([{ revision: 1 }]);
 });
 

@@ -30,7 +30,7 @@ export function followStoreClock(
     balance,
     register: (worker) => workers.register(worker),
     reportInputs: workers.reportInputs?.bind(workers),
-    leave: () => workers.leave(),
+    leave: (stalledOn) => workers.leave(stalledOn),
   };
   return { clock, stores: { ...stores, workers: following } };
 }

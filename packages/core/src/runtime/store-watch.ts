@@ -15,8 +15,8 @@ export interface StoreWatch {
   /** Observe an operation that does not go through `lanes`, under the given kind. */
   track<Result>(kind: string, operation: Promise<Result>): Promise<Result>;
   isUnavailable(): boolean;
-  /** The longest time for which an operation has been pending, or one kind of operation has failed continuously. */
-  stalledMs(): number;
+  /** The kind of operation that has been pending, or has failed continuously, for the longest time. */
+  oldestOperation(): { readonly kind: string; readonly ageMs: number } | undefined;
 }
 
 /**
@@ -83,7 +83,9 @@ export function watchStore(
       findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
     },
     isUnavailable: () => failing.size > 0,
-    stalledMs: () =>
-      Math.max(0, ...[...pending, ...failing.values()].map(({ sinceMs }) => nowMs() - sinceMs)),
+    oldestOperation: () =>
+      [...pending, ...[...failing].map(([kind, { sinceMs }]) => ({ kind, sinceMs }))]
+        .map(({ kind, sinceMs }) => ({ kind, ageMs: nowMs() - sinceMs }))
+        .sort((one, other) => other.ageMs - one.ageMs)[0],
   };
 }

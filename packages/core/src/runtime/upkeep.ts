@@ -1,8 +1,11 @@
+import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { every, type PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { UpkeepStore } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
+import { machineIdOf } from "../projects/machine-names.ts";
 import type { LetterRetention } from "../projects/project.ts";
+import { type EngineRetention, purgeExpired } from "./retention-task.ts";
 
 /** Interval for aggregating counts. Reads include the counts that are not aggregated yet. */
 const FOLD_MS = 5_000;
@@ -21,42 +24,69 @@ const FIELDS_MS = 1_000;
 /** How soon a failed saga is assigned to its group. */
 const FAILURES_MS = 2_000;
 
-/** Whether any of a project's machines was built with `sagaBuilder`. */
-function hasSagas({ machines }: Pick<Project, "machines">): boolean {
-  return machines.some(({ logic }) => logic.actions?.sagaRecord !== undefined);
+interface UpkeepOptions {
+  readonly project: Project;
+  readonly stores: { readonly upkeep: UpkeepStore };
+  readonly env: Pick<PlanEnvironment, "machines">;
+  readonly retention?: EngineRetention;
+  readonly upkeepMs: number;
+  readonly logger: Logger;
+}
+
+/** A maintenance task: its interval, its work, which returns true if more remains, and the log message of a failure. */
+type UpkeepTask = readonly [
+  intervalMs: number,
+  run: () => Promise<unknown> | undefined,
+  failure: string,
+];
+
+function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTask[] {
+  const { project, env, retention, upkeepMs, logger } = options;
+  const store = options.stores.upkeep;
+  const hasFields = project.machines.some(({ searchable }) => searchable?.length);
+  const hasSagas = project.machines.some((machine) => {
+    const lookup = env.machines.current(machineIdOf(machine));
+    return lookup.kind === "found" && lookup.runtime.saga !== undefined;
+  });
+  return [
+    [upkeepMs, () => doUpkeep(store, project.letterRetention, logger), "upkeep failed"],
+    [FOLD_MS, () => store.foldCounts(), "counts could not be aggregated"],
+    [TALLY_MS, () => store.foldTallies(), "tallies could not be aggregated"],
+    [RECORD_MS, () => store.recordPipes(), "queue statistics could not be recorded"],
+    [
+      hasFields ? FIELDS_MS : TALLY_MS,
+      () => store.indexFields?.(),
+      "searchable fields could not be indexed",
+    ],
+    [
+      hasSagas ? FAILURES_MS : TALLY_MS,
+      () => store.groupFailures?.(),
+      "failed sagas could not be grouped",
+    ],
+    [upkeepMs, () => purgeExpired(retention, logger, signal), "retention failed"],
+  ];
 }
 
 /** A worker's periodic maintenance of the store; the caller starts and stops the tasks. */
-export function upkeepTasks(
-  store: UpkeepStore,
-  { machines, letterRetention }: Project,
-  upkeepMs: number,
-  logger: Logger,
-): readonly PeriodicTask[] {
-  const fields: PeriodicTask = every(
-    machines.some(({ searchable }) => searchable?.length) ? FIELDS_MS : TALLY_MS,
-    async () => {
-      if (await store.indexFields?.()) fields.runIn(0);
-    },
-    logger,
-    "searchable fields could not be indexed",
-  );
-  const failures: PeriodicTask = every(
-    hasSagas({ machines }) ? FAILURES_MS : TALLY_MS,
-    async () => {
-      if (await store.groupFailures?.()) failures.runIn(0);
-    },
-    logger,
-    "failed sagas could not be grouped",
-  );
-  return [
-    fields,
-    failures,
-    every(TALLY_MS, () => store.foldTallies(), logger, "tallies could not be aggregated"),
-    every(upkeepMs, () => doUpkeep(store, letterRetention, logger), logger, "upkeep failed"),
-    every(FOLD_MS, () => store.foldCounts(), logger, "counts could not be aggregated"),
-    every(RECORD_MS, () => store.recordPipes(), logger, "queue statistics could not be recorded"),
-  ];
+export function upkeepTasks(options: UpkeepOptions, stopped: AbortSignal): readonly PeriodicTask[] {
+  return tasksOf(options, stopped).map(([intervalMs, run, failure]) => {
+    const runAndRepeat = async (): Promise<void> => {
+      if ((await run()) === true) task.runIn(0);
+    };
+    const task = every(intervalMs, runAndRepeat, options.logger, failure);
+    return task;
+  });
+}
+
+/** Run the same maintenance once. A failure is only logged, because a run's work is already committed. */
+export async function maintainOnce(options: UpkeepOptions, timeUp: AbortSignal): Promise<void> {
+  for (const [, run, failure] of tasksOf(options, timeUp)) {
+    try {
+      while ((await run()) === true && !timeUp.aborted);
+    } catch (error) {
+      options.logger.warn(failure, { error });
+    }
+  }
 }
 
 /**

@@ -25,7 +25,7 @@ export function bannersOf(
     <>
       {workersAlive === 0 && (
         <Note kind="bad" title="No worker is alive.">
-          Events are stored and commands wait until one starts.
+          Events are stored and commands wait until one starts, or a stalled one recovers.
         </Note>
       )}
       {state === "stale" && (

@@ -131,6 +131,11 @@ describe("a worker", () => {
     [{}, "done", "alive"],
     [{ heartbeatAt: ago(41_000) }, "failed", "no heartbeat for 41 s"],
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000) }, "unreachable", "stopped"],
+    [
+      { stoppedAt: ago(1_000), stalledOn: "the database (commit)" },
+      "stuck",
+      "stalled, waiting for the database (commit)",
+    ],
   ])("with %j has the status %s and the text '%s'", (fields, state, text) => {
     expect(workerPipeStatus(worker(fields))).toEqual({ state, text });
   });

@@ -68,6 +68,7 @@ export function feedPipeStatus(feed: Feed): PipeStatus {
 
 export function workerPipeStatus(worker: Worker): PipeStatus {
   const silentMs = worker.now.getTime() - worker.heartbeatAt.getTime();
+  if (worker.stalledOn) return { state: "stuck", text: `stalled, waiting for ${worker.stalledOn}` };
   if (worker.stoppedAt !== null) return { state: "unreachable", text: "stopped" };
   return silentMs > HEARTBEAT_TIMEOUT_MS
     ? { state: "failed", text: `no heartbeat for ${formatDuration(silentMs)}` }

@@ -50,7 +50,8 @@ export const workersRelease = defineCommand({
 });
 
 function workersText(workers: readonly WorkerView[], aliveMs: number): string {
-  const stateOf = ({ stoppedAt, heartbeatAt, now }: WorkerView) => {
+  const stateOf = ({ stalledOn, stoppedAt, heartbeatAt, now }: WorkerView) => {
+    if (stalledOn) return `stalled, waiting for ${stalledOn}`;
     if (stoppedAt !== null) return "stopped";
     return now.getTime() - heartbeatAt.getTime() < aliveMs ? "running" : "no heartbeat";
   };

@@ -9,14 +9,29 @@ it.each<[WorkerStatus, number]>([
   ["database-unavailable", 503],
   ["stalled", 503],
   ["stopping", 503],
-])("a worker with status %s answers /readyz with %i and /livez with 200", async (status, code) => {
-  const server = await startHealthServer({ host, port: 0 }, () => status);
+])(
+  "a live worker with status %s answers /readyz with %i and /livez with 200",
+  async (status, code) => {
+    const server = await startHealthServer({ host, port: 0 }, () => status);
+    onTestFinished(server.close);
+    const get = (path: string) => fetch(`http://${host}:${server.port}${path}`);
+    const ready = await get("/readyz?verbose");
+    expect([ready.status, await ready.json()]).toEqual([code, { status }]);
+    expect((await get("/livez")).status).toBe(200);
+    expect((await get("/")).status).toBe(404);
+  },
+);
+
+it("/livez returns 503 while the worker is stalled without an outage", async () => {
+  const server = await startHealthServer(
+    { host, port: 0 },
+    () => "stalled",
+    undefined,
+    () => false,
+  );
   onTestFinished(server.close);
-  const get = (path: string) => fetch(`http://${host}:${server.port}${path}`);
-  const ready = await get("/readyz?verbose");
-  expect([ready.status, await ready.json()]).toEqual([code, { status }]);
-  expect((await get("/livez")).status).toBe(200);
-  expect((await get("/")).status).toBe(404);
+  const live = await fetch(`http://${host}:${server.port}/livez`);
+  expect([live.status, await live.json()]).toEqual([503, { status: "stalled" }]);
 });
 
 it("/readyz returns 200 while a dead-letter source is failing, and lists the source without its error message", async () => {

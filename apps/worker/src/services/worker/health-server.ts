@@ -20,7 +20,7 @@ export interface HealthServer {
 }
 
 /**
- * Serve `/livez` and `/readyz`. Liveness ignores the database, because restarting a worker does not fix an outage.
+ * Serve `/livez` and `/readyz`. Liveness fails only for a stall, and not in an outage, which a restart does not fix.
  * Sources and intakes are listed in the body of `/readyz` but never change its status code, because the worker still
  * does its other work.
  *
@@ -31,9 +31,10 @@ export async function startHealthServer(
   address: { readonly port: number; readonly host?: string },
   readStatus: () => WorkerStatus,
   readInputs: () => readonly InputHealth[] = () => [],
+  isLive: () => boolean = () => true,
 ): Promise<HealthServer> {
   const server = createServer((request, response) => {
-    const [code, body] = answer(request.url?.split("?")[0], readStatus(), readInputs);
+    const [code, body] = answer(request.url?.split("?")[0], readStatus(), readInputs, isLive());
     response.writeHead(code, { "content-type": "application/json", "cache-control": "no-store" });
     response.end(JSON.stringify(body));
   });
@@ -59,8 +60,9 @@ function answer(
   path: string | undefined,
   status: WorkerStatus,
   readInputs: () => readonly InputHealth[],
+  isLive: boolean,
 ): readonly [number, object] {
-  if (path === "/livez") return [200, { status: "ok" }];
+  if (path === "/livez") return isLive ? [200, { status: "ok" }] : [503, { status: "stalled" }];
   if (path !== "/readyz") return [404, { error: "not found; use /livez or /readyz" }];
   // The port is unauthenticated, so error messages are omitted.
   const inputs = readInputs().map(({ kind, name, state }) => ({ kind, name, state }));

@@ -30,6 +30,8 @@ export interface LaunchedWorker {
   /** Settles when everything is closed. Rejects with the error that ended the worker. */
   readonly stopped: Promise<void>;
   status(): WorkerStatus;
+  /** False while the worker is stalled without a database outage. */
+  isLive(): boolean;
   inputs(): readonly InputHealth[];
 }
 
@@ -84,6 +86,7 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
       if (signal.aborted || hasEnded) return "stopping";
       return engine?.status() ?? (hasStarted ? "database-unavailable" : "starting");
     },
+    isLive: () => engine?.isLive?.() ?? true,
     inputs: () => engine?.inputs?.() ?? [],
   };
 }

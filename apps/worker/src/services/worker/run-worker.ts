@@ -35,8 +35,11 @@ export async function runWorker(
   const status = (): WorkerStatus => worker?.status() ?? (signal.aborted ? "stopping" : "starting");
   const { healthPort: port, healthHost: host } = env;
   const inputs = () => worker?.inputs() ?? [];
+  const isLive = () => worker?.isLive() ?? true;
   const health =
-    port === undefined ? undefined : await startHealthServer({ port, host }, status, inputs);
+    port === undefined
+      ? undefined
+      : await startHealthServer({ port, host }, status, inputs, isLive);
   try {
     const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
     const storage = { databaseUrl: env.databaseUrl, keys };

@@ -9,7 +9,7 @@ import type { Work } from "./work.ts";
 export interface ResultSettling {
   readonly lanes: Lanes;
   /** Controls service calls in flight. Undefined before the engine has started, when there are none. */
-  readonly effects: Pick<EffectCalls, "cancel" | "recordLate"> | undefined;
+  readonly effects: Pick<EffectCalls, "cancel" | "noteStep" | "recordLate"> | undefined;
   readonly nowMs: number;
   /** Delay before held work is retried. */
   readonly holdMs: number;
@@ -78,6 +78,7 @@ function settleCommitted(
     return;
   }
   lanes.finish(work);
+  if (commit?.instance !== undefined) effects?.noteStep(commit, commit.instance.revision);
   if (commit !== undefined && commit.cancelledEffects.length > 0) {
     effects?.cancel(commit.machineId, commit.subject, commit.cancelledEffects);
   }

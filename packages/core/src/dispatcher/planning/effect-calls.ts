@@ -1,3 +1,4 @@
+import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { EffectOutcome } from "../batches/work.ts";
 
@@ -5,6 +6,8 @@ import type { EffectOutcome } from "../batches/work.ts";
 export interface EffectCalls {
   /** Run calls whose lease this worker holds. */
   start(effects: readonly EffectRecord[]): void;
+  /** Report a step that this worker committed, before its calls are started. */
+  noteStep(instance: InstanceKey, revision: number): void;
   /** Abort these calls if they are still running, because the states that invoked them were exited. */
   cancel(machineId: string, subject: string, refs: readonly string[]): void;
   /** Abort these calls if they are still running, because an operator ended them. */

@@ -25,10 +25,7 @@ import { watchWrites } from "./watch-writes.ts";
 type Scope = CallScope & { readonly guard: CallGuard };
 type Task = (scope: Scope) => Promise<JsonValue | undefined>;
 
-/**
- * The retry policy for sending an event to a callback. After a failover a callback restarts within seconds, and the
- * send is retried until then.
- */
+/** The retry policy for an event whose callback throws, or stops just before the event is delivered. */
 const RECEIVE_RETRIES = { maxAttempts: 30, delayMs: () => 1_000 };
 
 /** The services and side-effect actions of a machine and its children. */

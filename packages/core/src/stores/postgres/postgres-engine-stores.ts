@@ -61,9 +61,9 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     },
     workers: {
       ...workers,
-      leave: async () => {
+      leave: async (stalledOn) => {
         await announcer.flush();
-        await workers.leave();
+        await workers.leave(stalledOn);
       },
     },
     charts: {

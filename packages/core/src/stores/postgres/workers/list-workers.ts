@@ -1,3 +1,4 @@
+import { WORKER_ALIVE_MS } from "../../../alerts/raised-within.ts";
 import type { Sql } from "../sql.ts";
 
 /** Maximum number of workers listed; the newest are kept. */
@@ -6,6 +7,7 @@ const WORKERS_MAX = 200;
 const LIST = `
   SELECT w.id, w.project, w.host, w.pid, w.version, w.started_at AS "startedAt", w.heartbeat_at AS "heartbeatAt",
          w.stopped_at AS "stoppedAt", coalesce(l.shards, 0)::int AS shards, a.total AS "shardsInAll",
+         CASE WHEN w.heartbeat_at > clock_timestamp() - ${WORKER_ALIVE_MS} * interval '1 ms' THEN w.stalled_on END AS "stalledOn",
          clock_timestamp() AS now
   FROM sagascope.worker w
   LEFT JOIN (
@@ -26,6 +28,8 @@ export interface WorkerView {
   readonly heartbeatAt: Date;
   /** When the worker stopped, or was found dead. */
   readonly stoppedAt: Date | null;
+  /** What the worker is waiting for, if it is still running but released its shards for lack of progress. */
+  readonly stalledOn?: string | null;
   /** The number of shards on which the worker has an unexpired lease. */
   readonly shards: number;
   /** The total number of shards in the worker's project. */

@@ -16,7 +16,7 @@ const REGISTER = `
         missing_versions = excluded.missing_versions, heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
 
 const HEARTBEAT = `
-  UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL,
+  UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL, stalled_on = NULL,
     progressed_at = CASE WHEN $2 THEN clock_timestamp() ELSE progressed_at END
   WHERE id = $1`;
 
@@ -51,14 +51,16 @@ const TAKE_SHARDS = `
     ORDER BY shard LIMIT $4 FOR UPDATE SKIP LOCKED))
   RETURNING shard, token`;
 
-/** Marks a worker as stopped, and releases its shards and claims. $1: project; $2: worker. */
+/** Marks a worker as stopped, and releases its shards and claims. $1: project; $2: worker; $3: what stalls it, or null. */
 export const LEAVE = `
   WITH freed AS (
     UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL WHERE project = $1 AND owner = $2
   ), unclaimed AS (
     DELETE FROM sagascope.delivery_claim WHERE worker_id = $2
   )
-  UPDATE sagascope.worker SET stopped_at = clock_timestamp() WHERE id = $2`;
+  UPDATE sagascope.worker SET stopped_at = clock_timestamp(), stalled_on = $3::text,
+    heartbeat_at = CASE WHEN $3::text IS NULL THEN heartbeat_at ELSE clock_timestamp() END
+  WHERE id = $2`;
 
 /** Wakes the other workers, because shards may have become free or must be rebalanced for a new worker. */
 const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
@@ -115,8 +117,8 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
 
     reportInputs: (reports) => reportInputs(sql, settings, reports),
 
-    leave: async () => {
-      await sql.query("deregister worker", LEAVE, [project, workerId]);
+    leave: async (stalledOn) => {
+      await sql.query("deregister worker", LEAVE, [project, workerId, stalledOn ?? null]);
       await sql.query("notify of changes", "SELECT pg_notify('sagascope_change', '{\"w\":1}')");
       await sql.query("notify other workers", NOTIFY_WORKERS, [project]);
     },

@@ -17,7 +17,7 @@ const RELEASE_CALLS = `
 export function retireWorker(pool: SqlPool, project: string, workerId: string): Promise<void> {
   return pool.transaction("retire worker", async (sql) => {
     await sql.query("lock worker", LOCK_WORKER, [workerId]);
-    await sql.query("deregister worker", LEAVE, [project, workerId]);
+    await sql.query("deregister worker", LEAVE, [project, workerId, null]);
     await sql.query("release service calls", RELEASE_CALLS, [project, workerId]);
   });
 }

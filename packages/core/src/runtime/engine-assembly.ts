@@ -1,0 +1,99 @@
+import type { Work } from "../dispatcher/batches/work.ts";
+import { createEffectRunner, type EffectRunner } from "../effects/effect-runner.ts";
+import { createLostCalls } from "../effects/lost-calls.ts";
+import type { EffectRunnerDependencies } from "../effects/run-call.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
+import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";
+import { announceLetters } from "./announce-letters.ts";
+import { createEngineParts, type EngineParts, type EnginePartsOptions } from "./engine-parts.ts";
+import { claimLimitedCalls } from "./limited-calls.ts";
+import { followStoreClock } from "./store-clock.ts";
+
+/**
+ * After a connection breaks during a commit, wait this long for the server to commit or roll back before searching for
+ * the service calls that the commit leased.
+ */
+const LOST_CALL_SEARCH_DELAY_MS = 500;
+
+/** What differs between the worker's loop and a single run. */
+interface Scheduler
+  extends Pick<EffectRunnerDependencies, "concurrency" | "onSuspect" | "onBacklog" | "onEnded"> {
+  /** Whether a clock from the options is corrected to the store's. The system clock always is. */
+  readonly followsStoreClock: boolean;
+  /** Add a call's result to its lane. */
+  add(work: Extract<Work, { readonly kind: "effect-result" }>): void;
+  /** Finished service calls whose results are not committed yet. */
+  heldEffectIds(): readonly string[];
+  /** Call {@link EngineAssembly.claimCalls} after this delay. */
+  claimIn(delayMs: number): void;
+}
+
+/** An engine without its scheduler. */
+export interface EngineAssembly {
+  readonly parts: EngineParts;
+  /** The wrapped stores, which every commit and claim must go through. */
+  readonly stores: EngineStores;
+  readonly effects: EffectRunner;
+  readonly limits: readonly ServiceLimit[];
+  /** Start the calls that were leased to this worker by a write whose response was lost. */
+  startLostCalls(): Promise<void>;
+  /** Start the due calls of these shards, and the messages whose turn has come. @returns whether there were any */
+  claimCalls(shards: readonly number[]): Promise<boolean>;
+}
+
+/**
+ * Connect the stores, the planner and the call runner, in the same way for both schedulers.
+ *
+ * @throws {InvalidChartError} if a chart does not match its logic
+ */
+export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler): EngineAssembly {
+  const { project, logger, timers, random } = options;
+  const { followsStoreClock, add, heldEffectIds, claimIn, ...calls } = scheduler;
+  const lost = createLostCalls(options.stores, () => claimIn(LOST_CALL_SEARCH_DELAY_MS));
+  const timed =
+    followsStoreClock || options.clock === undefined
+      ? followStoreClock(lost.stores, options.clock)
+      : { stores: lost.stores, clock: options.clock };
+  const stores = announceLetters(project, timed.stores, timed.clock);
+  const parts = createEngineParts({ ...options, stores, clock: timed.clock });
+  const limits = serviceLimitsOf(project.machines);
+  const effects = lost.startThrough(
+    createEffectRunner({
+      ...calls,
+      env: parts.env,
+      prepareCharts: parts.prepareCharts,
+      store: stores.effects,
+      lanes: stores.lanes,
+      intake: stores.intake,
+      findOpenCalls: async (instance) => (await stores.commands.findWork(instance)).calls,
+      logger,
+      timers,
+      random,
+      onResult: (effect, outcome) => add({ kind: "effect-result", effect, outcome }),
+      onRescheduled: claimIn,
+      onLimited: () => claimIn(0),
+    }),
+  );
+
+  const claimStored = async (shards: readonly number[]): Promise<number> => {
+    const admitted = await claimLimitedCalls(stores.effects, effects, limits, claimIn);
+    const room = effects.room();
+    if (room === 0) return admitted;
+    const claimed = await stores.effects.claimEffects(shards, room, limits);
+    effects.noteClaim(claimed.length === room);
+    effects.start(claimed);
+    return admitted + claimed.length;
+  };
+
+  return {
+    parts,
+    stores,
+    effects,
+    limits,
+    async startLostCalls() {
+      effects.start(await lost.find([...effects.heldIds(), ...heldEffectIds()]));
+    },
+    claimCalls: async (shards) =>
+      (await effects.deliverMessages(shards)) + (await claimStored(shards)) > 0,
+  };
+}
