@@ -6,11 +6,13 @@ import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import first from "./format-1/project.ts";
 import second from "./format-2/project.ts";
+import third from "./format-3/project.ts";
 import { restoreDatabase } from "./released-database.ts";
 
 it.each([
   ["format-1", first],
   ["format-2", second],
+  ["format-3", third],
 ])(
   "a deploy preview reproduces every step that an older Sagascope version recorded (%s)",
   async (format, project) => {

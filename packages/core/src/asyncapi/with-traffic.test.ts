@@ -35,9 +35,13 @@ describe("withTraffic", () => {
       {
         topic: "commands",
         type: "pay",
-        envelope: envelope("pay", { total: 5, password: 1234, note: "hi" }),
+        envelope: envelope("pay", { total: 5, password: 123456789012, note: "hi" }),
       },
-      { topic: "commands", type: "pay", envelope: envelope("pay", { total: 7, password: 5678 }) },
+      {
+        topic: "commands",
+        type: "pay",
+        envelope: envelope("pay", { total: 7, password: 567890123456 }),
+      },
       { topic: "elsewhere", type: "pay", envelope: envelope("pay", { never: 1 }) },
       { topic: "events", type: "paid", envelope: envelope("paid", { total: 5 }) },
       { topic: "events", type: "paid", envelope: envelope("paid", { total: "five" }) },
@@ -70,7 +74,7 @@ describe("withTraffic", () => {
       { total: 5, password: 0, note: "hi" },
       { total: 7, password: 0 },
     ]);
-    expect(JSON.stringify(described)).not.toMatch(/1234|5678/);
+    expect(JSON.stringify(described)).not.toMatch(/123456789012|567890123456/);
     expect(at(described, "components/messages/publish.paid/examples")).toHaveLength(1);
     expect(await validateAsyncapi(described)).toEqual([]);
   });

@@ -89,7 +89,7 @@ it("importedLetter masks a secret from the message body that also appears in the
     { "MT-Fault-Message": text, authorization: "Bearer abcdef123456" },
     { error: { name: "Error", message: text, stack: text } },
   );
-  expect(JSON.stringify({ ...letter, sealed: undefined })).not.toMatch(/hunter22|abcdef/);
+  expect(JSON.stringify({ ...letter, sealed: undefined })).not.toMatch(/hunter22|abcdef123456/);
   expect(letter.redactedPaths.toSorted()).toEqual([
     "/body/password",
     "/headers/MT-Fault-Message",
