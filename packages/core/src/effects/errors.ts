@@ -46,6 +46,7 @@ export class WorkerStoppingError extends SagascopeError {
 export class UnknownServiceError extends SagascopeError {
   readonly code = "UNKNOWN_SERVICE";
   readonly fault = "message";
+  readonly outcomeUnknown = false;
 
   constructor(machineId: string, name: string) {
     super(`machine '${machineId}' has no service or action '${name}' in this worker`);

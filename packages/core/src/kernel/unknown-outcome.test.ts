@@ -1,45 +1,48 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { expect, it } from "vitest";
-import { isOutcomeUnknown } from "./unknown-outcome.ts";
-
-it("isOutcomeUnknown distinguishes a request that fetch could not send from a request whose response was lost", async () => {
-  const aborted = new AbortController();
-  const server = createServer((request) => {
-    if (request.url === "/reset") request.socket.destroy();
-    else aborted.abort();
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const isUnknown = (path: string, signal?: AbortSignal) =>
-    fetch(url + path, { method: "POST", signal }).catch(isOutcomeUnknown);
-
-  const lost = [await isUnknown("/reset"), await isUnknown("/hang", aborted.signal)];
-  server.closeAllConnections();
-  await once(server.close(), "close");
-
-  expect([...lost, await isUnknown("/refused")]).toEqual([true, true, false]);
-});
+import { NonRetryableError } from "./non-retryable.ts";
+import { NotDurableError } from "./stored-value.ts";
+import { outcomeOfError } from "./unknown-outcome.ts";
 
 class ProviderConnectionError extends Error {}
 
+const RESET = { code: "ECONNRESET" };
+const cyclic = new Error("cyclic");
+cyclic.cause = cyclic;
+
+// The tests in outcomes/ use the errors of real libraries.
 it.each([
-  [new ProviderConnectionError(), true],
-  [{ response: { status: 504 } }, true],
-  [{ response: { statusCode: 502 } }, true],
-  [{ $metadata: { httpStatusCode: 500 } }, true],
-  [{ code: "ERR_BODY_PARSE_FAILURE", response: { statusCode: 200 } }, true],
-  [{ code: "ERR_BAD_RESPONSE" }, true],
-  [{ code: "ERR_BAD_RESPONSE", response: { status: 503 } }, false],
-  [{ name: "ProviderAPIError" }, true],
-  [{ name: "ProviderAPIError", statusCode: 402 }, false],
-  [new Error("card declined"), false],
-  [{ name: "ConnectTimeoutError", code: "UND_ERR_CONNECT_TIMEOUT" }, false],
-  [{ outcomeUnknown: true }, true],
-  [{ outcomeUnknown: false, cause: { code: "ECONNRESET" } }, false],
-  [new TypeError("x is undefined"), true],
-  [null, false],
-])("isOutcomeUnknown(%o) is %s", (error, isUnknown) => {
-  expect(isOutcomeUnknown(error)).toBe(isUnknown);
+  [new ProviderConnectionError(), "unknown"],
+  [{ response: { status: 504 } }, "unknown"],
+  [{ response: { statusCode: 502 } }, "unknown"],
+  [{ $metadata: { httpStatusCode: 500 } }, "unknown"],
+  [{ $metadata: { httpStatusCode: 400, attempts: 1 } }, "refused"],
+  [{ $metadata: { httpStatusCode: 400, attempts: 2 } }, "assumed"],
+  [{ code: "ERR_BODY_PARSE_FAILURE", response: { statusCode: 200 } }, "unknown"],
+  [{ code: "ERR_BAD_RESPONSE" }, "unknown"],
+  [{ code: "ERR_BAD_RESPONSE", response: { status: 503 } }, "unknown"],
+  [{ status: 503, retryAfterMs: 1_000 }, "unknown"],
+  [{ status: 503, headers: { "Retry-After": 0 } }, "refused"],
+  [{ status: 504, headers: { "retry-after": "1" } }, "unknown"],
+  [{ status: 400, cause: RESET }, "unknown"],
+  [{ status: 408 }, "assumed"],
+  [{ status: 499 }, "unknown"],
+  [{ name: "ProviderAPIError" }, "unknown"],
+  [{ name: "ProviderAPIError", statusCode: 402 }, "refused"],
+  [new Error("card declined"), "assumed"],
+  [{ name: "ValidationError" }, "assumed"],
+  [{ code: 3 }, "assumed"],
+  [{ code: "23514" }, "assumed"],
+  [{ name: "ConnectTimeoutError", code: "UND_ERR_CONNECT_TIMEOUT" }, "refused"],
+  [{ outcomeUnknown: true }, "unknown"],
+  [{ outcomeUnknown: false, cause: RESET }, "refused"],
+  [new NonRetryableError("card declined"), "refused"],
+  [new NonRetryableError("do not repeat", { cause: RESET }), "unknown"],
+  [new NotDurableError("returned a Response with status 500"), "assumed"],
+  [new AggregateError([{ status: 402 }, RESET]), "unknown"],
+  [new AggregateError([{ status: 402 }]), "assumed"],
+  [new TypeError("x is undefined"), "unknown"],
+  [cyclic, "assumed"],
+  [null, "assumed"],
+])("the outcome of %o is %s", (error, outcome) => {
+  expect(outcomeOfError(error)).toBe(outcome);
 });

@@ -1,0 +1,70 @@
+import { type ErrorOutcome, type Failure, isNamed, matches } from "./failure.ts";
+
+const LOST_CODES: readonly RegExp[] = [
+  /^(CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/, // the engine
+  /^(ECONN(RESET|ABORTED)|E(SOCKET)?TIMEDOUT|EPIPE|ENETRESET|ERR_STREAM_PREMATURE_CLOSE)$/, // sockets
+  /^ERR_SSL_.*BAD_RECORD_MAC$/,
+  /^ERR_HTTP2_(ERROR|STREAM_ERROR|SESSION_ERROR)$/,
+  /^(HPE_|Z_(DATA|BUF)_ERROR|ERR__ERROR_|ZSTD_error_)/, // Node's HTTP parser, zlib, Brotli and Zstandard
+  /^UND_ERR_(SOCKET|DESTROYED|INFO|HEADERS_|BODY_TIMEOUT|RES_)/, // undici and fetch
+  /^ERR_(CANCELED|BAD_RESPONSE|NETWORK|FR_TOO_MANY_REDIRECTS)$/, // axios
+  /^(CONNECTION_(CLOSED|DESTROYED)|57P0[12])$/, // postgres.js, and a PostgreSQL shutdown
+  /^P10(08|17)$/, // Prisma
+  /^E(CONNECTION|SOCKET|PROTOCOL)$/, // Nodemailer
+];
+
+const LOST_NAMES: readonly RegExp[] = [
+  // An `APIError` without an HTTP status means that its SDK could not read the response.
+  /(Timeout|Abort|Connection|API)Error$/,
+  /(Parser?|ResponseValidation)Error$/,
+  /^MaxRetriesPerRequestError$/, // ioredis
+  // node-redis. Redis applies the other commands of a transaction in which one fails.
+  /^((SocketClosedUnexpectedly|DisconnectsClient|SocketTimeoutDuringMaintenance)Error|MultiErrorReply)$/,
+];
+
+/** For errors that have neither a code nor a class. Knex and Prisma put their own text before the driver's. */
+const LOST_MESSAGES: readonly RegExp[] = [
+  /(Connection terminated( unexpectedly)?|Query read timeout)$/, // pg
+  // pg's answer to the ROLLBACK that follows a lost COMMIT, which replaces the first error.
+  /Client (has encountered a connection error|was closed) and is not queryable$/,
+  /^(Connection is closed\.|Command timed out|Socket closed unexpectedly)$/, // ioredis and node-redis
+  /^(terminated|redirect count exceeded|unexpected redirect)$/, // fetch
+  /^(invalid json response body at|network timeout at|Response timeout while) /, // node-fetch
+];
+
+const NOT_SENT_CODE = /^(ECONNREFUSED|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/;
+
+/** The outcome of an error without a status: unknown if the response was lost or unreadable, refused if nothing was sent. */
+export function outcomeOfTransport(failure: Failure): ErrorOutcome | undefined {
+  if (wasNotSent(failure)) return "refused";
+  const isLost =
+    matches(failure.code, ...LOST_CODES) ||
+    isNamed(failure, ...LOST_NAMES) ||
+    matches(failure.message, ...LOST_MESSAGES) ||
+    matches(failure.syscall, /^(read|write)$/) ||
+    matches(failure.kind, /^(ConnectionClosed|SocketTimeout)$/) || // Prisma's driver adapter
+    // With a cause, such as a refused connection, the cause decides.
+    (failure.code === "ERR_HTTP2_STREAM_CANCEL" && failure.cause === undefined) ||
+    isValidationError(failure);
+  return isLost ? "unknown" : undefined;
+}
+
+function wasNotSent({ code, syscall, kind, message }: Failure): boolean {
+  return (
+    matches(code, NOT_SENT_CODE) ||
+    matches(syscall, /^(connect|getaddrinfo)$/) ||
+    (code === "ERR_HTTP2_STREAM_ERROR" && matches(message, /NGHTTP2_REFUSED_STREAM$/)) ||
+    kind === "DatabaseNotReachable"
+  );
+}
+
+/** A schema library's error does not say whether it rejected the step's input or the response. */
+function isValidationError(failure: Failure): boolean {
+  const isYup = failure.name === "ValidationError" && Array.isArray(failure.inner);
+  return (
+    isNamed(failure, /^(\$?Zod|Vali)Error$/) ||
+    failure.isJoi === true ||
+    failure.ajv === true ||
+    isYup
+  );
+}
