@@ -21,6 +21,7 @@ export class ServiceUnavailableError extends Error {
 /** The external service refused the request. A retry will not help. */
 export class ServiceRefusedError extends Error {
   override readonly name = "ServiceRefusedError";
+  readonly outcomeUnknown = false;
 }
 
 /**
@@ -42,7 +43,10 @@ export async function callWorld(path: string, call: OutsideCall, request: object
   });
   const body: unknown = await response.json();
   if (response.status >= 500) {
-    throw new ServiceUnavailableError(`${service} answered ${response.status}`);
+    // The response's status and headers tell Sagascope whether the request may have taken effect.
+    throw Object.assign(new ServiceUnavailableError(`${service} answered ${response.status}`), {
+      response,
+    });
   }
   return { status: response.status, body: { ...(body as object) } };
 }

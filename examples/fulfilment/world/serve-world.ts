@@ -72,6 +72,7 @@ function parseObject(text: string): Readonly<Record<string, unknown>> {
 }
 
 function send(response: ServerResponse, status: number, body: object): void {
+  if (status === 503) response.setHeader("retry-after", "1"); // tells the caller that nothing was done
   response.writeHead(status, { "content-type": "application/json" });
   response.end(JSON.stringify(body));
 }

@@ -29,7 +29,7 @@ const LOST_MESSAGES: readonly RegExp[] = [
   /Client (has encountered a connection error|was closed) and is not queryable$/,
   /^(Connection is closed\.|Command timed out|Socket closed unexpectedly)$/, // ioredis and node-redis
   /^(terminated|redirect count exceeded|unexpected redirect)$/, // fetch
-  /^(invalid json response body at|network timeout at|Response timeout while) /, // node-fetch
+  /^(invalid json response body at|network timeout at|Response timeout while)/, // node-fetch
 ];
 
 const NOT_SENT_CODE = /^(ECONNREFUSED|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/;
