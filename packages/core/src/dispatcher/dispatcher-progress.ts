@@ -13,7 +13,7 @@ interface HeldWork {
   /** Batches in flight, including that of a suspect. */
   readonly batches: number;
   readonly backgroundTasks: number;
-  /** Whether a suspect is running user code in isolation, or waiting for relays. Both end by their own timeouts. */
+  /** Whether a suspect is running user code in isolation, or waiting for relays or for its turn. Each has a time limit. */
   readonly isIsolating: boolean;
 }
 

@@ -349,7 +349,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     counts: () => ({ held: lanes.heldDeliveries(), busy: lanes.busyLanes() }),
     progress() {
       const due = ready.length + lanes.dueLaneCount(nowMs());
-      const isIsolating = suspects.isAlone() || offers.inFlight() > 0;
+      const isIsolating = suspects.isAlone() || suspects.isResting() || offers.inFlight() > 0;
       return {
         settledCount,
         waitsFor: describeWait({ due, batches, backgroundTasks, isIsolating }),

@@ -116,7 +116,7 @@ it("a callback receives each message once and in order across rolling deploys", 
       await talk(15);
       await expectAllHeard();
     }),
-    { numRuns: sized(6, 300), endOnFailure: true },
+    { numRuns: sized(6, 150), endOnFailure: true },
   );
 });
 

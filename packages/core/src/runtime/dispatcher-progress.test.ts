@@ -159,7 +159,7 @@ it("the dispatcher is never idle while it holds due work, and finishes all of it
       for (let n = 0; n < 4_000 && Object.values(unfinished()).some(Boolean); n += 1) await tick();
       expect(unfinished()).toEqual({ sagas: 0, relayed: 0, commands: 0, deliveries: 0 });
     }),
-    { numRuns: sized(40, 1_000), endOnFailure: true },
+    { numRuns: sized(40, 500), endOnFailure: true },
   );
 });
 

@@ -16,6 +16,8 @@ export interface SuspectScheduler {
   noteNormalTurn(): void;
   /** Whether a suspected poison message is running in isolation. */
   isAlone(): boolean;
+  /** Whether due suspects are being delayed because the last one was slow. */
+  isResting(): boolean;
 }
 
 export interface SuspectSchedulerDependencies {
@@ -87,5 +89,6 @@ export function createSuspectScheduler(deps: SuspectSchedulerDependencies): Susp
       isSuspectsTurn = true;
     },
     isAlone: () => isAlone,
+    isResting: () => isResting,
   };
 }
