@@ -13,6 +13,7 @@ import {
   publicationMessage,
   routedMessage,
   withRequest,
+  withStepFailure,
 } from "./message.ts";
 import { assignMessageKeys, sanitiseKey } from "./message-keys.ts";
 
@@ -31,7 +32,11 @@ export interface Direction {
 export function machineDirections(chart: Chart, options: AsyncapiOptions): Direction[] {
   const schemas = declaredSchemas(chart, options.schemas);
   const publications = firstOfEachType(publicationsOf(chart)).map((spec) =>
-    withRequest(publicationMessage(spec, schemas), spec.type, requestsOf(chart)),
+    withRequest(
+      withStepFailure(publicationMessage(spec, schemas), chart),
+      spec.type,
+      requestsOf(chart),
+    ),
   );
   const outbound: Direction = {
     channel: "outbound",

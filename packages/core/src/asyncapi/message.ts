@@ -2,6 +2,8 @@ import type { Chart } from "../charts/chart.ts";
 import type { PublicationSpec } from "../charts/publications.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { sagaModelOf } from "../sagas/saga-model.ts";
+import { stepEventType } from "../sagas/saga-names.ts";
 import type { InboundRoute } from "./asyncapi-options.ts";
 import { type DeclaredSchemas, schemaFor } from "./declared-schemas.ts";
 import { assignMessageKeys } from "./message-keys.ts";
@@ -103,6 +105,19 @@ export function publicationMessage(
     data: { type: "object", ...(fields === null ? {} : { properties }) },
     ...schemaFor(schemas, type),
   };
+}
+
+/** Describe the data of a saga's `<step>.failed`. Any other message is returned unchanged. */
+export function withStepFailure(message: Message, chart: Chart): Message {
+  const isFailure = sagaModelOf(chart)?.steps.some(
+    ({ name }) => message.type === stepEventType(chart.id, name, "failed"),
+  );
+  if (!isFailure || "properties" in message.data) return message;
+  const willRetry = {
+    type: "boolean",
+    description: "Whether another attempt is scheduled. If false, the failure is final.",
+  };
+  return { ...message, data: { ...message.data, properties: { willRetry } } };
 }
 
 /** Keep only the first item of each type. */

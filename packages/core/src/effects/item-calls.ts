@@ -23,6 +23,7 @@ import {
   outputOfUndo,
   planGroupStart,
 } from "./plan-group.ts";
+import { withReusedKeys } from "./reuse-item-keys.ts";
 import { whenAvailable } from "./when-available.ts";
 
 export interface ItemCallDependencies {
@@ -83,7 +84,8 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     declared: ItemGroup,
   ): Promise<EffectOutcome | undefined> => {
     const { total } = (await store().findGroupProgress(group.id)) ?? {};
-    const made = itemsOfKey(await store().listItems(group, group.ref), group.idempotencyKey);
+    const records = await store().listItems(group, group.ref);
+    const made = itemsOfKey(records, group.idempotencyKey);
     const { undoes } = declared;
     const ofStep = undoes ? await store().listItems(group, undoes.step) : [];
     const conclude = (count: number): EffectOutcome => {
@@ -95,9 +97,13 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
       contexts.delete(group.id);
       return conclude(total);
     }
+    // A resumed group has no `reusedItemKeys`, and repeats the keys that its predecessor reused.
+    const reused =
+      group.call.reusedItemKeys ??
+      [...made.values()].flatMap((one) => (one.groupKey === undefined ? [] : one.idempotencyKey));
     const all = undoes
       ? itemsToUndo(group, undoes, ofStep)
-      : (await selectItems(deps.env, group)).map((item, index) => ({ index, item }));
+      : await withReusedKeys(store(), await selectItems(deps.env, group), records, reused);
     const open = all.filter(({ index }) => made.get(index)?.status !== "done");
     if (open.length === 0) return conclude(all.length);
     await deps.lanes.commit([

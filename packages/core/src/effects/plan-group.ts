@@ -28,6 +28,8 @@ const NAMED_MAX = 10;
 export interface PlannedItem {
   readonly index: number;
   readonly item: JsonValue;
+  /** The idempotency key of an earlier call that this one repeats. */
+  readonly reusedKey?: string | undefined;
   /** Only for a compensation. */
   readonly result?: JsonValue | undefined;
   readonly stepIdempotencyKey?: string;
@@ -41,7 +43,9 @@ export function itemsOfKey(
   records: readonly ItemRecord[],
   groupKey: string,
 ): ReadonlyMap<number, ItemRecord> {
-  const own = records.filter((one) => one.idempotencyKey === itemKeyOf(groupKey, one.index));
+  const own = records.filter(
+    (one) => (one.groupKey ?? groupKeyOf(one.idempotencyKey)) === groupKey,
+  );
   return new Map(own.map((one) => [one.index, one]));
 }
 
@@ -126,7 +130,7 @@ function itemWrite(
     causeDepth,
   }: EffectRecord,
   src: string,
-  { index, item, result, stepIdempotencyKey }: PlannedItem,
+  { index, item, result, stepIdempotencyKey, reusedKey }: PlannedItem,
 ): EffectWrite {
   // A limit's key may come from the context, so it is computed before the context is removed.
   const write = withQueue(runtime, subject, {
@@ -138,11 +142,11 @@ function itemWrite(
       input: item,
       event: { type: call.event.type },
       context: call.context,
-      forEach: { groupId, index, result },
+      forEach: { groupId, index, result, ...(reusedKey && { groupKey: idempotencyKey }) },
       stepIdempotencyKey,
       traceparent: call.traceparent,
     },
-    idempotencyKey: itemKeyOf(idempotencyKey, index),
+    idempotencyKey: reusedKey ?? itemKeyOf(idempotencyKey, index),
     causeEventId,
     causeDepth,
   });

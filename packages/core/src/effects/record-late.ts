@@ -11,7 +11,8 @@ import { whenAvailable } from "./when-available.ts";
 const NEVER_ABORTED = new AbortController().signal;
 
 export interface LateResultDependencies extends LateSuccessDependencies {
-  readonly store: Pick<EffectStore, "recordLateResult" | "recordLateAnswer" | "findGroupProgress">;
+  readonly store: LateSuccessDependencies["store"] &
+    Pick<EffectStore, "recordLateResult" | "recordLateAnswer">;
   readonly logger: Logger;
 }
 

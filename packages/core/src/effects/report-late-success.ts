@@ -1,25 +1,37 @@
-import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
-import { abandonedItemLetter, isItem } from "../dispatcher/planning/item-groups.ts";
+import { isItem } from "../dispatcher/planning/item-groups.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
-import { attemptsOf, isKept, stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
-import { unknownOutcomeLetter } from "../dispatcher/planning/unknown-outcome-letter.ts";
+import {
+  reportUnknownOutcome,
+  type UnknownOutcome,
+} from "../dispatcher/planning/report-unknown-outcome.ts";
+import {
+  attemptsOf,
+  findStepCall,
+  firstRevisionOf,
+  hasReachedCompensation,
+  isKept,
+  keyOfStepCall,
+} from "../dispatcher/planning/saga-calls.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
-import type { EffectRecord } from "../ports/records.ts";
+import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
+import type { CallStep } from "../sagas/saga-model.ts";
 import { versionOf } from "./find-service.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
   readonly lanes: Pick<LaneStore, "load" | "commit">;
-  readonly store: Pick<EffectStore, "findGroupProgress">;
+  readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
 /**
- * Record in a call's dead letter that it succeeded after its saga had abandoned it. This reopens the dead letter if the
- * compensation has already run, because it may have run before the call took effect. A saga that is still retrying the
+ * Record in a call's dead letter that it succeeded after its saga had abandoned it, or had begun to compensate its step.
+ * A resolved dead letter is reopened, because a compensation may have run before the call took effect.
+ * A saga that is still retrying the
  * step with the same idempotency key needs no dead letter, since it reports the call itself if it stops retrying.
  */
 export async function reportLateSuccess(
@@ -28,30 +40,51 @@ export async function reportLateSuccess(
 ): Promise<void> {
   const lookup = versionOf(env.machines, effect);
   if (lookup.kind === "missing" || effect.kind === "action") return;
-  const step = lookup.runtime.saga?.calls.get(groupRefOf(effect.ref));
-  if (step?.compensation === undefined) return;
+  const { runtime } = lookup;
+  const step = runtime.saga?.calls.get(groupRefOf(effect.ref));
+  if (step === undefined || step.isReadOnly) return;
   const instance = (await lanes.load([effect], [])).instance(effect);
   if (instance === undefined) return;
-  const { machineId, subject, status, snapshot } = instance;
-  const isTerminated = status === "cancelled" && (snapshot as JsonObject).status === "active";
-  const message = `step '${effect.ref}' succeeded after the saga had stopped waiting for it, and has not been compensated since`;
-  const error = { name: "LateSuccess", message };
-  if (isItem(effect)) {
-    const own = await store.findGroupProgress?.(effect.id);
-    if (isTerminated || (own?.status !== "failed" && own?.status !== "cancelled")) return;
-    const deadLetters = [abandonedItemLetter(env, lookup.runtime, effect, error)];
-    await lanes.commit([settleOnly(instance, [], { deadLetters })]);
-    return;
-  }
-  const latest = stepCallsOf(snapshot)?.[step.name]?.revision ?? effect.revision;
-  const isLatest =
-    idempotencyKeyOf(machineId, subject, step.name, latest) === effect.idempotencyKey;
-  if (isTerminated || (isLatest && isKept(step, instance))) return;
-  const attempts = isLatest
-    ? attemptsOf(lookup.runtime, step, instance, effect.attempts)
-    : effect.attempts;
-  const call = { step, revision: isLatest ? latest : effect.revision, attempts, error };
-  const position = positionOf(instance);
-  const letter = unknownOutcomeLetter(env, lookup.runtime, position, call, effect.causeEventId);
-  await lanes.commit([settleOnly(instance, [], { deadLetters: [letter] })]);
+  const { status, snapshot } = instance;
+  if (status === "cancelled" && (snapshot as JsonObject).status === "active") return;
+  const outcome =
+    step.kind === "forEach"
+      ? await outcomeOfItem(store, step, effect)
+      : outcomeOfStep(runtime, step, instance, effect);
+  if (outcome === undefined) return;
+  const { subject, revision } = effect;
+  const position = isItem(effect) ? { subject, revision } : positionOf(instance);
+  const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
+  await lanes.commit([settleOnly(instance, [], { deadLetters })]);
+}
+
+function outcomeOfStep(
+  runtime: MachineRuntime,
+  step: CallStep,
+  instance: InstanceRecord,
+  effect: EffectRecord,
+): UnknownOutcome | undefined {
+  const latestKey = keyOfStepCall(instance, step.name) ?? effect.idempotencyKey;
+  if (latestKey !== effect.idempotencyKey) return { call: effect, evidence: { kind: "late" } };
+  const kind = isKept(step, instance) ? "overtaken" : "late";
+  if (kind === "overtaken" && !hasReachedCompensation(step, instance)) return undefined;
+  const revision = firstRevisionOf(findStepCall(instance.snapshot, step.name)) ?? effect.revision;
+  const attempts = attemptsOf(runtime, step, instance, effect.attempts);
+  return { call: { ...effect, revision, attempts }, evidence: { kind } };
+}
+
+async function outcomeOfItem(
+  store: LateSuccessDependencies["store"],
+  { compensation }: CallStep,
+  call: EffectRecord,
+): Promise<UnknownOutcome | undefined> {
+  if (!isItem(call)) return undefined;
+  const { status } = (await store.findGroupProgress?.(call.id)) ?? {};
+  if (status === "failed" || status === "cancelled") return { call, evidence: { kind: "late" } };
+  if (status !== "done" || compensation === undefined) return undefined;
+  const undoing = await store.listItems?.(call, compensation.ref);
+  const isOvertaken = undoing?.some(
+    ({ index, revision }) => index === call.call.forEach?.index && revision > call.revision,
+  );
+  return isOvertaken ? { call, evidence: { kind: "overtaken" } } : undefined;
 }

@@ -2,7 +2,9 @@ import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
-import { sagaOfMachine } from "../sagas/saga-model.ts";
+import { isIrreversible, type SagaModel, sagaOfMachine } from "../sagas/saga-model.ts";
+import { SAGA_STATES } from "../sagas/saga-names.ts";
+import { StepFailedError } from "./errors.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { StepResult } from "./step-result.ts";
 
@@ -40,6 +42,11 @@ export function stepCancelling(
   const request = isRequest ? cancellationOf(snapshot, event) : event;
   if (saga === undefined || request === undefined) return undefined;
   const result = step(cancellingMachineOf(machine, saga), snapshot, request);
+  const completion =
+    !isRequest &&
+    endsIrreversibleStep(saga, result) &&
+    completionOf(machine, snapshot, event, step);
+  if (completion) return completion;
   // Add a suffix to the ids of transitions that the cancellation redirected, because in the stored chart the same ids
   // have different targets.
   const transitions = result.transitions.map((taken) =>
@@ -48,6 +55,49 @@ export function stepCancelling(
       : taken,
   );
   return { ...result, transitions };
+}
+
+/** Whether a step leaves an irreversible step that succeeded, or the parallel group of one. */
+function endsIrreversibleStep({ steps }: SagaModel, { exited, context }: StepResult): boolean {
+  return steps.some(
+    (one) =>
+      isIrreversible(one) &&
+      exited.includes(`${SAGA_STATES.steps}.${one.group ?? one.name}`) &&
+      Object.hasOwn(context.results as JsonObject, one.name),
+  );
+}
+
+/**
+ * The step that the saga would take without its cancellation, if that completes it. Compensating instead would refund
+ * what has just been delivered.
+ */
+function completionOf(
+  machine: CompiledMachine,
+  snapshot: JsonValue,
+  event: MachineEvent,
+  step: Step,
+): StepResult | undefined {
+  const { cancellation: _overruled, ...context } = (snapshot as JsonObject).context as JsonObject;
+  try {
+    const result = step(machine, { ...(snapshot as JsonObject), context }, event);
+    return result.states.includes(SAGA_STATES.completed) ? result : undefined;
+  } catch (error) {
+    // The code of a later step threw. A cancelled saga does not need that step.
+    if (error instanceof StepFailedError) return undefined;
+    throw error;
+  }
+}
+
+/** The cancel event that the saga had accepted in `before`, if `step` completes the saga nevertheless. */
+export function overruledCancellation(
+  machine: CompiledMachine,
+  before: JsonValue,
+  { entered }: StepResult,
+): MachineEvent | undefined {
+  if (!entered.includes(SAGA_STATES.completed) || !isCancelling(machine, before)) return undefined;
+  const { cancellation } = (before as JsonObject).context as JsonObject;
+  const { step: _step, ...payload } = cancellation as JsonObject;
+  return { type: CANCEL_EVENT, payload };
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
+import { publicationsOfStep } from "../dispatcher/planning/saga-events.ts";
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { endsCancelled } from "../instances/cancel-saga.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
@@ -36,10 +37,14 @@ export function describeStep(
       : env.machines.version(machineId, instance.chartId);
   const isCancelled =
     step !== undefined && lookup.kind === "found" && endsCancelled(lookup.runtime.compiled, step);
+  const publications =
+    step !== undefined && lookup.kind === "found"
+      ? publicationsOfStep(lookup.runtime, step)
+      : step?.publications;
   return {
     transitions: step?.transitions ?? [],
     effects: (step?.effects ?? []).map(({ kind, src, ref }) => ({ kind, src, ref })),
-    publications: (step?.publications ?? []).map(({ type, data }) =>
+    publications: (publications ?? []).map(({ type, data }) =>
       data === undefined ? { type } : { type, data: show(maskKeptErrors(data, step?.snapshot)) },
     ),
     timers: (step?.timers ?? []).map(({ label, delayMs }) => ({ label, delayMs })),

@@ -66,10 +66,13 @@ export async function planCompensationReplay(
 /** @returns the call and its compensation, or the reason why they are unavailable */
 async function loadCompensationTarget(
   { env, commands, prepareCharts }: OperationDependencies,
-  { consumer: machineId, subject }: LetterRecord,
+  { consumer: machineId, subject, revision: reported }: LetterRecord,
   { step, revision }: { readonly step: string; readonly revision: number },
 ): Promise<CompensationTarget | string> {
-  const [call] = await commands.findCalls({ machineId, subject }, [step], revision);
+  const findCall = async (upTo = revision): Promise<EarlierCall | undefined> =>
+    (await commands.findCalls({ machineId, subject }, [step], upTo))[0];
+  // A worker of 0.3 puts the number of the call's key in the work key, which can be lower than the call's revision.
+  const call = (await findCall()) ?? (await findCall(reported));
   if (call?.chartId === undefined) return "the instance no longer exists";
   await prepareCharts([call.chartId]);
   const lookup = env.machines.version(machineId, call.chartId);

@@ -4,8 +4,9 @@ import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { eventsOf } from "../dispatcher/planning/build-step-commit.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
+import { reportUnknownOutcome } from "../dispatcher/planning/report-unknown-outcome.ts";
 import { type RequestId, undoAttributes } from "../dispatcher/planning/request-id.ts";
-import { type RequestLetterKey, requestLetter } from "../dispatcher/planning/request-letter.ts";
+import type { RequestLetterKey } from "../dispatcher/planning/request-letter.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -88,7 +89,7 @@ export async function planRequestReplay(
   const events = eventsOf(env, runtime, key.subject, undefined, [outgoing], cause);
   const audit = [auditEntry(command, letter, report.outcome, attributes)];
   const awaitsReply = letter.resolvedAt !== undefined && request.success !== undefined;
-  const deadLetters = awaitsReply ? [reopened(env, undoing, id, letter)] : [];
+  const deadLetters = awaitsReply ? reopened(env, undoing, id, letter) : [];
   return { report, commit: settleOnly(key, settlements, { events, audit, deadLetters }) };
 }
 
@@ -98,15 +99,12 @@ function reopened(
   { runtime, instance, request }: CompensatingCommand,
   key: RequestLetterKey,
   { eventType, envelopeId }: LetterRecord,
-): NewDeadLetter {
+): readonly NewDeadLetter[] {
   const { step, service, command } = request;
-  const message = `step '${step}' may have taken effect, and ${service} has not confirmed '${command}'`;
-  const error = { name: "UnknownOutcome", message };
-  return requestLetter(env, runtime, key, {
-    ...positionOf(instance),
-    eventType,
-    envelopeId,
-    error,
+  return reportUnknownOutcome(env, runtime, positionOf(instance), {
+    request: { ...key, step },
+    cause: { eventType, envelopeId },
+    evidence: { kind: "undo-sent", why: `${service} has not confirmed '${command}'` },
   });
 }
 

@@ -1,5 +1,6 @@
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { isItem, itemEnded, itemGroupOf } from "../dispatcher/planning/item-groups.ts";
+import { withoutCompensated } from "../dispatcher/planning/saga-events.ts";
 import { serviceDone } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
@@ -45,7 +46,8 @@ export function planSkip(situation: ActionContext<SkipAction>): InstancePlan {
   if (isItem(call)) return planItemSkip(situation, report, call, output);
   try {
     const event = serviceDone(call.ref, output);
-    const step = stepInstance(runtime.compiled, instance.snapshot, event);
+    const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
+    const step = withoutCompensated(runtime, stepped, call.ref);
     const { machineId, subject } = instance;
     const story = describeStep(env, machineId, instance, { outcome: "processed", step });
     const { causeEventId, causeDepth } = call;

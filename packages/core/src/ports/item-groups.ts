@@ -12,6 +12,8 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 export interface ItemOfGroup {
   readonly groupId: string;
   readonly index: number;
+  /** The group's idempotency key. Set only if the item's key is not made from it, because a restart carried that over. */
+  readonly groupKey?: string;
   /** For a compensation: what the item's call returned. */
   readonly result?: JsonValue;
   /** Whether the group had stopped when this attempt began. Not stored. */
@@ -76,7 +78,7 @@ export type ItemSettlement =
     };
 
 /** The call of an item that was admitted to run. */
-export interface ItemRecord {
+export interface ItemRecord extends Partial<Pick<ItemOfGroup, "groupId" | "groupKey">> {
   readonly revision: number;
   readonly idempotencyKey: string;
   readonly index: number;

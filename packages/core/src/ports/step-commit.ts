@@ -191,6 +191,8 @@ export interface EffectCall {
   readonly progress?: JsonValue;
   /** For a saga's compensation: the idempotency key of the step's call. */
   readonly stepIdempotencyKey?: string;
+  /** For the group of a `forEach`: the idempotency keys of items that a restart carries over. */
+  readonly reusedItemKeys?: readonly string[];
   /** For a compensation that a replay runs as a side effect: the replayed dead letter. */
   readonly replays?: { readonly workKey: string; readonly occurrences: number };
   /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */

@@ -3,6 +3,7 @@ import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
+import { stepEventType } from "./saga-names.ts";
 
 /** The transition targets of a request. */
 interface Targets {
@@ -19,7 +20,7 @@ export function requestState(
   { name: step, request, readOnly }: RequestStage,
   { succeeded, failed }: Targets,
 ): JsonObject {
-  const announce = (what: string) => ({ publish: { type: `${saga}.${step}.${what}` } });
+  const announce = (what: string) => ({ publish: { type: stepEventType(saga, step, what) } });
   const success = {
     target: succeeded,
     actions: [{ type: "sagaReceive", params: { step } }],
@@ -51,7 +52,7 @@ export function undoRequestState(
   const success = {
     target: succeeded,
     actions: [{ type: "sagaCompensated", params: { step } }],
-    meta: { publish: { type: `${saga}.${step}.compensated` } },
+    meta: { publish: { type: stepEventType(saga, step, "compensated") } },
   };
   if (request.success === undefined)
     return sendingState(request, passes, { sent: { always: success } });

@@ -1,5 +1,6 @@
 import type { JsonObject } from "../kernel/json.ts";
 import type { Conditions } from "./conditions.ts";
+import { stepEventType } from "./saga-names.ts";
 import type { SagaStage } from "./saga-stage.ts";
 
 /** A saga's complete definition. */
@@ -18,5 +19,5 @@ export function announce(
   step: { readonly name: string },
   what: string,
 ): JsonObject {
-  return { publish: { type: `${name}.${step.name}.${what}` } };
+  return { publish: { type: stepEventType(name, step.name, what) } };
 }

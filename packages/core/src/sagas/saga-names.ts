@@ -10,6 +10,11 @@ export const SAGA_STATES = {
   compensationFailed: "compensationFailed",
 } as const;
 
+/** The type of the event that reports what became of a step. */
+export function stepEventType(saga: string, step: string, what: string): string {
+  return `${saga}.${step}.${what}`;
+}
+
 const GROUP_PREFIX = "forEach_";
 
 /** The `invoke.src` of the `forEach` group whose items call this service. */

@@ -56,11 +56,13 @@ export function declarationsOf(runtime: MachineRuntime, saga: SagaModel | undefi
     ...[...(settings.once ?? []), ...(saga?.calls.keys() ?? [])],
     ...requestsOf(runtime.compiled.chart).map(({ step }) => step),
   ]);
+  const readOnly = new Set(saga?.steps.filter((step) => step.isReadOnly).map(({ name }) => name));
   return {
     settings,
     undoes,
     compensable,
-    nameOf: ({ ref, src }) => [ref, src].find((name) => names.has(name)),
+    nameOf: ({ ref, src }) =>
+      readOnly.has(ref) ? undefined : [ref, src].find((name) => names.has(name)),
   };
 }
 

@@ -48,10 +48,10 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
     // The last step of a saga often has no compensation, by design. So this counts as silent only if the effect is
     // confirmed and the instance was not cancelled; otherwise it is a warning.
     const unreported = isConfirmed && !isCancelled ? "silent" : "warning";
-    const severity = isReported ? "dead_letter" : unreported;
+    const severity = isReported || entry.isReported ? "dead_letter" : unreported;
     const message = `'${name}' has no compensation, so its effect remains although ${end}`;
     const fix = saga
-      ? "give the step a 'compensate' and raise the saga's 'version', because running instances keep their chart; if it has no effect to undo, accept the finding"
+      ? "give the step a 'compensate' and raise the saga's 'version', because running instances keep their chart; if it changes nothing, declare it 'readOnly'; if its effect may remain, accept the finding"
       : "compensate it on this path and declare that in 'verify.undoes'; if its effect may remain, accept the finding";
     return [{ ...base, severity, message, fix }];
   });

@@ -1,6 +1,5 @@
 import type { PreparedWork } from "../dispatcher/batches/prepared-work.ts";
 import { ItemsFailedError } from "../dispatcher/errors.ts";
-import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
 import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
@@ -52,10 +51,10 @@ export function planWithItems(
 
 /**
  * The ledger key of a `forEach` item with an unknown outcome. Unless the step has `compensateOnFailure`, its
- * compensation skips such an item, so the item gets the key that its own dead letter uses.
+ * compensation skips such an item, so the item is keyed by the ref that its own dead letter names.
  */
-export function failedItemKey({ runtime }: Model, call: OpenCall, subject: string): string {
+export function failedItemKey({ runtime }: Model, call: OpenCall): string {
   return itemGroupOf(runtime, call.src)?.compensation?.isOnFailure
     ? call.idempotencyKey
-    : idempotencyKeyOf(runtime.machineId, subject, itemRef(call.ref, FAILING_ITEM), call.revision);
+    : itemRef(call.ref, FAILING_ITEM);
 }

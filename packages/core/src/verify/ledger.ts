@@ -1,7 +1,8 @@
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
-import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
 import { requestOfLetter } from "../dispatcher/planning/request-letter.ts";
+import { keyOfStepCall } from "../dispatcher/planning/saga-calls.ts";
 import { abandonedCallOf } from "../dispatcher/planning/unknown-outcome-letter.ts";
+import type { InstanceRecord } from "../ports/records.ts";
 import type { Declarations } from "./declarations.ts";
 
 /** An effect in the outside world. A service applies each idempotency key once. */
@@ -62,13 +63,21 @@ function undo(
   return latest.reduce((all, one) => update(all, one, { status: "undone" }), ledger);
 }
 
-/** Mark as reported the effects that `unknown_outcome` dead letters refer to. */
-export function reportCalls(ledger: Ledger, letters: readonly NewDeadLetter[]): Ledger {
+/**
+ * Mark as reported the effects that `unknown_outcome` dead letters refer to.
+ *
+ * @param before - the instance before the step that wrote the dead letters
+ */
+export function reportCalls(
+  ledger: Ledger,
+  letters: readonly NewDeadLetter[],
+  before: InstanceRecord | undefined,
+): Ledger {
   const keys = letters.flatMap((letter) => {
     const request = requestOfLetter(letter);
     if (request !== undefined) return request.step;
     const call = abandonedCallOf(letter);
-    return call ? idempotencyKeyOf(letter.consumer, letter.subject, call.step, call.revision) : [];
+    return call && before ? (keyOfStepCall(before, call.step) ?? call.step) : [];
   });
   if (keys.length === 0) return ledger;
   return ledger.map((entry) => (keys.includes(entry.key) ? { ...entry, isReported: true } : entry));

@@ -26,7 +26,8 @@ export function applySagaStep(model: Model, ledger: Ledger, step: StepResult | u
     if (actions.includes("sagaCompensated") && requests.some((one) => one.step === name))
       apply(`compensate_${name}`, true);
   }
-  for (const { step: name } of timedOutRequests(model, step)) apply(name, false);
+  for (const { step: name } of timedOutRequests(model, step))
+    if (isTracked(name)) apply(name, false);
   return next;
 }
 

@@ -166,7 +166,7 @@ function applyPlan(
       calls,
       assumptions,
       timers: isOver ? [] : timersAfter(world.timers, move.timer, commit),
-      ledger: reportCalls(all, commit.deadLetters),
+      ledger: reportCalls(all, commit.deadLetters, world.instance),
       isReported: world.isReported || commit.deadLetters.some(({ source }) => source === "state"),
     };
     return [outcome, next];
@@ -187,7 +187,7 @@ function ledgerAfter(
     : result.endsWith("failure");
   if (call !== undefined && !isSuccess && isForEach(model, call)) {
     const first = withCall(model, ledger, call, true);
-    const failed = { ...call, idempotencyKey: failedItemKey(model, call, SUBJECT) };
+    const failed = { ...call, idempotencyKey: failedItemKey(model, call) };
     return isRefusal ? first : withCall(model, first, failed, false);
   }
   const next = call === undefined || isRefusal ? ledger : withCall(model, ledger, call, isSuccess);

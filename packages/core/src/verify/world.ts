@@ -1,5 +1,4 @@
-import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
-import { stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
+import { keyOfStepCall, stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import type { EffectWrite, TimerWrite } from "../ports/step-commit.ts";
@@ -47,10 +46,9 @@ const UNREAD_AFTER_STEPS = /^(error|failures|attempt_.*)$/;
 export function keyOf(model: Model, world: World): string {
   const { instance, calls, timers, ledger, assumptions, isReported } = world;
   if (instance === undefined) return "";
-  const { machineId, subject, snapshot } = instance;
-  const stepCalls = stepCallsOf(snapshot) ?? {};
+  const { snapshot } = instance;
   const isCurrent = ({ name, key }: Entry) =>
-    key === idempotencyKeyOf(machineId, subject, name, stepCalls[name]?.revision ?? 0) ||
+    key === keyOfStepCall(instance, name) ||
     calls.some(({ idempotencyKey }) => idempotencyKey === key);
   const entries = ledger
     .toSorted((one, other) => (one.name < other.name ? -1 : one.name > other.name ? 1 : 0))
@@ -70,7 +68,7 @@ export function keyOf(model: Model, world: World): string {
 }
 
 function sagaState(instance: InstanceRecord): JsonValue {
-  const snapshot = instance.snapshot as JsonObject;
+  const { run: _numbers, ...snapshot } = instance.snapshot as JsonObject;
   const unread = instance.phase === "running" ? UNREAD : UNREAD_AFTER_STEPS;
   const fields = Object.entries(snapshot.context as JsonObject)
     .filter(([key]) => !unread.test(key))

@@ -1,10 +1,10 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
-import { endsCancelled } from "../../instances/cancel-saga.ts";
+import { endsCancelled, overruledCancellation } from "../../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
-import type { JsonValue } from "../../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type {
   EffectWrite,
@@ -18,16 +18,17 @@ import { outboundTopicOf } from "../../projects/define-project.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { phaseOf } from "../phase.ts";
 import { DEPTH_EXTENSION, depthAfterTimer } from "./causation-depth.ts";
-import { idempotencyKeyOf } from "./idempotency-key.ts";
 import type { LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
-import { type CallFacts, lineageOf, trackCalls } from "./saga-calls.ts";
-import { type OutgoingEvent, trackRequests, unansweredRequestLetters } from "./saga-requests.ts";
+import { reportUnknownOutcome, type UnknownOutcome } from "./report-unknown-outcome.ts";
+import { type CallFacts, lineageOf, stepCallsOf, trackCalls } from "./saga-calls.ts";
+import { publicationsOfStep } from "./saga-events.ts";
+import { type OutgoingEvent, trackRequests, unansweredRequests } from "./saga-requests.ts";
+import { type ReusedKeys, runOf, runOfStep, withoutUsedKeys } from "./saga-run.ts";
 import { stateLetter } from "./state-letter.ts";
 import { stopsOfStep } from "./stop-steps.ts";
-import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
-import { unusedEventLetters } from "./unused-events.ts";
+import { lateCancellationLetter, unusedEventLetters } from "./unused-events.ts";
 
 /** The cause of a step, recorded in its history row and in the causation of the events that it publishes. */
 export interface StepCause {
@@ -46,7 +47,11 @@ export interface StepCause {
   readonly errors?: readonly ErrorRecord[];
 }
 
-type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> & Omit<CallFacts, "revision">;
+type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
+  Pick<CallFacts, "unconfirmed" | "repeatedRefs"> & {
+    /** Given by a restart, which begins a new run of the saga. */
+    readonly reusedKeys?: ReusedKeys;
+  };
 
 /** Build all the rows to write for a step. */
 export function buildStepCommit(
@@ -57,15 +62,14 @@ export function buildStepCommit(
   step: StepResult,
   cause: StepCause,
   settlements: readonly Settlement[],
-  { receipt, audit = [], unconfirmed, repeatedRefs }: StepExtras = {},
+  { receipt, audit = [], unconfirmed, repeatedRefs, reusedKeys }: StepExtras = {},
 ): StepCommit {
   const revision = (instance?.revision ?? 0) + 1;
-  const facts = { revision, unconfirmed, repeatedRefs };
-  const { snapshot: tracked, abandoned } = trackCalls(runtime, instance, step, facts);
-  const { snapshot, outgoing } = trackRequests(env, runtime, step, tracked, {
-    revision,
-    event: cause.event,
-  });
+  const run = runtime.saga && runOfStep(runtime.saga, instance, cause, reusedKeys);
+  const { event, causeEventId } = cause;
+  const facts = { revision, run, event, causeEventId, unconfirmed, repeatedRefs };
+  const tracked = trackStep(env, runtime, subject, instance, step, facts);
+  const { snapshot, outgoing, unknown } = tracked;
   const written = instanceWrite(runtime, instance, step, snapshot, cause);
   const { phase, states, correlationId } = written;
   const position = { subject, revision, states, snapshot, correlationId };
@@ -92,7 +96,7 @@ export function buildStepCommit(
     previousSnapshot: instance?.snapshot,
     events: eventsOf(env, runtime, subject, revision, outgoing, cause),
     effects: step.effects.map((effect) =>
-      withQueue(runtime, subject, effectWrite(runtime, position, step, effect, cause)),
+      withQueue(runtime, subject, effectWrite(runtime, subject, tracked, effect, cause, facts)),
     ),
     cancelledEffects: step.stoppedEffects,
     timers: step.timers.map((timer) => ({
@@ -105,15 +109,34 @@ export function buildStepCommit(
     })),
     cancelledTimers: step.stoppedTimers,
     deadLetters: [
-      ...abandoned.map((call) =>
-        unknownOutcomeLetter(env, runtime, position, call, cause.causeEventId),
-      ),
-      ...unansweredRequestLetters(env, runtime, position, step, cause.causeEventId),
+      ...unknown.flatMap((outcome) => reportUnknownOutcome(env, runtime, position, outcome)),
+      ...cancellationLetters(env, runtime, position, instance, step),
       ...leftoverLetters(env, runtime, position, step),
       ...stateLetters(env, runtime, position, step, cause),
     ],
     audit,
   };
+}
+
+/** Add to a step what a saga's chart does not hold: the keys of its calls, the ids of its commands, and unknown outcomes. */
+function trackStep(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  subject: string,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+  facts: CallFacts & Pick<StepCause, "event">,
+): StepResult & {
+  readonly outgoing: readonly OutgoingEvent[];
+  readonly unknown: readonly UnknownOutcome[];
+} {
+  const { snapshot: withCalls, abandoned } = trackCalls(runtime, instance, step, facts);
+  const announced = { ...step, publications: publicationsOfStep(runtime, step) };
+  const { snapshot, outgoing } = trackRequests(env, runtime, subject, announced, withCalls, facts);
+  const run = facts.run && withoutUsedKeys(facts.run, stepCallsOf(snapshot) ?? {});
+  const tracked = { ...step, snapshot: run ? { ...(snapshot as JsonObject), run } : snapshot };
+  const unknown = [...abandoned, ...unansweredRequests(runtime, tracked, facts.causeEventId)];
+  return { ...tracked, outgoing, unknown };
 }
 
 function instanceWrite(
@@ -139,15 +162,15 @@ function instanceWrite(
 
 function effectWrite(
   runtime: MachineRuntime,
-  { subject, revision, snapshot }: LetterPosition,
+  subject: string,
   step: StepResult,
   effect: StepResult["effects"][number],
   cause: StepCause,
+  facts: CallFacts,
 ): EffectWrite {
-  const { machineId } = runtime;
-  const { keyRevision, earlierAttempts, compensates } = lineageOf(runtime, snapshot, effect.ref);
+  const { idempotencyKey, ...inherited } = lineageOf(runtime, subject, step, effect.ref, facts);
   return {
-    revision,
+    revision: facts.revision,
     ref: effect.ref,
     kind: effect.kind,
     src: effect.src,
@@ -157,20 +180,10 @@ function effectWrite(
       event: effect.event,
       context: effect.context ?? step.context,
       ...(effect.actor === undefined ? {} : { actor: effect.actor }),
-      ...(earlierAttempts === undefined ? {} : { earlierAttempts }),
-      ...(compensates?.revision === undefined
-        ? {}
-        : {
-            stepIdempotencyKey: idempotencyKeyOf(
-              machineId,
-              subject,
-              compensates.step,
-              compensates.revision,
-            ),
-          }),
+      ...inherited,
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
-    idempotencyKey: idempotencyKeyOf(machineId, subject, effect.ref, keyRevision ?? revision),
+    idempotencyKey,
     causeEventId: cause.causeEventId,
     causeDepth: cause.causeDepth,
   };
@@ -223,6 +236,19 @@ function leftoverLetters(
   if (events.length === 0) return [];
   const why = `the instance ended in '${states.join("', '")}'`;
   return unusedEventLetters(env, runtime, position, events, why);
+}
+
+function cancellationLetters(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  position: LetterPosition,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+): StepCommit["deadLetters"] {
+  const event = instance && overruledCancellation(runtime.compiled, instance.snapshot, step);
+  if (event === undefined) return [];
+  const envelopeId = runOf(position.snapshot)?.cancellationId;
+  return [lateCancellationLetter(env, runtime, position, { ...event, envelopeId })];
 }
 
 function stateLetters(

@@ -37,6 +37,7 @@ export function failureRecordOf(
     name: type,
     message: scrub(message),
     ...(code === undefined ? {} : { code: scrub(code) }),
+    ...(type === "TimeoutError" ? { outcomeUnknown: true } : {}),
     at: clock.now().toISOString(),
     attempt: 1,
     source: command,

@@ -1,11 +1,8 @@
 import type { ItemGroup } from "../../charts/logic.ts";
-import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import { groupRefOf, type ItemSettlement } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
-import type { PlanEnvironment } from "./plan-environment.ts";
-import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 
 /**
  * Whether a call is for one item of a `forEach`. A separate call, the group, represents the whole `forEach` and waits
@@ -34,18 +31,4 @@ export function itemEnded(
 ): Settlement {
   const groupId = call.forEach?.groupId ?? "";
   return { kind: "item-ended", machineId, subject, revision, groupId, outcome };
-}
-
-/**
- * The dead letter of a `forEach` item whose call may have taken effect. It omits the snapshot, which contains all the
- * items and would be repeated in each item's dead letter.
- */
-export function abandonedItemLetter(
-  env: PlanEnvironment,
-  runtime: MachineRuntime,
-  { subject, revision, ref, src, causeEventId, attempts }: EffectRecord,
-  error: Pick<ErrorRecord, "name" | "message">,
-): NewDeadLetter {
-  const call = { step: { name: ref, src }, revision, attempts, error };
-  return unknownOutcomeLetter(env, runtime, { subject, revision }, call, causeEventId);
 }

@@ -1,9 +1,9 @@
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
-import { retryPrefix } from "../../sagas/saga-step.ts";
 import { ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
+import { willRetry } from "./saga-events.ts";
 
 /**
  * Whether the saga's `pauseOn` pauses the saga at a failed step. The step's remaining attempts are used first, because
@@ -20,14 +20,12 @@ export function pausesSaga(
   error: unknown,
 ): boolean {
   const { compiled, saga } = runtime;
-  const { pauseOn, guards } = compiled.logic;
+  const { pauseOn } = compiled.logic;
   // The items of a `forEach` pause individually.
   if (pauseOn === undefined || error instanceof ItemsFailedError) return false;
   const declared = saga?.calls.get(ref);
   if (declared === undefined || isCancelling(compiled, instance.snapshot)) return false;
-  const canRetry = guards?.[`${retryPrefix(declared)}CanRetry`];
-  if (canRetry?.({ context: step.context, event: undefined }, undefined)) return false;
-  return matchesPausePolicy(runtime, error);
+  return !willRetry(runtime, declared, step) && matchesPausePolicy(runtime, error);
 }
 
 /** Whether the saga's `pauseOn` selects this error. */

@@ -318,7 +318,7 @@ export function effectError(
     source: effect.src,
     scrub: (text) => env.capture.scrub(text, effect.machineId, known),
   });
-  const outcome = error instanceof UnstorableResultError ? "unknown" : outcomeOfError(error);
+  const outcome = outcomeOfCall(env, effect, error);
   const retryAfterMs = retryAfterMsOf(error, env.clock.now());
   return {
     ...record,
@@ -326,4 +326,17 @@ export function effectError(
     ...(outcome === "refused" ? { refused: true } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
   };
+}
+
+function outcomeOfCall(
+  { machines }: PlanEnvironment,
+  effect: EffectRecord,
+  error: unknown,
+): ReturnType<typeof outcomeOfError> {
+  const outcome = error instanceof UnstorableResultError ? "unknown" : outcomeOfError(error);
+  const { machineId, chartId } = effect;
+  const lookup =
+    chartId === undefined ? machines.current(machineId) : machines.version(machineId, chartId);
+  if (outcome !== "assumed" || lookup.kind === "missing") return outcome;
+  return lookup.runtime.compiled.logic.unrecognizedErrors ?? outcome;
 }

@@ -4,7 +4,7 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
-import { abandonedItemLetter, itemEnded, stepOfItem } from "./item-groups.ts";
+import { itemEnded, stepOfItem } from "./item-groups.ts";
 import { matchesPausePolicy } from "./pause-saga.ts";
 import type { Plan } from "./plan.ts";
 import {
@@ -19,6 +19,7 @@ import {
   unconfirmedOf,
 } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { reportUnknownOutcome } from "./report-unknown-outcome.ts";
 
 /** Recorded for an item's attempt that was skipped because its group had stopped. */
 export class ItemStoppedError extends SagascopeError {
@@ -81,14 +82,17 @@ function failedPlan(
     ...(step === undefined ? [] : [stop]),
     itemEnded(effect, "failed"),
   ];
-  const doubt = step?.compensation?.isOnFailure === false && unconfirmedOf(effect, errors);
+  const doubt = step && !step.compensation?.isOnFailure && unconfirmedOf(effect, errors);
   const deadLetters = doubt
-    ? [
-        abandonedItemLetter(env, runtime, effect, {
-          name: "UnknownOutcome",
-          message: `step '${ref}' may have taken effect and was not compensated: ${doubt.message}`,
-        }),
-      ]
+    ? reportUnknownOutcome(
+        env,
+        runtime,
+        { subject, revision: effect.revision },
+        {
+          call: effect,
+          evidence: { kind: "unconfirmed", why: doubt.message },
+        },
+      )
     : [];
   const audit = concludedAudit(effect, "processed");
   const commit = settleOnly(effect, settlements, { deadLetters, audit });

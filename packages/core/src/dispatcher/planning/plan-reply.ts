@@ -1,20 +1,22 @@
 import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import { wireOf } from "../../dead-letters/build-letter.ts";
-import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
+import type { DeadLetterReason } from "../../dead-letters/letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { findStep } from "../../sagas/saga-model.ts";
 import { laneOfDelivery } from "../batches/delivery-work.ts";
 import { type Handling, refusedPlan } from "../failures/failure-plans.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { failedCompensationOf, LATE_COMPENSATION } from "./failed-compensation.ts";
 import { positionOf } from "./instance-letter.ts";
 import type { Plan } from "./plan.ts";
+import { type Evidence, reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { parseRequestId, REQUEST_ID, type RequestId } from "./request-id.ts";
-import { type RequestLetterKey, requestLetter, resolveRequestLetter } from "./request-letter.ts";
+import { type RequestLetterKey, resolveRequestLetter } from "./request-letter.ts";
 import { stepCallsOf } from "./saga-calls.ts";
 import { stateLetter } from "./state-letter.ts";
 
@@ -129,23 +131,12 @@ function planAfterStep(reply: Reply): Plan {
   // stays open.
   if (event.type !== success)
     return settled(handling, "processed", [resolveRequestLetter(unconfirmed, "failure reply")]);
-  if (
-    !requestsOf(handling.runtime.compiled.chart).some(
-      (one) => one.step === step && one.isCompensation,
-    )
-  )
-    return refuse(
-      handling,
-      "unused_event",
-      `arrived after the saga had stopped waiting for step '${step}', which has no compensation`,
-    );
-  const message = `step '${step}' succeeded after the saga had stopped waiting for it, and has not been compensated since`;
+  const { saga } = handling.runtime;
+  if (saga && findStep(saga, step)?.isReadOnly) return settled(handling, "ignored");
   // A dead letter keeps its first envelope, so the timeout's dead letter is replaced by a new one that holds this
   // result.
   const replaced = resolveRequestLetter(unconfirmed, "superseded");
-  return reported(reply, { ...id, undo: "undo-late" }, { name: "LateSuccess", message }, [
-    replaced,
-  ]);
+  return reported(reply, { ...id, undo: "undo-late" }, { kind: "late" }, [replaced]);
 }
 
 /**
@@ -156,28 +147,29 @@ function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   const { handling, request, event } = reply;
   if (event.type === request.success)
     return settled(handling, "processed", [resolveRequestLetter(key, "compensated")]);
-  const message = `step '${request.step}' is not compensated: ${request.service} replied '${event.type}' to '${request.command}'`;
-  return reported(reply, key, { name: "Rejected", message }, []);
+  const why = `${request.service} replied '${event.type}' to '${request.command}'`;
+  return reported(reply, key, { kind: "undo-rejected", why }, []);
 }
 
 function reported(
   { handling, instance, request }: Reply,
   key: RequestLetterKey,
-  error: Pick<ErrorRecord, "name" | "message">,
+  evidence: Evidence,
   more: readonly Settlement[],
 ): Plan {
   const { env, runtime, envelope, work, settlements } = handling;
   const text = work.delivery.envelope;
-  const letter = requestLetter(env, runtime, key, {
-    ...positionOf(instance),
+  const cause = {
     eventType: request.command,
     envelopeId: envelope.id,
-    error,
     ...(request.isCompensation
       ? {}
       : { envelope: { decoded: envelope, wire: wireOf(text), text } }),
-  });
-  const commit = settleOnly(instance, [...settlements.done, ...more], { deadLetters: [letter] });
+  };
+  const outcome = { request: { ...key, step: request.step }, cause, evidence };
+  const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
+  const error = deadLetters[0]?.errors[0];
+  const commit = settleOnly(instance, [...settlements.done, ...more], { deadLetters });
   return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
 }
 

@@ -1,3 +1,5 @@
+import { createHash } from "node:crypto";
+
 /**
  * The envelope attribute that identifies a saga's request. The request's command carries it, and the reply must repeat
  * it.
@@ -31,6 +33,12 @@ const FORM = /^(([^:]+):([^:]+):[^:]+)(?::(undo|undo-unconfirmed|undo-late))?$/;
  */
 export function buildRequestId(machineId: string, step: string, unique: string): string {
   return `${machineId}:${step}:${unique}`;
+}
+
+/** A version 8 UUID that depends only on `parts`, so that a request that is repeated after a restore keeps its id. */
+export function derivedUuid(parts: readonly (string | number)[]): string {
+  const hex = createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+  return hex.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, "$1-$2-8$3-8$4-$5");
 }
 
 /** The attributes of a compensating command. */

@@ -1,10 +1,5 @@
-import type { LetterFacts } from "../../dead-letters/build-letter.ts";
-import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
-import type { MachineRuntime } from "../machine-runtime.ts";
-import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
-import type { PlanEnvironment } from "./plan-environment.ts";
 import {
   parseRequestId,
   REQUEST_ID,
@@ -25,35 +20,17 @@ export interface RequestLetterKey {
  */
 const WORK_KEY = "effect:";
 
-/** The dead letter for a command that did or may have taken effect, although its saga has no result for it. */
-export function requestLetter(
-  env: PlanEnvironment,
-  runtime: MachineRuntime,
-  key: RequestLetterKey,
-  {
-    error,
-    ...facts
-  }: LetterPosition &
-    Pick<LetterFacts, "eventType" | "envelopeId" | "envelope"> & {
-      readonly error: Pick<ErrorRecord, "name" | "message">;
-    },
-): NewDeadLetter {
-  return instanceLetter(env, runtime, {
-    ...facts,
-    workKey: WORK_KEY + idOf(key),
-    source: "effect",
-    reason: "unknown_outcome",
-    attempts: 1,
-    errors: [{ ...error, at: env.clock.now().toISOString(), attempt: 1, source: facts.eventType }],
-  });
+/** The work key of a request's `unknown_outcome` dead letter. */
+export function requestWorkKey(key: RequestLetterKey): string {
+  return WORK_KEY + idOf(key);
 }
 
-/** Resolves a {@link requestLetter}, if it is open. */
+/** Resolves a request's dead letter, if it is open. */
 export function resolveRequestLetter(key: RequestLetterKey, resolution: string): Settlement {
   return { kind: "letters-of-effect-resolved", effectId: idOf(key), resolution };
 }
 
-/** The compensation that the replay of a {@link requestLetter} sends; undefined for any other dead letter. */
+/** The compensation that the replay of a request's dead letter sends; undefined for any other dead letter. */
 export function requestOfLetter({
   workKey,
 }: Pick<LetterRecord, "workKey">): (RequestId & RequestLetterKey) | undefined {

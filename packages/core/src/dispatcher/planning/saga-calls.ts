@@ -1,15 +1,27 @@
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
+import type { EffectCall } from "../../ports/step-commit.ts";
 import type { CallStep } from "../../sagas/saga-model.ts";
 import { attemptField } from "../../sagas/saga-step.ts";
+import type { SagaContext } from "../../sagas/saga-types.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
-import type { AbandonedCall } from "./unknown-outcome-letter.ts";
+import { idempotencyKeyOf, numberOfKey } from "./idempotency-key.ts";
+import type { UnknownOutcome } from "./report-unknown-outcome.ts";
+import { reusedKeysOf, type SagaRun } from "./saga-run.ts";
 
-/** The latest call of a saga step that can be retried or compensated. */
+/** The latest call of a saga step. */
 type StepCall = {
-  /** The instance revision in the call's idempotency key, which all its attempts share. */
+  /**
+   * The number in the call's idempotency key, which all its attempts share. Workers of 0.3 compute the key from this
+   * field, hence its name.
+   */
   readonly revision: number;
+  /** The instance revision of the first attempt, if it differs from `revision`. */
+  readonly firstRevision?: number;
+  /** The idempotency key, if a restart carried it over. */
+  readonly key?: string;
   /**
    * The error of an attempt that may have taken effect. Only a later success with the same idempotency key clears it.
    */
@@ -20,13 +32,15 @@ type StepCall = {
 
 /**
  * The latest call of each saga step, by step name. Stored in the snapshot as `stepCalls`. Calls made by releases before
- * 0.3 are missing.
+ * 0.3 are missing, and 0.3 recorded only steps that can be retried or compensated.
  */
 type StepCalls = Readonly<Record<string, StepCall>>;
 
 /** Facts about a step that its `StepResult` lacks. */
 export interface CallFacts {
   readonly revision: number;
+  readonly run: SagaRun | undefined;
+  readonly causeEventId: string;
   /** The failed call that led to the step, if it may have taken effect. */
   readonly unconfirmed?: {
     readonly ref: string;
@@ -41,7 +55,7 @@ export interface CallFacts {
 export interface TrackedCalls {
   /** The step's snapshot, with `stepCalls` updated. */
   readonly snapshot: JsonValue;
-  readonly abandoned: readonly AbandonedCall[];
+  readonly abandoned: readonly UnknownOutcome[];
 }
 
 const TIMED_OUT = "no answer came before the step's timeout";
@@ -49,6 +63,41 @@ const TIMED_OUT = "no answer came before the step's timeout";
 /** The calls recorded in a snapshot. */
 export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefined {
   return (snapshot as { readonly stepCalls?: StepCalls } | undefined)?.stepCalls;
+}
+
+/** The latest call of one step. */
+export function findStepCall(snapshot: JsonValue | undefined, step: string): StepCall | undefined {
+  const calls = stepCallsOf(snapshot);
+  return calls !== undefined && Object.hasOwn(calls, step) ? calls[step] : undefined;
+}
+
+/** The idempotency key of a step's latest call; undefined if the snapshot records none. */
+export function keyOfStepCall(
+  { machineId, subject, snapshot }: InstanceKey & { readonly snapshot: JsonValue },
+  step: string,
+): string | undefined {
+  const call = findStepCall(snapshot, step);
+  return call && (call.key ?? idempotencyKeyOf(machineId, subject, step, call.revision));
+}
+
+/** The instance revision of a call's first attempt, which identifies its dead letter. */
+export function firstRevisionOf(call: StepCall | undefined): number | undefined {
+  return call?.firstRevision ?? call?.revision;
+}
+
+/** The record of a call with a new key, or with the `key` that a restart carried over. */
+export function newStepCall(
+  { revision, run }: Pick<CallFacts, "revision" | "run">,
+  previous: StepCall | undefined,
+  key?: string,
+): StepCall {
+  if (run === undefined) return { revision };
+  const number = numberOfKey(key) ?? Math.max(run.number, (previous?.revision ?? 0) + 1);
+  return {
+    revision: number,
+    ...(number === revision ? {} : { firstRevision: revision }),
+    ...(key === undefined ? {} : { key }),
+  };
 }
 
 /**
@@ -73,6 +122,18 @@ export function isKept(
   return isActive || hasResult(snapshot, step.name);
 }
 
+/** Whether the saga is running the step's compensation, has passed it, or has failed in it. */
+export function hasReachedCompensation(
+  { name, compensation }: CallStep,
+  { snapshot, states }: Pick<StepResult, "snapshot" | "states">,
+): boolean {
+  const { compensated, error } = (snapshot as unknown as { context: SagaContext<unknown, unknown> })
+    .context;
+  if (compensation === undefined) return false;
+  const hasFailed = error?.reason === "compensation" && error.step === name;
+  return hasFailed || states.includes(compensation.state) || compensated.includes(name);
+}
+
 function hasResult(snapshot: JsonValue, step: string): boolean {
   const { context } = snapshot as { readonly context: { readonly results?: JsonObject } };
   return Object.hasOwn(context.results ?? {}, step);
@@ -87,33 +148,37 @@ export function trackCalls(
 ): TrackedCalls {
   const { saga } = runtime;
   if (saga === undefined) return { snapshot: step.snapshot, abandoned: [] };
-  const before = stepCallsOf(instance?.snapshot) ?? {};
   // Start from the previous snapshot's calls. The step's snapshot has its own `stepCalls` only if an operator restored
   // it.
-  const calls = new Map(Object.entries(stepCallsOf(step.snapshot) ?? before));
+  const calls = new Map(
+    Object.entries(stepCallsOf(step.snapshot) ?? stepCallsOf(instance?.snapshot) ?? {}),
+  );
   for (const { ref } of step.effects) {
     const declared = saga.calls.get(ref);
-    if (declared?.retryState === undefined && declared?.compensation === undefined) continue;
-    const isRetry = isRetryWithSameKey(runtime, declared, step) && calls.has(ref);
-    if (!isRetry && !facts.repeatedRefs?.includes(ref))
-      calls.set(ref, { revision: facts.revision });
+    if (declared === undefined || facts.repeatedRefs?.includes(ref)) continue;
+    if (isRetryWithSameKey(runtime, declared, step) && calls.has(ref)) continue;
+    const reused = declared.kind === "call" ? reusedKeysOf(facts.run, ref)?.[0] : undefined;
+    calls.set(ref, newStepCall(facts, calls.get(ref), reused));
   }
 
-  const abandoned: AbandonedCall[] = [];
+  const abandoned: UnknownOutcome[] = [];
   for (const declared of saga.calls.values()) {
-    const { name, compensation } = declared;
-    const own = Object.hasOwn(before, name) ? before[name] : undefined;
-    const unconfirmed = newDoubt(name, step, facts) ?? own?.unconfirmed;
-    if (unconfirmed === undefined || compensation === undefined) continue;
-    const revision = own?.revision ?? instance?.revision ?? facts.revision;
-    const hasSameKey = own !== undefined && calls.get(name)?.revision === revision;
-    const isOpen = hasSameKey && isKept(declared, step) && !hasResult(step.snapshot, name);
-    if (hasSameKey) calls.set(name, isOpen ? { revision, unconfirmed } : { revision });
-    if (hasSameKey && (isKept(declared, step) || compensation.isOnFailure)) continue;
+    const { name, src, kind, isReadOnly, compensation } = declared;
+    const own = findStepCall(instance?.snapshot, name);
+    const why = newDoubt(name, step, facts) ?? own?.unconfirmed;
+    // The call of a `forEach` has no effect of its own, and its items report theirs.
+    if (why === undefined || isReadOnly || kind === "forEach") continue;
+    const revision = firstRevisionOf(own) ?? instance?.revision ?? facts.revision;
+    if (own !== undefined && firstRevisionOf(calls.get(name)) === revision) {
+      const { unconfirmed: _earlier, ...settled } = own;
+      const isOpen = isKept(declared, step) && !hasResult(step.snapshot, name);
+      calls.set(name, isOpen ? { ...settled, unconfirmed: why } : settled);
+      if (isKept(declared, step) || compensation?.isOnFailure) continue;
+    }
     const running = facts.unconfirmed?.ref === name ? facts.unconfirmed.attempts : 1;
     const attempts = instance ? attemptsOf(runtime, declared, instance, running) : running;
-    const error = mayHaveTakenEffect(name, unconfirmed);
-    abandoned.push({ step: declared, revision, attempts, error });
+    const call = { ref: name, src, revision, attempts, causeEventId: facts.causeEventId };
+    abandoned.push({ call, evidence: { kind: "unconfirmed", why } });
   }
   if (calls.size === 0) return { snapshot: step.snapshot, abandoned };
   const stepCalls = Object.fromEntries(calls);
@@ -159,36 +224,41 @@ function newDoubt(name: string, step: StepResult, { unconfirmed }: CallFacts): s
   return step.stoppedEffects.includes(name) ? TIMED_OUT : undefined;
 }
 
-function mayHaveTakenEffect(step: string, why: string): AbandonedCall["error"] {
-  const message = `step '${step}' may have taken effect and was not compensated: ${why}`;
-  return { name: "UnknownOutcome", message };
-}
-
-/** What a saga's call inherits from earlier calls. */
-export interface CallLineage {
-  /** The instance revision to use in the call's idempotency key. */
-  readonly keyRevision?: number;
-  /** The number of failed attempts that the call's step has already made. */
-  readonly earlierAttempts?: number;
-  /** For a compensation: its step, and the revision in that step's idempotency key. */
-  readonly compensates?: { readonly step: string; readonly revision?: number };
+/** A new call's idempotency key, and what the call inherits from a saga's earlier calls. */
+export interface CallLineage
+  extends Pick<EffectCall, "earlierAttempts" | "stepIdempotencyKey" | "reusedItemKeys"> {
+  readonly idempotencyKey: string;
 }
 
 /**
- * Compute what a saga's new call inherits from earlier calls.
+ * Compute the {@link CallLineage} of any machine's new call.
  *
- * @param snapshot - the snapshot that {@link trackCalls} returned
+ * @param step - with the snapshot that {@link trackCalls} returned
  */
-export function lineageOf(runtime: MachineRuntime, snapshot: JsonValue, ref: string): CallLineage {
-  const { saga } = runtime;
-  if (saga === undefined) return {};
-  const revisionOf = (step: string) => stepCallsOf(snapshot)?.[step]?.revision;
-  const declared = saga.calls.get(ref);
-  if (declared === undefined) {
-    const step = saga.compensations.find((one) => one.ref === ref)?.step;
-    return step === undefined ? {} : { compensates: { step, revision: revisionOf(step) } };
+export function lineageOf(
+  { machineId, saga }: MachineRuntime,
+  subject: string,
+  { snapshot, status }: Pick<StepResult, "snapshot" | "status">,
+  ref: string,
+  { revision, run }: CallFacts,
+): CallLineage {
+  const instance = { machineId, subject, snapshot };
+  const keyOf = (number = revision): string => idempotencyKeyOf(machineId, subject, ref, number);
+  const declared = saga?.calls.get(ref);
+  if (declared !== undefined) {
+    const earlierAttempts = declared.retryState === undefined ? 0 : failuresOf(declared, snapshot);
+    const reusedItemKeys = declared.kind === "forEach" && reusedKeysOf(run, ref);
+    return {
+      idempotencyKey: keyOfStepCall(instance, ref) ?? keyOf(),
+      ...(earlierAttempts > 0 && { earlierAttempts }),
+      ...(reusedItemKeys && { reusedItemKeys }),
+    };
   }
-  if (declared.retryState === undefined) return {};
-  const failures = failuresOf(declared, snapshot);
-  return { keyRevision: revisionOf(ref), earlierAttempts: failures > 0 ? failures : undefined };
+  const undone = saga?.compensations.find((one) => one.ref === ref)?.step;
+  // A run ends once, so its `onFailure` actions can share its number.
+  if (undone === undefined)
+    return { idempotencyKey: keyOf(status === "done" ? run?.number : revision) };
+  const stepIdempotencyKey = keyOfStepCall(instance, undone);
+  const number = run && Math.max(run.number, findStepCall(snapshot, undone)?.revision ?? 0);
+  return { idempotencyKey: keyOf(number), ...(stepIdempotencyKey && { stepIdempotencyKey }) };
 }

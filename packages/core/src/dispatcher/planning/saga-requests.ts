@@ -1,13 +1,12 @@
 import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
-import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { Publication, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
-import type { LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
-import { buildRequestId, REQUEST_ID, undoAttributes } from "./request-id.ts";
-import { requestLetter } from "./request-letter.ts";
-import { stepCallsOf } from "./saga-calls.ts";
+import type { UnknownOutcome } from "./report-unknown-outcome.ts";
+import { buildRequestId, derivedUuid, REQUEST_ID, undoAttributes } from "./request-id.ts";
+import { type CallFacts, findStepCall, newStepCall, stepCallsOf } from "./saga-calls.ts";
+import { reusedKeysOf } from "./saga-run.ts";
 
 /** An event to publish. If it is a saga's command, `attributes` holds its request attributes. */
 export interface OutgoingEvent extends Publication {
@@ -36,21 +35,32 @@ const RESUME = "operator.resume";
 export function trackRequests(
   env: PlanEnvironment,
   { machineId, compiled }: MachineRuntime,
+  subject: string,
   step: StepResult,
   tracked: JsonValue,
-  { revision, event }: { readonly revision: number; readonly event: string },
+  { event, ...facts }: CallFacts & { readonly event: string },
 ): TrackedRequests {
   const requests = requestsOf(compiled.chart);
   if (requests.length === 0) return { snapshot: tracked, outgoing: step.publications };
   const calls = { ...stepCallsOf(tracked) };
+  const recordRequest = (name: string): string => {
+    const { run } = facts;
+    const call = newStepCall(facts, findStepCall(tracked, name));
+    const unique =
+      run?.origin === undefined
+        ? env.newId()
+        : derivedUuid([machineId, subject, name, run.origin, call.revision]);
+    const requestId = reusedKeysOf(run, name)?.[0] ?? buildRequestId(machineId, name, unique);
+    calls[name] = { ...call, requestId };
+    return requestId;
+  };
   const repeated = event === REWIND || event === RESUME ? awaitedCommands(requests, step) : [];
   const outgoing = [...step.publications, ...repeated].map((publication): OutgoingEvent => {
     const request = requests.find(({ dataField }) => dataField === publication.dataFrom);
     if (request === undefined) return publication;
     const { step: name, isCompensation } = request;
     const kept = isCompensation || event === RESUME ? calls[name]?.requestId : undefined;
-    const requestId = kept ?? buildRequestId(machineId, name, env.newId());
-    if (kept === undefined) calls[name] = { revision, requestId };
+    const requestId = kept ?? recordRequest(name);
     const attributes = isCompensation
       ? undoAttributes(requestId, "undo")
       : { [REQUEST_ID]: requestId };
@@ -79,34 +89,24 @@ function awaitedCommands(
     }));
 }
 
-/**
- * The dead letters for requests that timed out in this step. Only requests with a compensation that the saga does not
- * run itself get one.
- */
-export function unansweredRequestLetters(
-  env: PlanEnvironment,
-  runtime: MachineRuntime,
-  position: LetterPosition,
-  { transitions }: StepResult,
+/** The requests that timed out in this step, except those that the saga compensates itself. */
+export function unansweredRequests(
+  { saga }: MachineRuntime,
+  { transitions, snapshot }: StepResult,
   envelopeId: string,
-): readonly NewDeadLetter[] {
-  return requestsOf(runtime.compiled.chart).flatMap(
-    ({ step, isCompensation, waiting, command, service }) => {
-      const hasTimedOut = transitions.some(
-        ({ from, event }) => from === waiting && event.startsWith("after."),
-      );
-      if (isCompensation || !hasTimedOut) return [];
-      const compensation = runtime.saga?.compensations.find((one) => one.step === step);
-      const ofStep = stepCallsOf(position.snapshot)?.[step]?.requestId;
-      if (compensation === undefined || compensation.isOnFailure || ofStep === undefined) return [];
-      const message = `step '${step}' may have taken effect and was not compensated: ${service} did not reply to '${command}' in time`;
-      const facts = {
-        ...position,
-        eventType: command,
-        envelopeId,
-        error: { name: "UnknownOutcome", message },
-      };
-      return requestLetter(env, runtime, { ofStep, undo: "undo-unconfirmed" }, facts);
-    },
-  );
+): readonly UnknownOutcome[] {
+  return (saga?.steps ?? []).flatMap((declared) => {
+    if (declared.kind !== "request" || declared.compensation?.isOnFailure) return [];
+    const { step, waiting, command, service } = declared.request;
+    const hasTimedOut = transitions.some(
+      ({ from, event }) => from === waiting && event.startsWith("after."),
+    );
+    const ofStep = findStepCall(snapshot, step)?.requestId;
+    if (!hasTimedOut || ofStep === undefined) return [];
+    return {
+      request: { step, ofStep, undo: "undo-unconfirmed" },
+      cause: { eventType: command, envelopeId },
+      evidence: { kind: "unconfirmed", why: `${service} did not reply to '${command}' in time` },
+    };
+  });
 }

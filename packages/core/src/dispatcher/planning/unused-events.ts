@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { wireOf } from "../../dead-letters/build-letter.ts";
 import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
-import type { NewDeadLetter } from "../../dead-letters/letter.ts";
+import type { DeadLetterReason, NewDeadLetter } from "../../dead-letters/letter.ts";
 import { UNUSED_EVENT_SOURCE } from "../../envelope/event-names.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
@@ -25,37 +25,68 @@ export function unusedEventLetters(
   events: readonly MachineEvent[],
   why: string,
 ): readonly NewDeadLetter[] {
-  const { subject, correlationId } = position;
-  const at = env.clock.now().toISOString();
   const texts = events.map((event) =>
-    canonicalJson([runtime.machineId, subject, toJsonValue(event)]),
+    canonicalJson([runtime.machineId, position.subject, toJsonValue(event)]),
   );
-  return events.map(({ type, payload, envelopeId }, index) => {
+  return events.map((event, index) => {
     const copy = texts.slice(0, index).filter((text) => text === texts[index]).length;
-    const id = createHash("sha256").update(`${copy}${texts[index]}`).digest("hex").slice(0, 32);
-    const text = JSON.stringify({
-      specversion: "1.0",
-      id,
-      source: UNUSED_EVENT_SOURCE,
-      type,
-      subject,
-      time: at,
-      causationid: envelopeId,
-      correlationid: correlationId,
-      data: payload,
-    });
-    const message = `event '${type}' was deferred and never used: ${why}`;
-    return instanceLetter(env, runtime, {
-      ...position,
-      workKey: envelopeWorkKey({ id, source: UNUSED_EVENT_SOURCE }),
-      source: "envelope",
+    return eventLetter(env, runtime, position, event, {
+      identity: `${copy}${texts[index]}`,
       reason: "unused_event",
-      topic: directTopicOf(runtime.machineId),
-      eventType: type,
-      envelope: { wire: wireOf(text), text },
-      envelopeId: envelopeId ?? id,
-      attempts: 1,
-      errors: [{ name: "UnusedEvent", message, at, attempt: 1 }],
+      message: `event '${event.type}' was deferred and never used: ${why}`,
     });
+  });
+}
+
+/** The dead letter of a cancellation that a saga accepted and then overruled. It has the reason of one that arrives later. */
+export function lateCancellationLetter(
+  env: PlanEnvironment,
+  runtime: LetterMachine,
+  position: LetterPosition,
+  event: MachineEvent,
+): NewDeadLetter {
+  return eventLetter(env, runtime, position, event, {
+    identity: canonicalJson([runtime.machineId, position.subject, position.revision]),
+    reason: "instance_done",
+    message:
+      "the cancellation came too late: the last step has no compensation and succeeded, so the saga completed",
+  });
+}
+
+function eventLetter(
+  env: PlanEnvironment,
+  runtime: LetterMachine,
+  position: LetterPosition,
+  { type, payload, envelopeId }: MachineEvent,
+  {
+    identity,
+    reason,
+    message,
+  }: { readonly identity: string; readonly reason: DeadLetterReason; readonly message: string },
+): NewDeadLetter {
+  const at = env.clock.now().toISOString();
+  const id = createHash("sha256").update(identity).digest("hex").slice(0, 32);
+  const text = JSON.stringify({
+    specversion: "1.0",
+    id,
+    source: UNUSED_EVENT_SOURCE,
+    type,
+    subject: position.subject,
+    time: at,
+    causationid: envelopeId,
+    correlationid: position.correlationId,
+    data: payload,
+  });
+  return instanceLetter(env, runtime, {
+    ...position,
+    workKey: envelopeWorkKey({ id, source: UNUSED_EVENT_SOURCE }),
+    source: "envelope",
+    reason,
+    topic: directTopicOf(runtime.machineId),
+    eventType: type,
+    envelope: { wire: wireOf(text), text },
+    envelopeId: envelopeId ?? id,
+    attempts: 1,
+    errors: [{ name: "UnusedEvent", message, at, attempt: 1 }],
   });
 }

@@ -74,7 +74,9 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
   try {
     const step = firstStep(runtime, instance);
     const cause = causeOf(situation, "operator.restart");
-    const commit = buildStepCommit(env, runtime, instance.subject, instance, step, cause, []);
+    const commit = buildStepCommit(env, runtime, instance.subject, instance, step, cause, [], {
+      reusedKeys: {},
+    });
     const failure = failureIn(instance.snapshot);
     const done = {
       ...report,

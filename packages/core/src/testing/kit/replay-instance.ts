@@ -107,9 +107,9 @@ export async function assertReplayConsistent(
   throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
 }
 
-/** Remove a saga's calls and the error masks, which the planner adds to the snapshot after the step. */
+/** Remove a saga's calls and run, and the error masks, which the planner adds to the snapshot after the step. */
 function withoutStepCalls(snapshot: JsonValue): JsonValue {
-  const { stepCalls: _calls, errorMasks: _masks, ...stepped } = snapshot as JsonObject;
+  const { stepCalls: _calls, run: _run, errorMasks: _masks, ...stepped } = snapshot as JsonObject;
   return stepped;
 }
 

@@ -28,6 +28,8 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
             return {
               revision,
               idempotencyKey,
+              groupId: forEach.groupId,
+              groupKey: forEach.groupKey,
               index: forEach.index,
               item: input,
               status,

@@ -48,6 +48,8 @@ export function postgresItemStore(sql: Sql): ItemStore {
         ({ revision, idempotency_key, call, status, output, errors, deaths, late }) => ({
           revision,
           idempotencyKey: idempotency_key,
+          groupId: call.forEach.groupId,
+          groupKey: call.forEach.groupKey,
           index: call.forEach.index,
           item: call.input,
           status,
