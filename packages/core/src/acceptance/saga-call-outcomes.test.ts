@@ -194,7 +194,7 @@ describe("a saga step that fails permanently", () => {
 
   it.each([
     ["was refused", ["refuse"], { retry }],
-    ["has no compensation", ["silent"], { compensate: null }],
+    ["is read-only", ["silent"], { compensate: null, readOnly: true }],
     [
       "says that it had no effect",
       [],

@@ -60,7 +60,7 @@ describe("cancelling a saga", () => {
       ["label"],
       "reserve, pack, unpack, refund p1, release",
     ],
-    ["the last step", 3_500, [], "reserve, pack, label, ship, void, unpack, refund p1, release"],
+    ["a last step that then fails", 3_500, ["ship"], "reserve, pack, label, void, unpack, refund p1, release"],
   ])(
     "during %s waits for the calls in flight, compensates in reverse order and ends as cancelled",
     async (_, atMs, failing, log) => {
@@ -191,6 +191,7 @@ describe("cancelling a saga", () => {
     expect(await order.act({ kind: "compensate" })).toMatchObject({
       refusals: ["the saga is already being cancelled"],
     });
+    order.failing.push("ship");
     await order.advance(HOUR_MS);
     expect([order.log.at(-1), (await order.state())?.status]).toEqual(["release", "cancelled"]);
   });

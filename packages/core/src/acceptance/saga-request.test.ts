@@ -298,7 +298,7 @@ describe("a request that times out", () => {
     const { bench, reply } = await start(saga({ compensate: null }).machine());
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
-    expect(await bench.reported()).toEqual([expect.stringContaining("which has no compensation")]);
+    expect(await bench.reported()).toEqual([expect.stringMatching(/^unknown_outcome: .* succeeded .* has no compensation/)]);
   });
 });
 

@@ -36,6 +36,14 @@ function withoutDescription(document: JsonObject): JsonObject {
   return { ...document, info };
 }
 
+/** A golden document with the data of a saga's `<step>.failed`, which the upstream project does not publish. */
+function withFailureData(document: JsonObject): JsonObject {
+  const willRetry = { type: "boolean", description: expect.any(String) };
+  return JSON.parse(JSON.stringify(document), (_key, value) =>
+    /^fulfil\.\w+\.failed$/.test(value?.type?.const) ? { ...value, data: { ...value.data, properties: { willRetry } } } : value,
+  );
+}
+
 function optionsOf({ asyncapi_options }: AsyncapiCase) {
   const { server, inbound_topic, outbound_topic, title } = asyncapi_options?.args ?? {};
   return { server, inboundTopic: inbound_topic, outboundTopic: outbound_topic, title };
@@ -56,7 +64,7 @@ describe("asyncapiDocument", () => {
     (golden) => {
       const document = asyncapiDocument(parseChart(golden.chart));
 
-      expect(withoutDescription(document)).toEqual(withoutDescription(golden.asyncapi_default));
+      expect(withoutDescription(document)).toEqual(withoutDescription(withFailureData(golden.asyncapi_default)));
     },
   );
 

@@ -12,8 +12,13 @@ import { type Edge, hasEnded, type Node, pathTo, statesOf } from "./search.ts";
  * only one attempt.
  */
 export function findEffectDefects(model: Model, nodes: readonly Node[]): readonly Defect[] {
+  const left = nodes.filter(hasEnded).flatMap((node) => leftInPlace(model, node));
+  const silent = new Set(left.filter((one) => one.severity === "silent").map(({ name }) => name));
+  // All findings of an irreversible step have one message and one fix, so the silent one stands for them.
+  const isRepetition = ({ name, severity }: Defect): boolean =>
+    model.saga !== undefined && !model.declared.compensable.has(name) && severity !== "silent" && silent.has(name);
   return [
-    ...nodes.filter(hasEnded).flatMap((node) => leftInPlace(model, node)),
+    ...left.filter((defect) => !isRepetition(defect)),
     ...nodes.flatMap((node) => appliedTwice(model, node)),
     ...[...model.declared.undoes.keys()].flatMap((name) => withoutRetry(model, nodes, name)),
   ];

@@ -44,11 +44,11 @@ async function expectReproduced(project: Project, { id, kind, severity, path }: 
 describe("verify", () => {
   it.each(Object.entries(FAULTY))(
     "finds %s, and the real engine reproduces the reported sequence of steps",
-    async (_title, [project, id, steps]) => {
+    async (_title, [project, id, steps, severity = "silent"]) => {
       const [{ findings = [], bounds } = {}] = verifyProject(project);
 
       expect(bounds).toEqual([]);
-      const found = findings.find((one) => one.id === id && one.severity === "silent");
+      const found = findings.find((one) => one.id === id && one.severity === severity);
       expect(
         found?.path.map(({ text }) => text),
         JSON.stringify(findings.map(({ id }) => id)),

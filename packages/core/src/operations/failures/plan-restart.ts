@@ -1,3 +1,4 @@
+import { keysToReuse } from "./reused-keys.ts";
 import { transitionEventType } from "../../charts/graph.ts";
 import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../../dispatcher/planning/build-step-commit.ts";
@@ -50,9 +51,8 @@ export async function loadRestartFacts(
 
 /**
  * Run a failed saga again from its first step, with its original input and chart version, as a new revision. Unlike a
- * rewind to revision 1, a restart needs no stored history, and evaluates conditions and wake times again. Every call
- * and request gets a new idempotency key: with the old key, a payment provider would return the charge that has since
- * been refunded.
+ * rewind to revision 1, a restart needs no stored history, and evaluates conditions and wake times again. See
+ * {@link keysToReuse} for its idempotency keys.
  */
 export function planRestart(situation: Restart, { past, parents }: RestartFacts): InstancePlan {
   const { env, command, action, instance, lookup } = situation;
@@ -75,7 +75,7 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
     const step = firstStep(runtime, instance);
     const cause = causeOf(situation, "operator.restart");
     const commit = buildStepCommit(env, runtime, instance.subject, instance, step, cause, [], {
-      reusedKeys: {},
+      reusedKeys: runtime.saga && past && keysToReuse(runtime.saga, instance, past),
     });
     const failure = failureIn(instance.snapshot);
     const done = {
@@ -96,13 +96,10 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
   }
 }
 
-/**
- * Compute the first step of the restarted saga. Its `stepCalls` is empty, which discards the failed run's idempotency
- * keys and request ids.
- */
-function firstStep({ compiled }: MachineRuntime, { snapshot }: InstanceRecord): StepResult {
+/** Compute the first step of the restarted saga. Its `stepCalls` is empty, which discards the failed run's calls. */
+function firstStep({ compiled, saga }: MachineRuntime, { snapshot }: InstanceRecord): StepResult {
   const { input = null } = (snapshot as { readonly context: JsonObject }).context;
-  const [type] = Object.keys(compiled.chart.states?.idle?.on ?? {});
+  const type = saga?.startEvent;
   const step =
     type === undefined
       ? startInstance(compiled, input)

@@ -173,9 +173,10 @@ describe("restarting a failed saga", () => {
     const { carrier, bench, restart } = await failed(({ carrier }) => {
       carrier.faults = ["lost", "refused"];
     });
-    expect(await bench.reported()).toEqual([]);
+    expect(await bench.reported()).toEqual([expect.stringMatching(/^unknown_outcome: step 'ship'/)]);
     expect((await restart()).refusals).toEqual([
       expect.stringMatching(/^step 'ship' may have taken effect and was not compensated/),
+      expect.stringContaining("resolve its dead letter first"),
     ]);
     expect(carrier.held.size).toBe(1);
   });
@@ -190,11 +191,12 @@ describe("restarting a failed saga", () => {
     await bench.advance(2_000);
     expect(((await bench.act(RESTART)) as InstanceReport).refusals).toEqual([
       expect.stringMatching(/^step 'ship' may have/),
+      expect.stringContaining("resolve its dead letter first"),
     ]);
   });
 
   it("repeats a completed step that has no compensation only if the step is listed in `repeat`", async () => {
-    const { bank, carrier, restart } = await failed(carrierDown, shop({ compensate: undefined }));
+    const { bank, carrier, inputs, restart } = await failed(carrierDown, shop({ compensate: undefined }));
     carrier.isDown = false;
     expect((await restart()).refusals).toEqual([
       expect.stringMatching(/^step 'charge' took effect and has no compensation/),
@@ -206,7 +208,7 @@ describe("restarting a failed saga", () => {
     expect((await restart({ repeat: ["charge"] })).warnings).toContain(
       "step 'charge' took effect and has no compensation, and runs again",
     );
-    expect(bank.held.size).toBe(2);
+    expect([inputs.length, bank.held.size]).toEqual([2, 1]);
   });
 
   it("is refused if a cancellation was requested after the saga failed", async () => {
@@ -242,7 +244,7 @@ describe("restarting a failed saga", () => {
     expect(await run(["lost"])).toEqual(["refused", 1]);
   });
 
-  it("resends an unanswered request with a new id, but only if its step is listed in `repeat`", async () => {
+  it("resends an unanswered request with the same id, but only if its step is listed in `repeat`", async () => {
     const bench = sagaBench(() =>
       sagaBuilder("order")
         .request("open", {
@@ -255,13 +257,14 @@ describe("restarting a failed saga", () => {
     );
     await bench.client.start("order", "o-1");
     await bench.advance(MINUTE_MS);
+    await bench.resolve();
     expect(await bench.act(RESTART)).toMatchObject({ outcome: "refused" });
     await bench.act({ ...RESTART, repeat: ["open"] });
     const ids = bench.database.events
       .rows()
       .filter(({ type }) => type === "account.open")
       .map(({ envelope }) => JSON.parse(envelope).requestid);
-    expect(new Set(ids).size).toBe(2);
+    expect(ids).toEqual([ids[0], ids[0]]);
   });
 
   it.each([

@@ -1,3 +1,4 @@
+import { publicationsOfStep } from "../../dispatcher/planning/saga-events.ts";
 import { ItemsFailedError } from "../../dispatcher/errors.ts";
 import { itemGroupOf } from "../../dispatcher/planning/item-groups.ts";
 import { isCallFailure } from "../../dispatcher/planning/recorded-cause.ts";
@@ -209,8 +210,11 @@ function compare(
   const isMirror = (at: number): boolean =>
     step.publications[at]?.source === "state" &&
     JSON.stringify(contextOf(recorded.snapshot)) !== JSON.stringify(step.context);
+  // The data that the planner adds does not come from the chart, and earlier releases did not record it.
+  const planned = publicationsOfStep(comparison.runtime, step);
+  const isAdded = (at: number): boolean => planned[at] !== step.publications[at];
   const eventsOf = (events: NonNullable<typeof published>) =>
-    events.map(({ type, data = null }, at) => (isMirror(at) ? { type } : { type, data }));
+    events.map(({ type, data = null }, at) => (isMirror(at) || isAdded(at) ? { type } : { type, data }));
   const afters = comparison.recorded.get(recorded.chartId)?.afters ?? [];
   const was = outlineOf(recorded, afters, recorded.calls, published && eventsOf(published));
   const now = outlineOf(
