@@ -60,7 +60,12 @@ describe("cancelling a saga", () => {
       ["label"],
       "reserve, pack, unpack, refund p1, release",
     ],
-    ["a last step that then fails", 3_500, ["ship"], "reserve, pack, label, void, unpack, refund p1, release"],
+    [
+      "a last step that then fails",
+      3_500,
+      ["ship"],
+      "reserve, pack, label, void, unpack, refund p1, release",
+    ],
   ])(
     "during %s waits for the calls in flight, compensates in reverse order and ends as cancelled",
     async (_, atMs, failing, log) => {

@@ -10,7 +10,7 @@ import { defineProject } from "../projects/define-project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { letterKey } from "../stores/memory/commit/write-letters.ts";
-import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { publishedBy, sagaBench } from "../testing/fixtures/saga-bench.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
 const TIMEOUT_MS = 60_000;
@@ -242,6 +242,26 @@ describe("a request that times out", () => {
     expect(await bench.reported()).toEqual([]);
   });
 
+  it("publishes .compensated once, when the compensation of its latest dead letter is confirmed", async () => {
+    const { bench, reply } = await start();
+    await bench.advance(TIMEOUT_MS);
+    await bench.replay();
+    await reply("charged", CH_1, 0);
+    await reply("refunded");
+    await bench.replay();
+    expect(publishedBy(bench, "order.charge.compensated")).toEqual([]);
+    await reply("refunded");
+    await reply("refunded");
+    expect(publishedBy(bench, "order.charge.compensated")).toHaveLength(1);
+  });
+
+  it("ignores a late success if the step is read-only", async () => {
+    const { bench, reply } = await start(saga({ compensate: null, readOnly: true }).machine());
+    await bench.advance(TIMEOUT_MS);
+    await reply("charged", CH_1);
+    expect(await bench.reported()).toEqual([]);
+  });
+
   it("passes the data of a late success reply to its compensation", async () => {
     const { bench, commands, reply, state } = await start();
     await bench.advance(TIMEOUT_MS);
@@ -298,7 +318,9 @@ describe("a request that times out", () => {
     const { bench, reply } = await start(saga({ compensate: null }).machine());
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
-    expect(await bench.reported()).toEqual([expect.stringMatching(/^unknown_outcome: .* succeeded .* has no compensation/)]);
+    expect(await bench.reported()).toEqual([
+      expect.stringMatching(/^unknown_outcome: .* succeeded .* has no compensation/),
+    ]);
   });
 });
 

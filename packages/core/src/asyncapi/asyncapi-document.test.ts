@@ -40,7 +40,9 @@ function withoutDescription(document: JsonObject): JsonObject {
 function withFailureData(document: JsonObject): JsonObject {
   const willRetry = { type: "boolean", description: expect.any(String) };
   return JSON.parse(JSON.stringify(document), (_key, value) =>
-    /^fulfil\.\w+\.failed$/.test(value?.type?.const) ? { ...value, data: { ...value.data, properties: { willRetry } } } : value,
+    /^fulfil\.\w+\.failed$/.test(value?.type?.const)
+      ? { ...value, data: { ...value.data, properties: { willRetry } } }
+      : value,
   );
 }
 
@@ -64,7 +66,9 @@ describe("asyncapiDocument", () => {
     (golden) => {
       const document = asyncapiDocument(parseChart(golden.chart));
 
-      expect(withoutDescription(document)).toEqual(withoutDescription(withFailureData(golden.asyncapi_default)));
+      expect(withoutDescription(document)).toEqual(
+        withoutDescription(withFailureData(golden.asyncapi_default)),
+      );
     },
   );
 

@@ -29,7 +29,7 @@ import { whenAvailable } from "./when-available.ts";
 export interface ItemCallDependencies {
   readonly env: PlanEnvironment;
   readonly store: Partial<ItemStore>;
-  readonly lanes: Pick<LaneStore, "commit">;
+  readonly lanes: Pick<LaneStore, "commit" | "findLedger">;
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
   readonly onRescheduled: (delayMs: number) => void;
 }
@@ -88,10 +88,11 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const made = itemsOfKey(records, group.idempotencyKey);
     const { undoes } = declared;
     const ofStep = undoes ? await store().listItems(group, undoes.step) : [];
-    const conclude = (count: number): EffectOutcome => {
+    const conclude = async (count: number): Promise<EffectOutcome> => {
       const outcome = outcomeOfGroup(group, declared, count, made);
-      if (outcome.kind !== "answered" || undoes?.isOnFailure !== false) return outcome;
-      return { ...outcome, output: outputOfUndo(group, ofStep) };
+      if (outcome.kind !== "answered" || undoes === undefined) return outcome;
+      const ledger = await deps.lanes.findLedger?.(group);
+      return { ...outcome, output: outputOfUndo(group, undoes, ofStep, ledger) };
     };
     if (total !== undefined) {
       contexts.delete(group.id);

@@ -1,4 +1,5 @@
 import type { ItemGroup } from "../charts/logic.ts";
+import { remainingOf } from "../dispatcher/batches/undone-step.ts";
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { ItemsFailedError } from "../dispatcher/errors.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
@@ -13,6 +14,7 @@ import {
   itemRef,
 } from "../ports/item-groups.ts";
 import { lateOutputOf } from "../ports/late-output.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import {
   type EffectCall,
@@ -85,14 +87,24 @@ function itemsOfStep(call: EffectCall, records: readonly ItemRecord[]): readonly
 }
 
 /**
- * The output of a compensation that has undone all its items: null, or the number of failed items that may have taken
- * effect. Those were dead-lettered instead, so the saga must not report the step as compensated.
+ * The output of a compensation whose items have all ended well: null, or the number of the step's items that may remain,
+ * because their outcome is unknown or an operator skipped their compensation. The saga then does not report the step as
+ * compensated.
  *
  * @param records - the calls of the step's items
+ * @param ledger - undefined if the store has no `findLedger`
  */
-export function outputOfUndo({ call }: EffectRecord, records: readonly ItemRecord[]): JsonValue {
+export function outputOfUndo(
+  { call }: EffectRecord,
+  { step, isOnFailure }: NonNullable<ItemGroup["undoes"]>,
+  records: readonly ItemRecord[],
+  ledger: readonly LedgerEntry[] | undefined,
+): JsonValue {
+  const remaining = ledger && new Set(remainingOf(ledger, step).map(({ key }) => key));
   const left = itemsOfStep(call, records).filter(
-    (item) => item.status === "failed" && unconfirmedBecause(item) !== undefined,
+    (item) =>
+      remaining?.has(item.idempotencyKey) ??
+      (!isOnFailure && item.status === "failed" && unconfirmedBecause(item) !== undefined),
   );
   return left.length === 0 ? null : { unconfirmedItems: left.length };
 }

@@ -1,12 +1,14 @@
 import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import type { Assign, Assigner } from "../charts/witness.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
+import { findUndoneStep } from "../dispatcher/batches/undone-step.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { eventsOf } from "../dispatcher/planning/build-step-commit.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { reportUnknownOutcome } from "../dispatcher/planning/report-unknown-outcome.ts";
 import { type RequestId, undoAttributes } from "../dispatcher/planning/request-id.ts";
 import type { RequestLetterKey } from "../dispatcher/planning/request-letter.ts";
+import { compensatedByReplay } from "../dispatcher/planning/saga-events.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -66,11 +68,19 @@ export async function planRequestReplay(
     return { report: base, commit: refusedCommit(command, letter, base) };
 
   const { runtime, instance, request, data } = undoing;
+  // A compensation without a reply is complete once it is published.
+  const undo = { key: id.ofStep, workKey: letter.workKey };
+  const undone =
+    request.success === undefined ? await findUndoneStep(deps.lanes, key, undo) : undefined;
+  const compensated = compensatedByReplay(runtime, undone);
   const report: ReplayReport = {
     ...base,
     outcome: "requested",
     machineVersion: runtime.version,
-    publications: [{ type: request.command, data: env.capture.redact(data, key.machineId).value }],
+    publications: [
+      { type: request.command, data: env.capture.redact(data, key.machineId).value },
+      ...compensated.map(({ type }) => ({ type })),
+    ],
   };
   if (command.dryRun) return { report, commit: undefined };
   const attributes = undoAttributes(id.ofStep, id.undo);
@@ -86,7 +96,7 @@ export async function planRequestReplay(
       ? [{ kind: "letter-resolved" as const, letterId: letter.id, resolution: "compensated" }]
       : []),
   ];
-  const events = eventsOf(env, runtime, key.subject, undefined, [outgoing], cause);
+  const events = eventsOf(env, runtime, key.subject, undefined, [outgoing, ...compensated], cause);
   const audit = [auditEntry(command, letter, report.outcome, attributes)];
   const awaitsReply = letter.resolvedAt !== undefined && request.success !== undefined;
   const deadLetters = awaitsReply ? reopened(env, undoing, id, letter) : [];

@@ -6,6 +6,7 @@ import type { Subscription } from "../projects/subscriptions.ts";
 import type { PermitReport, QueuedCall } from "./call-limits.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
+import type { LedgerEntry } from "./ledger-entry.ts";
 import type {
   ChartRecord,
   CommandRecord,
@@ -118,6 +119,11 @@ export interface LaneStore {
    * is returned if several still match. Without `use`, the first envelope is returned.
    */
   findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
+
+  /** A saga's ledger; undefined for any other instance. Without this method, a replay publishes no `.compensated`. */
+  findLedger?(key: InstanceKey): Promise<readonly LedgerEntry[] | undefined>;
+  /** A dead letter that the ledger names. */
+  findLetter?(letterId: string): Promise<LetterRecord | undefined>;
 }
 
 /**

@@ -81,6 +81,8 @@ export function watchStore(
       dueTimers: (shards, limit, after) => track("timers", lanes.dueTimers(shards, limit, after)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),
       findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
+      findLedger: async (key) => lanes.findLedger?.(key),
+      findLetter: async (letterId) => lanes.findLetter?.(letterId),
     },
     isUnavailable: () => failing.size > 0,
     oldestOperation: () =>

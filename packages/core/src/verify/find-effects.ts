@@ -16,7 +16,10 @@ export function findEffectDefects(model: Model, nodes: readonly Node[]): readonl
   const silent = new Set(left.filter((one) => one.severity === "silent").map(({ name }) => name));
   // All findings of an irreversible step have one message and one fix, so the silent one stands for them.
   const isRepetition = ({ name, severity }: Defect): boolean =>
-    model.saga !== undefined && !model.declared.compensable.has(name) && severity !== "silent" && silent.has(name);
+    model.saga !== undefined &&
+    !model.declared.compensable.has(name) &&
+    severity !== "silent" &&
+    silent.has(name);
   return [
     ...left.filter((defect) => !isRepetition(defect)),
     ...nodes.flatMap((node) => appliedTwice(model, node)),

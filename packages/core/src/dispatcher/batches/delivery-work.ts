@@ -31,6 +31,8 @@ export interface DeliveryWork {
   readonly receipt: { readonly fingerprint: string } | undefined;
   /** The key used both to look up `receipt` and to write the new receipt. */
   readonly dedup: Dedup;
+  /** See `PreparedWork.undoneStep`. */
+  readonly undoneStep?: string;
   /** Attempts before dead-lettering. Defaults to the machine definition's limit. A replay sets it to 1. */
   readonly attemptsMax?: number;
   /** W3C `traceparent` of the handling span. If absent, resulting work inherits the envelope's `traceparent`. */

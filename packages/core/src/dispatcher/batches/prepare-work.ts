@@ -7,21 +7,29 @@ import { dedupOf } from "./dedup.ts";
 import { decodeForPlan } from "./delivery-work.ts";
 import type { BatchWork } from "./sort-work.ts";
 import { openHandling } from "./trace-work.ts";
+import { findUndoneStep, replayedUndoOf } from "./undone-step.ts";
 import { laneOf } from "./work.ts";
 
-/** Decode deliveries, and load the causing envelope of each failed service call. */
+/** Decode deliveries, and load the causing envelope of each failed service call, and what each replayed compensation undoes. */
 export async function prepareAll(
   {
     env,
     store,
-  }: { readonly env: PlanEnvironment; readonly store: Pick<LaneStore, "findEnvelope"> },
+  }: {
+    readonly env: PlanEnvironment;
+    readonly store: Pick<LaneStore, "findEnvelope" | "findLedger" | "findLetter">;
+  },
   works: readonly BatchWork[],
 ): Promise<readonly PreparedWork[]> {
   const decoded = works.map((work) => prepare(env, work));
   const prepared = env.markNewerRoutes?.(decoded) ?? decoded;
-  if (works.every((work) => failedCallOf(work) === undefined)) return prepared;
+  if (decoded.every((item) => (failedCallOf(item.work) ?? replayedUndoOf(item)) === undefined))
+    return prepared;
   return Promise.all(
     (await prepared).map(async (item) => {
+      const undo = replayedUndoOf(item);
+      if (undo !== undefined)
+        return { ...item, undoneStep: await findUndoneStep(store, laneOf(item.work), undo) };
       const call = failedCallOf(item.work);
       if (call === undefined) return item;
       return { causeEnvelope: await store.findEnvelope(call.causeEventId, call), ...item };

@@ -11,6 +11,8 @@ export interface PreparedWork {
   readonly span?: OpenSpan;
   /** For a failed service call: the envelope that caused it. */
   readonly causeEnvelope?: string;
+  /** For the result of a replayed compensation: the saga step that its success leaves without any effect. */
+  readonly undoneStep?: string;
   /** Whether only a worker with a newer revision of the project can handle this delivery. */
   readonly hasNewerRoute?: boolean;
 }

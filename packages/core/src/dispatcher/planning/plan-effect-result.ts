@@ -10,16 +10,22 @@ import { retryAfterMsOf } from "../../kernel/retry-after.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { outcomeOfError } from "../../kernel/unknown-outcome.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
-import { type AuditEntry, type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import {
+  type AuditEntry,
+  type EventWrite,
+  type Settlement,
+  settleOnly,
+} from "../../ports/step-commit.ts";
 import type { EffectOutcome } from "../batches/work.ts";
 import { UnstorableResultError } from "../errors.ts";
 import { handlesError, type MachineRuntime } from "../machine-runtime.ts";
-import { buildStepCommit } from "./build-step-commit.ts";
+import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
 import { pausesSaga, wasPaused } from "./pause-saga.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import type { CallFacts } from "./saga-calls.ts";
+import { compensatedByReplay } from "./saga-events.ts";
 import { unconfirmedBecause } from "./unknown-outcome-letter.ts";
 
 export interface EffectResultWork {
@@ -28,6 +34,8 @@ export interface EffectResultWork {
   readonly instance: InstanceRecord | undefined;
   /** The envelope that caused the call, for the dead letter if one is written. */
   readonly causeEnvelope?: string;
+  /** See `PreparedWork.undoneStep`. */
+  readonly undoneStep?: string;
   /**
    * Set if the step was planned but could not be written. Replanning would fail the same way, so the call is
    * dead-lettered.
@@ -162,6 +170,7 @@ function actionPlan(env: PlanEnvironment, work: EffectResultWork): Plan {
     return {
       outcome: "processed",
       commit: settleOnly(effect, doneSettlements(effect, outcome.output), {
+        events: eventsOfReplay(env, work),
         audit: concludedAudit(effect, "processed", true),
       }),
     };
@@ -172,6 +181,18 @@ function actionPlan(env: PlanEnvironment, work: EffectResultWork): Plan {
       : env.machines.version(effect.machineId, instance.chartId);
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
   return deadLetterCallPlan(env, work, lookup.runtime, instance, outcome.error);
+}
+
+function eventsOfReplay(
+  env: PlanEnvironment,
+  { effect, instance, undoneStep }: EffectResultWork,
+): readonly EventWrite[] {
+  if (instance === undefined || undoneStep === undefined) return [];
+  const lookup = env.machines.version(effect.machineId, instance.chartId);
+  if (lookup.kind === "missing") return [];
+  const outgoing = compensatedByReplay(lookup.runtime, undoneStep);
+  const cause = causeOf(effect, instance, effect.call.event.type);
+  return eventsOf(env, lookup.runtime, effect.subject, undefined, outgoing, cause);
 }
 
 export function deadLetterCallPlan(

@@ -11,6 +11,8 @@ import { findStep } from "../../sagas/saga-model.ts";
 import { laneOfDelivery } from "../batches/delivery-work.ts";
 import { type Handling, refusedPlan } from "../failures/failure-plans.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
+import { eventsOf } from "./build-step-commit.ts";
+import { causationDepthOf } from "./causation-depth.ts";
 import { failedCompensationOf, LATE_COMPENSATION } from "./failed-compensation.ts";
 import { positionOf } from "./instance-letter.ts";
 import type { Plan } from "./plan.ts";
@@ -18,6 +20,7 @@ import { type Evidence, reportUnknownOutcome } from "./report-unknown-outcome.ts
 import { parseRequestId, REQUEST_ID, type RequestId } from "./request-id.ts";
 import { type RequestLetterKey, resolveRequestLetter } from "./request-letter.ts";
 import { stepCallsOf } from "./saga-calls.ts";
+import { compensatedByReplay } from "./saga-events.ts";
 import { stateLetter } from "./state-letter.ts";
 
 type ResolvedHandling = Handling & {
@@ -144,9 +147,20 @@ function planAfterStep(reply: Reply): Plan {
  * letter; a failure adds an occurrence to it.
  */
 function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
-  const { handling, request, event } = reply;
-  if (event.type === request.success)
-    return settled(handling, "processed", [resolveRequestLetter(key, "compensated")]);
+  const { handling, instance, request, event } = reply;
+  if (event.type === request.success) {
+    const { env, runtime, envelope, work, settlements } = handling;
+    const { subject, correlationId } = instance;
+    const cause = {
+      causeEventId: envelope.id,
+      causeDepth: causationDepthOf(envelope),
+      correlationId,
+    };
+    const outgoing = compensatedByReplay(runtime, work.undoneStep);
+    const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
+    const done = [...settlements.done, resolveRequestLetter(key, "compensated")];
+    return { outcome: "processed", commit: settleOnly(instance, done, { events }) };
+  }
   const why = `${request.service} replied '${event.type}' to '${request.command}'`;
   return reported(reply, key, { kind: "undo-rejected", why }, []);
 }

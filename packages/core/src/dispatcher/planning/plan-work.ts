@@ -40,6 +40,7 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
         outcome: work.outcome,
         instance: loaded.instance(work.effect),
         causeEnvelope: prepared.causeEnvelope,
+        undoneStep: prepared.undoneStep,
       });
     case "relay-result":
       return planRelayResult(env, work.delivery, work.outcome);
@@ -96,6 +97,7 @@ function deliveryWork(
     delivery,
     instance: loaded.instance(lane),
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
+    undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,
   };
 }

@@ -37,6 +37,16 @@ export function willRetry(
   return Boolean(canRetry?.({ context, event: undefined }, undefined));
 }
 
+/** The `.compensated` event of the step that a replay has undone, if there is one. */
+export function compensatedByReplay(
+  { compiled }: MachineRuntime,
+  step: string | undefined,
+): readonly Publication[] {
+  return step === undefined
+    ? []
+    : [{ type: stepEventType(compiled.id, step, "compensated"), source: "transition" }];
+}
+
 /** The step without the `.compensated` event of the compensation whose call has this ref. */
 export function withoutCompensated(
   { saga, compiled }: MachineRuntime,

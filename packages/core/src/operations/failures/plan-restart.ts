@@ -1,4 +1,3 @@
-import { keysToReuse } from "./reused-keys.ts";
 import { transitionEventType } from "../../charts/graph.ts";
 import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../../dispatcher/planning/build-step-commit.ts";
@@ -26,6 +25,7 @@ import { type Finding, finding } from "../findings.ts";
 import type { RestartAction } from "../instance-action.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { type Parent, restartFindings } from "./restart-findings.ts";
+import { keysToReuse } from "./reused-keys.ts";
 import { failureIn } from "./step-failure.ts";
 
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */

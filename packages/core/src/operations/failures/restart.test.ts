@@ -173,7 +173,9 @@ describe("restarting a failed saga", () => {
     const { carrier, bench, restart } = await failed(({ carrier }) => {
       carrier.faults = ["lost", "refused"];
     });
-    expect(await bench.reported()).toEqual([expect.stringMatching(/^unknown_outcome: step 'ship'/)]);
+    expect(await bench.reported()).toEqual([
+      expect.stringMatching(/^unknown_outcome: step 'ship'/),
+    ]);
     expect((await restart()).refusals).toEqual([
       expect.stringMatching(/^step 'ship' may have taken effect and was not compensated/),
       expect.stringContaining("resolve its dead letter first"),
@@ -196,7 +198,10 @@ describe("restarting a failed saga", () => {
   });
 
   it("repeats a completed step that has no compensation only if the step is listed in `repeat`", async () => {
-    const { bank, carrier, inputs, restart } = await failed(carrierDown, shop({ compensate: undefined }));
+    const { bank, carrier, inputs, restart } = await failed(
+      carrierDown,
+      shop({ compensate: undefined }),
+    );
     carrier.isDown = false;
     expect((await restart()).refusals).toEqual([
       expect.stringMatching(/^step 'charge' took effect and has no compensation/),

@@ -8,12 +8,18 @@ import { ledgerOf } from "../ledger/ledger-of.ts";
  * that was undone or refused is replaced, because a service would answer it with the refunded charge or the same
  * refusal. So is that of a `readOnly` step, which would get a stale answer.
  */
-export function keysToReuse(saga: SagaModel, instance: InstanceRecord, records: SagaRecords): ReusedKeys {
+export function keysToReuse(
+  saga: SagaModel,
+  instance: InstanceRecord,
+  records: SagaRecords,
+): ReusedKeys {
   const inEffect = ledgerOf(saga, instance, records).filter(
     ({ state, isReadOnly }) => state !== "refused" && state !== "undone" && !isReadOnly,
   );
   const byStep = saga.steps.flatMap(({ name, kind }) => {
-    const own = inEffect.filter(({ step, item }) => step === name && (item !== undefined) === (kind === "forEach"));
+    const own = inEffect.filter(
+      ({ step, item }) => step === name && (item !== undefined) === (kind === "forEach"),
+    );
     // A step with a key per attempt can repeat only one: the latest that is more than an assumption, if there is one.
     const likeliest = own.findLast(({ state }) => state !== "assumed") ?? own.at(-1);
     const keys = (kind === "forEach" ? own : [likeliest]).flatMap((entry) => entry?.key ?? []);

@@ -1,7 +1,7 @@
-import { publicationsOfStep } from "../../dispatcher/planning/saga-events.ts";
 import { ItemsFailedError } from "../../dispatcher/errors.ts";
 import { itemGroupOf } from "../../dispatcher/planning/item-groups.ts";
 import { isCallFailure } from "../../dispatcher/planning/recorded-cause.ts";
+import { publicationsOfStep } from "../../dispatcher/planning/saga-events.ts";
 import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
 import { serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
@@ -214,7 +214,9 @@ function compare(
   const planned = publicationsOfStep(comparison.runtime, step);
   const isAdded = (at: number): boolean => planned[at] !== step.publications[at];
   const eventsOf = (events: NonNullable<typeof published>) =>
-    events.map(({ type, data = null }, at) => (isMirror(at) || isAdded(at) ? { type } : { type, data }));
+    events.map(({ type, data = null }, at) =>
+      isMirror(at) || isAdded(at) ? { type } : { type, data },
+    );
   const afters = comparison.recorded.get(recorded.chartId)?.afters ?? [];
   const was = outlineOf(recorded, afters, recorded.calls, published && eventsOf(published));
   const now = outlineOf(

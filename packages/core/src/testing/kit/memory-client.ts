@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseChart } from "../../charts/parse-chart.ts";
 import type { Client } from "../../client/client.ts";
 import {
   type ClientStore,
@@ -13,14 +12,12 @@ import { createStoreClient } from "../../client/store-client.ts";
 import { START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
-import { ledgerOf } from "../../operations/ledger/ledger-of.ts";
 import { WITHDRAWN_QUEUE } from "../../ports/call-limits.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/direct-topic.ts";
-import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
+import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
-import { findSagaRecords } from "../../stores/memory/operations/find-work.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import type { LetterRow } from "../../stores/memory/rows.ts";
 
@@ -105,14 +102,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
     read: (keys) => Promise.all(keys.map(readOne)),
-    async readLedger(key) {
-      // Both reads happen before the first `await`, so no commit comes between them.
-      const records = findSagaRecords(db, key);
-      const instance = await instanceOf(key);
-      const stored = db.charts.rows().find(({ id }) => id === instance?.chartId);
-      const saga = stored && sagaModelOf(parseChart(stored.chart));
-      return instance && saga && { instance, ledger: ledgerOf(saga, instance, records) };
-    },
+    readLedger: async (key) => readLedger(db, key),
     async findPending(key) {
       const instance = await instanceOf(key);
       return {

@@ -3,11 +3,13 @@ import type { DeliveryRecord, TimerRecord } from "../../../ports/records.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
+import { toLetterRecord } from "../operations/to-letter-record.ts";
 import type { TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { findEnvelope } from "./find-envelope.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
+import { readLedger } from "./read-ledger.ts";
 import { readTimerOrder } from "./timer-order.ts";
 import { toTimerRecord } from "./to-timer-record.ts";
 
@@ -32,6 +34,11 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
       db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after)),
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
+    findLedger: async (key) => readLedger(db, key)?.ledger,
+    findLetter: async (letterId) => {
+      const row = db.letters.rows().find(({ id }) => id === letterId);
+      return row && toLetterRecord(row);
+    },
   };
 }
 

@@ -1,6 +1,8 @@
 import type { LaneStore } from "../../../ports/engine-store.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
 import type { Committer } from "../commit/plan-statements.ts";
+import { findLetters } from "../dead-letters/find-letter.ts";
+import { readLedger } from "../instances/read-ledger.ts";
 import { findEnvelope } from "../outbox/find-envelope.ts";
 import type { SqlPool, SqlSession } from "../sql.ts";
 import { countTimerTry, dueTimers } from "../timers/due-timers.ts";
@@ -36,5 +38,7 @@ export function postgresLaneStore(
     dueTimers: (shards, limit, after) => dueTimers(relaxed, committer, shards, limit, after),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
+    findLedger: async (key) => (await readLedger(sql, key))?.ledger,
+    findLetter: async (letterId) => (await findLetters(sql, committer.project, [letterId]))[0],
   };
 }

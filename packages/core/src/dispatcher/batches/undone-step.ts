@@ -1,0 +1,54 @@
+import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { parseRequestId, REQUEST_ID } from "../planning/request-id.ts";
+import { requestWorkKey } from "../planning/request-letter.ts";
+import type { PreparedWork } from "./prepared-work.ts";
+
+/** A compensation that was run by replaying the dead letter of an unknown outcome. */
+interface ReplayedUndo {
+  /** The idempotency key or request id that it undoes. */
+  readonly key: string | undefined;
+  /** Of the dead letter, when it was replayed. */
+  readonly workKey: string;
+  readonly occurrences?: number;
+}
+
+/** The replayed compensation that this work is the result of, or a reply to. */
+export function replayedUndoOf({ work, decoded }: PreparedWork): ReplayedUndo | undefined {
+  if (work.kind === "effect-result") {
+    const { replays, stepIdempotencyKey: key } = work.effect.call;
+    return replays && work.outcome.kind === "answered" ? { ...replays, key } : undefined;
+  }
+  if (work.kind !== "delivery" || decoded?.kind !== "decoded") return undefined;
+  const id = parseRequestId(decoded.envelope.extensions[REQUEST_ID]);
+  if (id?.undo === undefined || id.undo === "undo" || id.machineId !== work.delivery.sink)
+    return undefined;
+  return { key: id.ofStep, workKey: requestWorkKey({ ...id, undo: id.undo }) };
+}
+
+/** The step that is compensated once `undo` succeeds; undefined if it already is, or if some of its effect remains. */
+export async function findUndoneStep(
+  store: Pick<LaneStore, "findLedger" | "findLetter">,
+  instance: InstanceKey,
+  undo: ReplayedUndo,
+): Promise<string | undefined> {
+  const ledger = (await store.findLedger?.(instance)) ?? [];
+  const own = ledger.find(({ key }) => key === undo.key);
+  if (own?.deadLetterId === undefined || own.state === "undone") return undefined;
+  if (remainingOf(ledger, own.step).some((entry) => entry !== own)) return undefined;
+  // A success that was reported since the replay began may have landed after the compensation.
+  const letter = await store.findLetter?.(own.deadLetterId);
+  const isUnchanged =
+    letter?.workKey === undo.workKey &&
+    letter.occurrences === (undo.occurrences ?? letter.occurrences);
+  return isUnchanged ? own.step : undefined;
+}
+
+/** The entries that keep a step from being called compensated. An operator's declaration is no compensation. */
+export function remainingOf(ledger: readonly LedgerEntry[], step: string): readonly LedgerEntry[] {
+  return ledger.filter(
+    (entry) =>
+      entry.step === step &&
+      (entry.isPending || ["applied", "unknown", "declared"].includes(entry.state)),
+  );
+}
