@@ -151,13 +151,17 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     }
   };
 
+  /** An aborted call that ignores its signal stays in `running` until its timeout, too long for a suspect to wait. */
+  const awaited = () =>
+    [...running.values()].filter(({ controller }) => controller.reason === undefined);
+
   const suspects = createSuspectCalls({
     store: deps.store,
     timers: deps.timers ?? systemTimers,
     logger: deps.logger,
     timeoutMsOf: (effect) => policyOf(deps.env, effect).timeoutMs,
-    runningCallsEnded: () => Promise.all([...running.values()].map(({ ended }) => ended)),
-    isQuiet: () => running.size === 0,
+    runningCallsEnded: () => Promise.all(awaited().map(({ ended }) => ended)),
+    isQuiet: () => awaited().length === 0,
     launch,
     onChange: () => {
       pump();

@@ -105,6 +105,17 @@ describe("a service call that was running when workers crashed", () => {
     await runner.stop(0);
   });
 
+  it("does not wait for an aborted call that ignores its signal", async () => {
+    const { advance, log, runner, effect } = setUp();
+    runner.start([effect("abandoned")]);
+    await advance(0);
+    runner.abort(["abandoned"]);
+    runner.start([effect("suspect", { deaths: 2 })]);
+    await advance(0);
+    expect(log).toEqual(["call abandoned", "suspect is alone", "call suspect"]);
+    await runner.stop(0);
+  });
+
   it.each([
     { deaths: 2, seconds: 5 },
     { deaths: 3, seconds: 10 },
