@@ -14,7 +14,6 @@ export default defineProject({
       services: { charge: { rate: { limit: 20, perMs: 1_000 } } },
       verify: {
         accept: {
-          "effect_left:load": "it only reads",
           "effect_left:charge":
             "the charges are due even if the run fails, and the next run repeats none",
         },

@@ -12,14 +12,11 @@ describe("the shop project", () => {
     expect([...MACHINES.keys()]).toEqual(["fulfil", "order", "payment", "warehouse"]);
   });
 
-  it("passes 'sagascope verify' with only two expected warnings", () => {
+  it("passes 'sagascope verify' with only one expected warning", () => {
     const findings = assertVerified(project).flatMap((machine) => machine.findings);
     const warnings = findings.filter(({ severity }) => severity === "warning");
 
-    expect(warnings.map(({ id }) => id)).toEqual([
-      "effect_left:ship",
-      "lost_event:shop.order.cancel",
-    ]);
+    expect(warnings.map(({ id }) => id)).toEqual(["lost_event:shop.order.cancel"]);
   });
 
   it("routes only events that the target machine handles", () => {

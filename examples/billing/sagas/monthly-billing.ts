@@ -3,8 +3,11 @@ import { sagaBuilder } from "sagascope";
 import { callBank, retry } from "../lib/bank.ts";
 import { db, subscriptions } from "../lib/db.ts";
 
-export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBilling")
+export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBilling", {
+  unrecognizedErrors: "unknown",
+})
   .step("load", {
+    readOnly: true,
     async invoke({ context }) {
       const month = context.input.scheduledFor.slice(0, 7);
       const { id, email, cents, isActive, createdAt } = subscriptions;

@@ -1,4 +1,4 @@
-import { RetryPolicy, sagaBuilder } from "sagascope";
+import { NonRetryableError, RetryPolicy, sagaBuilder } from "sagascope";
 
 /** The data of the event that starts a booking. */
 export type Booking = { room: string; amount: number; currency: string };
@@ -21,6 +21,8 @@ export const booking = sagaBuilder<Booking>("booking", {
   startEvent: "booking.requested",
   // After a TypeError or a similar bug, pause with a dead letter until the code is fixed, instead of compensating.
   pauseOn: "programming-error",
+  // A step that fails with an unfamiliar error may have taken effect, and gets a dead letter. Throw NonRetryableError for refusals.
+  unrecognizedErrors: "unknown",
 })
   .step("reserve", {
     invoke: async ({ context, idempotencyKey }) => ({
@@ -33,7 +35,7 @@ export const booking = sagaBuilder<Booking>("booking", {
   .step("charge", {
     async invoke({ context }) {
       const { amount, currency } = context.input;
-      if (amount > 1000) throw new Error("card declined");
+      if (amount > 1000) throw new NonRetryableError("card declined");
       return { charged: `${amount} ${currency}` };
     },
     // Refunds by the charge's idempotency key, not by its result, so it also works if the charge's response was lost.

@@ -53,7 +53,7 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
       return [{ ...base, severity, message, fix: leftFix(model, entry, severity === "silent") }];
     }
     if (saga !== undefined && isReported) return [];
-    // The last step of a saga often has no compensation, by design. So this counts as silent only if the effect is
+    // A step often has no compensation, by design. So this counts as silent only if the effect is
     // confirmed and the instance was not cancelled; otherwise it is a warning.
     const unreported = isConfirmed && !isCancelled ? "silent" : "warning";
     const severity = isReported || entry.isReported ? "dead_letter" : unreported;

@@ -45,9 +45,9 @@ function Form(props: { readonly group: FailureGroup; readonly ended: Ended | und
           {endedRangeSuffix(ended)}: {group.title}
         </p>
         <p className="text-ink-2">
-          Each runs again from its first step, with its original input and new idempotency keys, so
-          fix the cause first. The dry run refuses a saga that is not fully compensated, that was
-          cancelled, or whose parent machine has moved on.
+          Each runs again from its first step, with its original input, so fix the cause first. The
+          dry run refuses a saga that is not fully compensated, that was cancelled, or whose parent
+          machine has moved on.
         </p>
         <RepeatSteps
           machineId={group.machineId}

@@ -95,7 +95,8 @@ export const REPEAT_HELP =
   "steps without a compensation that are safe to run twice, comma-separated";
 
 export const instancesRestart = defineCommand({
-  summary: "Run a failed saga again from its first step, with new idempotency keys.",
+  summary:
+    "Run a failed saga again from its first step. Undone and refused steps get new idempotency keys.",
   usage: `KEY [--repeat STEP,…] ${CONSENT}`,
   arguments: ["KEY"],
   options: { ...OPTIONS, repeat: commaList(REPEAT_HELP) },

@@ -65,7 +65,7 @@ export const ACTIONS = {
     glyph: "replay",
     verb: "Restart the saga",
     description:
-      "Runs a failed saga again from its first step, with its original input and new idempotency keys.",
+      "Runs a failed saga again from its first step, with its original input. Undone and refused steps get new idempotency keys.",
   },
   rewind: {
     label: "Rewind",

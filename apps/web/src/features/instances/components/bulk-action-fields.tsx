@@ -18,7 +18,8 @@ const KINDS = [
 
 const EFFECTS = {
   resume: "Retries the failed step of each active or failed instance.",
-  restart: "Runs each failed saga again from its first step, with new idempotency keys.",
+  restart:
+    "Runs each failed saga again from its first step. Undone and refused steps get new idempotency keys.",
   send: "Sends one event to each active instance.",
   migrate: "Moves each active instance to another version of the chart.",
   compensate:

@@ -60,8 +60,8 @@ describe("a machine's verification findings", () => {
     const second = await deploy(3);
     try {
       expect(await findingIds(limitedTo("order"))).toEqual([
-        "effect_left:ship",
         "effect_left:charge",
+        "effect_left:ship",
       ]);
     } finally {
       await second.stop();
