@@ -60,16 +60,25 @@ describe("a database written by an older Sagascope version (format 1)", () => {
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(3);
   });
 
-  it("gets no new AsyncAPI revision, because the regenerated documents match the stored ones", async () => {
+  it("gets new AsyncAPI revisions only for the field that its saga's failure events have gained", async () => {
     const stored = await rows("SELECT name, document FROM sagascope.asyncapi_document ORDER BY id");
-    expect(stored.map(({ name }) => name)).toEqual(["loan", "ledger", "reminder", "loans"]);
+    expect(stored.map(({ name }) => name)).toEqual([
+      "loan",
+      "ledger",
+      "reminder",
+      "loans",
+      "loan",
+      "loans",
+    ]);
     const generated = [
       ...project.machines.map((machine) => machineDocumentOf(project, machine)),
       systemDocumentOf(project),
     ];
     expect(JSON.stringify(generated)).toContain("Producers: none in this project.");
     for (const [at, document] of generated.entries()) {
-      expect(compareDocuments(stored[at].document, document)).toEqual([]);
+      for (const change of compareDocuments(stored[at].document, document)) {
+        expect(change).toMatchObject({ class: "compatible", path: "data.willRetry" });
+      }
     }
   });
 

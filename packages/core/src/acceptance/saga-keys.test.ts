@@ -44,7 +44,7 @@ function rewriteSnapshot({ database }: SagaBench, fields: object): void {
 describe("the keys of a saga", () => {
   it("do not depend on how often an earlier step was retried", async () => {
     const keysAfter = async (...answers: "garbled"[]) => {
-      const saga = sagaBuilder("order", { startEvent: "PLACED" })
+      const saga = sagaBuilder("order", { startEvent: "PLACED", unrecognizedErrors: "unknown" })
         .step("reserve", { ...fakeService(...answers).step, retry })
         .step("charge", { ...fakeService("garbled").step, retry, keyPerAttempt: true })
         .forEach("pay", { ...fakeService().step, items: () => [1, 2] })
@@ -54,11 +54,12 @@ describe("the keys of a saga", () => {
       const bench = sagaBench(() => saga);
       await bench.client.send("order", "o-1", { type: "PLACED" }, { id: "e-1" });
       await bench.advance(60_000);
+      await bench.replay();
       const keys = bench.database.effects.rows().map(({ idempotencyKey }) => idempotencyKey);
       return new Set([...keys, ...publishedBy(bench, "open").map(({ requestid }) => requestid)]);
     };
     const keys = await keysAfter();
-    expect(keys.size).toBe(13);
+    expect(keys.size).toBe(14);
     expect(await keysAfter("garbled", "garbled")).toEqual(keys);
   });
 

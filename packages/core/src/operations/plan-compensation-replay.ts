@@ -1,8 +1,9 @@
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
-import { idempotencyKeyOf } from "../dispatcher/planning/idempotency-key.ts";
+import { idempotencyKeyOf, numberOfKey } from "../dispatcher/planning/idempotency-key.ts";
 import { isItem, stepOfItem } from "../dispatcher/planning/item-groups.ts";
 import { withQueue } from "../dispatcher/planning/queue-call.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { groupKeyOf } from "../ports/item-groups.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
 import { type EffectWrite, settleOnly } from "../ports/step-commit.ts";
 import type { ModelCompensation } from "../sagas/saga-model.ts";
@@ -140,6 +141,10 @@ function compensationCall(
   // A compensation that ran before the call took effect was a no-op, so compensating a late success needs a different
   // idempotency key.
   const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
+  const ofStep =
+    forEach === undefined
+      ? call.idempotencyKey
+      : (forEach.groupKey ?? groupKeyOf(call.idempotencyKey));
   return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,
     ref: `${ref}#${command.id}`,
@@ -153,7 +158,7 @@ function compensationCall(
       stepIdempotencyKey: call.idempotencyKey,
       replays: { workKey: letter.workKey, occurrences: letter.occurrences },
     },
-    idempotencyKey: idempotencyKeyOf(machineId, subject, purpose, revision),
+    idempotencyKey: idempotencyKeyOf(machineId, subject, purpose, numberOfKey(ofStep) ?? revision),
     causeEventId,
     causeDepth,
     commandId: command.id,
