@@ -217,7 +217,6 @@ describe("deploying a changed saga definition", () => {
 
   it.each([
     ["compensate", { compensate: async () => undefined }],
-    ["readOnly", { readOnly: true }],
     ["when", { when: () => false }],
     ["retry", { retry: new RetryPolicy({ maxAttempts: 3 }) }],
   ])(

@@ -43,13 +43,16 @@ export async function reportLateSuccess(
   const { runtime } = lookup;
   const step = runtime.saga?.calls.get(groupRefOf(effect.ref));
   if (step === undefined || step.isReadOnly) return;
+  const stored = await store.findGroupProgress?.(effect.id);
+  // This attempt gave the call's result. It only looks late, because the response to that commit was lost.
+  if (stored?.status === "done" && stored.token === effect.token && !stored.isSupplied) return;
   const instance = (await lanes.load([effect], [])).instance(effect);
   if (instance === undefined) return;
   const { status, snapshot } = instance;
   if (status === "cancelled" && (snapshot as JsonObject).status === "active") return;
   const outcome =
     step.kind === "forEach"
-      ? await outcomeOfItem(store, step, effect)
+      ? await outcomeOfItem(store, step, effect, stored?.status)
       : outcomeOfStep(runtime, step, instance, effect);
   if (outcome === undefined) return;
   const { subject, revision } = effect;
@@ -77,9 +80,9 @@ async function outcomeOfItem(
   store: LateSuccessDependencies["store"],
   { compensation }: CallStep,
   call: EffectRecord,
+  status: string | undefined,
 ): Promise<UnknownOutcome | undefined> {
   if (!isItem(call)) return undefined;
-  const { status } = (await store.findGroupProgress?.(call.id)) ?? {};
   if (status === "failed" || status === "cancelled") return { call, evidence: { kind: "late" } };
   if (status !== "done" || compensation === undefined) return undefined;
   const undoing = await store.listItems?.(call, compensation.ref);

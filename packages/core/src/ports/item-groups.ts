@@ -91,12 +91,18 @@ export interface ItemRecord extends Partial<Pick<ItemOfGroup, "groupId" | "group
   readonly late: JsonObject | undefined;
 }
 
+interface CallStatus {
+  readonly status: string;
+  /** The lease token of the call's last attempt. */
+  readonly token?: string;
+  /** Whether the call is an item whose result an operator supplied. */
+  readonly isSupplied?: boolean;
+}
+
 /** Reads of groups and their items. */
 export interface ItemStore {
   /** The status of any call, and its progress if it is a group. */
-  findGroupProgress(
-    effectId: string,
-  ): Promise<(GroupProgress & { readonly status: string }) | undefined>;
+  findGroupProgress(effectId: string): Promise<(GroupProgress & CallStatus) | undefined>;
   /** The context that a group passes to its items. */
   findGroupContext(groupId: string): Promise<JsonObject | undefined>;
   /** The items of all groups of an instance with this ref, oldest first. */

@@ -42,5 +42,6 @@ describe("the one-shot runner", () => {
       "release",
     ]);
     expect(commits).toBe(6);
+    expect(await engine.openLetters()).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
   return {
     async findGroupProgress(effectId) {
       const row = db.effects.get(effectId);
-      return row && { ...row.items, status: row.status };
+      return row && { ...row.items, status: row.status, token: String(row.token) };
     },
 
     async findGroupContext(groupId) {

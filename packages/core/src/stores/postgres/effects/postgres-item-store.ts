@@ -4,7 +4,7 @@ import type { GroupProgress, ItemStore } from "../../../ports/item-groups.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
 
-const FIND_PROGRESS = "SELECT status, items FROM sagascope.effect WHERE id = $1";
+const FIND_PROGRESS = "SELECT status, token::text, items FROM sagascope.effect WHERE id = $1";
 
 const FIND_CALL = "SELECT call FROM sagascope.effect WHERE id = $1";
 
@@ -27,12 +27,12 @@ interface ItemRow {
 export function postgresItemStore(sql: Sql): ItemStore {
   return {
     async findGroupProgress(effectId) {
-      const [row] = await sql.query<{ status: string; items: GroupProgress | null }>(
+      const [row] = await sql.query<{ status: string; token: string; items: GroupProgress | null }>(
         "find the progress of items",
         FIND_PROGRESS,
         [effectId],
       );
-      return row && { ...row.items, status: row.status };
+      return row && { ...row.items, status: row.status, token: row.token };
     },
 
     async findGroupContext(groupId) {
