@@ -4,6 +4,7 @@ import { defineProject } from "../projects/define-project.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { type SagaBuilder, type SagaOptions, sagaBuilder } from "../sagas/saga-builder.ts";
 import { publishedBy, type SagaBench, sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 import { verifyProject } from "../verify/verify-project.ts";
 
@@ -287,6 +288,20 @@ describe("the event <step>.compensated", () => {
       expect(await bench.replay()).toMatchObject({ refusals: [] });
       expect(countCompensated(bench)).toBe(count);
     }
+  });
+
+  it("follows a replay that is finished by a worker without the instance's version", async () => {
+    const bench = await run((saga) =>
+      saga.step("pay", { ...lost, compensate: fail, compensateRetry: retry }),
+    );
+    await bench.replay();
+    const machines = [sagaBuilder("order", { version: "2" }).step("pay", lost).machine()];
+    const { database, clock } = bench;
+    await createMemoryEngine(defineProject({ name: "shop", machines }), {
+      database,
+      clock,
+    }).advance(60_000);
+    expect([await bench.reported(), countCompensated(bench)]).toEqual([[], 1]);
   });
 
   it("does not follow a replay during which the step succeeds", async () => {

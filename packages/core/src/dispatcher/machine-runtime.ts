@@ -92,6 +92,15 @@ export function buildMachineRuntime(
   };
 }
 
+/** The version that a call's instance runs on, or else the current one. */
+export function versionOf(
+  machines: MachineCatalog,
+  { machineId, chartId }: Pick<EffectRecord, "machineId" | "chartId">,
+): MachineLookup {
+  const own = chartId === undefined ? undefined : machines.version(machineId, chartId);
+  return own?.kind === "found" ? own : machines.current(machineId);
+}
+
 /** Whether a machine has a transition for an event in any state. */
 export function takesEvent({ eventKeys }: Pick<MachineRuntime, "eventKeys">, event: string) {
   return eventKeys.some((key) => matchesEvent(event, key));

@@ -1,4 +1,4 @@
-import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
+import { type MachineCatalog, versionOf } from "../dispatcher/machine-runtime.ts";
 import { limitOfCall, timerRefOf } from "../dispatcher/planning/queue-call.ts";
 import type { Timers } from "../kernel/clock.ts";
 import type { JsonObject } from "../kernel/json.ts";
@@ -7,7 +7,6 @@ import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { queueOf, queueRangeOf, type ServiceLimit } from "../projects/service-limits.ts";
 import { isWithdrawn } from "./cancelled-while-queued.ts";
-import { versionOf } from "./find-service.ts";
 
 /** How long a service must have run before its request is assumed to have reached the destination. */
 const SENT_AFTER_MS = 1_000;

@@ -1,6 +1,6 @@
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
 import { hasReturned, UnstorableResultError } from "../dispatcher/errors.ts";
-import type { MachineCatalog } from "../dispatcher/machine-runtime.ts";
+import { type MachineCatalog, versionOf } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
@@ -16,7 +16,7 @@ import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
 import type { OpenHost } from "./create-call-host.ts";
 import { CallTimeoutError, WorkerStoppingError } from "./errors.ts";
-import { findService, versionOf } from "./find-service.ts";
+import { findService } from "./find-service.ts";
 import { argumentsOf } from "./item-calls.ts";
 
 export interface CallDependencies {

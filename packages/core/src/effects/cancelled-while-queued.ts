@@ -1,7 +1,7 @@
+import { versionOf } from "../dispatcher/machine-runtime.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import { WITHDRAWN_QUEUE } from "../ports/call-limits.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { versionOf } from "./find-service.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
 /**

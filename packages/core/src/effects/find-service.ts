@@ -1,4 +1,4 @@
-import type { MachineCatalog, MachineLookup } from "../dispatcher/machine-runtime.ts";
+import { type MachineCatalog, versionOf } from "../dispatcher/machine-runtime.ts";
 import type { ActorService } from "../instances/actors/call-host.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { UnknownServiceError } from "./errors.ts";
@@ -18,13 +18,4 @@ export function findService(
   const found = isService ? logic?.services?.[effect.src] : logic?.actions?.[effect.src];
   if (typeof found !== "function") throw new UnknownServiceError(effect.machineId, effect.src);
   return found as ActorService;
-}
-
-/** The version that a call's instance runs on, or else the current one. */
-export function versionOf(
-  machines: MachineCatalog,
-  { machineId, chartId }: Pick<EffectRecord, "machineId" | "chartId">,
-): MachineLookup {
-  const own = chartId === undefined ? undefined : machines.version(machineId, chartId);
-  return own?.kind === "found" ? own : machines.current(machineId);
 }

@@ -1,6 +1,6 @@
 import type { ItemGroup } from "../charts/logic.ts";
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
-import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { type MachineRuntime, versionOf } from "../dispatcher/machine-runtime.ts";
 import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { ItemStoppedError } from "../dispatcher/planning/plan-item-result.ts";
@@ -14,7 +14,7 @@ import type { EffectRecord } from "../ports/records.ts";
 import type { EffectCall } from "../ports/step-commit.ts";
 import type { CallControl } from "./call-control.ts";
 import { isWithdrawn, repeatsAttempt } from "./cancelled-while-queued.ts";
-import { findService, versionOf } from "./find-service.ts";
+import { findService } from "./find-service.ts";
 import { createGroupContexts } from "./group-contexts.ts";
 import {
   itemsOfKey,

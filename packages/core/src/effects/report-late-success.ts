@@ -1,4 +1,4 @@
-import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { type MachineRuntime, versionOf } from "../dispatcher/machine-runtime.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { isItem } from "../dispatcher/planning/item-groups.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
@@ -20,7 +20,6 @@ import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
-import { versionOf } from "./find-service.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;

@@ -1,5 +1,5 @@
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
-import { handlesError } from "../dispatcher/machine-runtime.ts";
+import { handlesError, versionOf } from "../dispatcher/machine-runtime.ts";
 import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
@@ -32,7 +32,6 @@ import {
   StateLeftError,
   WorkerStoppingError,
 } from "./errors.ts";
-import { versionOf } from "./find-service.ts";
 import { type ItemCalls, withStoppedGroup } from "./item-calls.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";

@@ -18,7 +18,7 @@ import {
 } from "../../ports/step-commit.ts";
 import type { EffectOutcome } from "../batches/work.ts";
 import { UnstorableResultError } from "../errors.ts";
-import { handlesError, type MachineRuntime } from "../machine-runtime.ts";
+import { handlesError, type MachineRuntime, versionOf } from "../machine-runtime.ts";
 import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
 import { pausesSaga, wasPaused } from "./pause-saga.ts";
@@ -188,7 +188,7 @@ function eventsOfReplay(
   { effect, instance, undoneStep }: EffectResultWork,
 ): readonly EventWrite[] {
   if (instance === undefined || undoneStep === undefined) return [];
-  const lookup = env.machines.version(effect.machineId, instance.chartId);
+  const lookup = versionOf(env.machines, instance);
   if (lookup.kind === "missing") return [];
   const outgoing = compensatedByReplay(lookup.runtime, undoneStep);
   const cause = causeOf(effect, instance, effect.call.event.type);
@@ -355,9 +355,7 @@ function outcomeOfCall(
   error: unknown,
 ): ReturnType<typeof outcomeOfError> {
   const outcome = error instanceof UnstorableResultError ? "unknown" : outcomeOfError(error);
-  const { machineId, chartId } = effect;
-  const lookup =
-    chartId === undefined ? machines.current(machineId) : machines.version(machineId, chartId);
+  const lookup = versionOf(machines, effect);
   if (outcome !== "assumed" || lookup.kind === "missing") return outcome;
   return lookup.runtime.compiled.logic.unrecognizedErrors ?? outcome;
 }
