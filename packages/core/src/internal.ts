@@ -52,7 +52,6 @@ export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
 export { instanceTarget } from "./operations/command-request.ts";
-export { hasAcceptedCancellation, isTerminated } from "./operations/diagnosis/cancellation.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
 export {
@@ -73,6 +72,7 @@ export {
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
 export { maskLedger } from "./operations/ledger/ledger-of.ts";
+export { type Remainder, remainderOf } from "./operations/ledger/ledger-summary.ts";
 export {
   type DifferenceGroup,
   type HistoryReport,
@@ -185,7 +185,11 @@ export {
   type OpenLetters,
 } from "./stores/postgres/dead-letters/measure-open-letters.ts";
 export { openTalliesSql } from "./stores/postgres/dead-letters/open-tallies.ts";
-export { type LetterPurge, purgeLetters } from "./stores/postgres/dead-letters/purge-letters.ts";
+export {
+  type LetterPurge,
+  type PurgedLetters,
+  purgeLetters,
+} from "./stores/postgres/dead-letters/purge-letters.ts";
 export { withSendStatus } from "./stores/postgres/dead-letters/read-send-status.ts";
 export { resealLetters } from "./stores/postgres/dead-letters/reseal-letters.ts";
 export {
@@ -231,7 +235,12 @@ export {
   listInstances,
   listInstancesOfSubject,
 } from "./stores/postgres/instances/list-instances.ts";
+export { readLedger } from "./stores/postgres/instances/read-ledger.ts";
 export { withDisplayStatus } from "./stores/postgres/instances/read-statuses.ts";
+export {
+  findShownInstance,
+  type ShownInstance,
+} from "./stores/postgres/instances/show-instance.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";
 export { findCommand } from "./stores/postgres/operations/find-command.ts";
 export {

@@ -1,3 +1,4 @@
+import { serviceOfGroup } from "@sagascope/core/internal/sagas";
 import { formatDuration } from "./format-duration.ts";
 
 /** The event sent by `client.cancel` and by the "Cancel and compensate" action. */
@@ -30,25 +31,10 @@ function afterWords(event: string): string {
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
 }
 
-const SAGA_GUARDS: ReadonlyMap<string, string> = new Map([
-  ["sagaWasSkipped", "the step was skipped"],
-  ["sagaAnyFailed", "a parallel step has failed"],
-  ["sagaHasUnconfirmedItems", "the outcome of an item is unknown"],
-  ["sagaHasResult", "the step has a result"],
-  ["sagaHasNoWakeTime", "there is no time to wait for"],
-]);
-
-/**
- * The text for a guard, shown after "if". Guards that the saga builder generates get a description; others keep their
- * name.
- */
-export function guardWords(guard: string): string {
-  return SAGA_GUARDS.get(guard) ?? guard;
-}
-
 /** A readable service name. The single call that represents all items of a `forEach` is stored as `forEach_pay`. */
 export function serviceWords(src: string): string {
-  return src.replace(/^forEach_(.+)$/, "$1 for each item");
+  const service = serviceOfGroup(src);
+  return service ? `${service} for each item` : src;
 }
 
 /** `a`, `a or b`, `a, b or c`. */

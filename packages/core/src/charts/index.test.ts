@@ -23,6 +23,7 @@ function packagesLoadedBy(entry: string): string[] {
 describe("the browser entry point", () => {
   it("imports no packages or Node built-ins", () => {
     expect(packagesLoadedBy("./index.ts")).toEqual([]);
+    expect(packagesLoadedBy("../sagas/internal.ts")).toEqual([]);
     expect(packagesLoadedBy("../asyncapi/asyncapi-document.ts")).toEqual([]);
   });
 

@@ -8,6 +8,7 @@ import type { InstanceRecord } from "../ports/records.ts";
 export interface LetterSummary {
   readonly id: string;
   readonly eventType: string;
+  readonly errorName?: string | null | undefined;
   readonly message: string;
 }
 

@@ -1,8 +1,10 @@
+import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
+import { isTerminated } from "../sagas/saga-state.ts";
 import type { InstanceState } from "./client.ts";
 import type { InstanceReading, LetterSummary, PendingCall, PendingWork } from "./client-store.ts";
 import { NoResultError } from "./errors.ts";
@@ -28,8 +30,9 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
   const states = instance?.states ?? [];
   const facts = { states, ...(blocker === undefined ? {} : { deadLetterId: blocker.id }) };
   if (instance?.status === "cancelled") {
-    const isTerminated = (instance.snapshot as JsonObject).status === "active";
-    const how = isTerminated ? " by an operator, without compensation" : " with compensation";
+    const how = isTerminated(instance, isSaga(instance.snapshot))
+      ? " by an operator, without compensation"
+      : " with compensation";
     const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
@@ -39,7 +42,7 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
     const isUndone =
       instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
     if (instance.phase !== "failed" && !isUndone) return undefined;
-    const open = isUndone || hasNews(instance, blocker) ? openOutcomeOf(blocker) : "";
+    const open = isUndone || blocker?.errorName === LATE_COMPENSATION ? openOutcomeOf(blocker) : "";
     const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${open}`;
     return new NoResultError(message, { reason: "failed", ...facts });
   }
@@ -108,15 +111,6 @@ export function isSaga(snapshot: Instance["snapshot"]): boolean {
 function sagaFailureOf({ snapshot }: Instance): JsonObject | null {
   if (!isSaga(snapshot)) return null;
   return (snapshot as { readonly context: { readonly error: JsonObject | null } }).context.error;
-}
-
-/**
- * Whether the dead letter's message is about the saga's failed step. That is the case once a late reply has confirmed
- * the step's compensation.
- */
-function hasNews(instance: Instance, letter: LetterSummary | undefined): boolean {
-  const error = sagaFailureOf(instance);
-  return error !== null && letter?.message.startsWith(`step '${error.step}' `) === true;
 }
 
 function sagaErrorOf(instance: Instance): string {

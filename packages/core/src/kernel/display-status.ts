@@ -50,9 +50,12 @@ export const STATUS_TEXTS = {
   terminated: { label: "Terminated", meaning: "An operator stopped it without compensation." },
   compensated: {
     label: "Compensated",
-    meaning: "It did not succeed, and its compensations have run.",
+    meaning: "It did not succeed, and its compensations have run or were skipped.",
   },
-  cancelled: { label: "Cancelled", meaning: "It was cancelled, and its compensations have run." },
+  cancelled: {
+    label: "Cancelled",
+    meaning: "It was cancelled, and its compensations have run or were skipped.",
+  },
   completed: { label: "Completed", meaning: "It reached a final state without compensation." },
 } as const satisfies Record<DisplayStatus, { readonly label: string; readonly meaning: string }>;
 

@@ -1,22 +1,30 @@
-import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import { takesEvent } from "../dispatcher/machine-runtime.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import type { SagaRecords } from "../ports/records.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
+import { findStep, isIrreversible } from "../sagas/saga-model.ts";
 import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { CompensateAction } from "./instance-action.ts";
+import { ledgerOf } from "./ledger/ledger-of.ts";
+import { remainderOf } from "./ledger/ledger-summary.ts";
+import { progressOf } from "./ledger/saga-progress.ts";
 import { planEvent } from "./plan-send.ts";
 
 /** Cancel an instance as `client.cancel` does: a saga compensates, and any other machine receives the event. */
-export function planCompensate(situation: ActionContext<CompensateAction>): InstancePlan {
+export function planCompensate(
+  situation: ActionContext<CompensateAction>,
+  records: SagaRecords = { calls: [], letters: [] },
+): InstancePlan {
   const { reason } = situation.command;
   const payload: JsonObject = reason === undefined ? {} : { reason };
-  return planEvent(situation, { type: CANCEL_EVENT, payload }, cancelFindings(situation));
+  return planEvent(situation, { type: CANCEL_EVENT, payload }, cancelFindings(situation, records));
 }
 
-function cancelFindings(situation: ActionContext): readonly Finding[] {
+function cancelFindings(situation: ActionContext, records: SagaRecords): readonly Finding[] {
   const { lookup, instance } = situation;
   if (lookup.kind === "missing" || instance.status !== "active") return [];
   const { runtime } = lookup;
@@ -31,7 +39,7 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
     const state = instance.phase === "compensating" ? "compensating" : "being cancelled";
     return [finding("Saga", "refusal", `the saga is already ${state}`)];
   }
-  return sagaFindings(saga, requestsOf(runtime.compiled.chart), situation);
+  return sagaFindings(saga, ledgerOf(saga, instance, records), situation);
 }
 
 /**
@@ -40,26 +48,30 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
  */
 function sagaFindings(
   saga: SagaModel,
-  requests: readonly ChartRequest[],
+  ledger: readonly LedgerEntry[],
   { instance, work }: ActionContext,
 ): readonly Finding[] {
-  const { results } = (instance.snapshot as { readonly context: { readonly results: JsonObject } })
-    .context;
   const open = work.calls.filter(({ kind }) => kind === "invoke");
-  const isDone = (step: string) => Object.hasOwn(results, step);
-  const awaited = requests.filter(({ waiting }) => instance.states.includes(waiting));
-  const isRunning = (step: string) =>
+  const active = saga.steps.filter((step) => progressOf(step, instance).isAtStep);
+  const awaited = active.flatMap((step) => (step.kind === "request" ? step.request : []));
+  const isRunning = (step: string): boolean =>
     open.some(({ ref }) => ref === step) || awaited.some((one) => one.step === step);
-  const isRetrying = (step: string) =>
-    instance.states.includes(saga.calls.get(step)?.retryState ?? "");
+  const isApplied = ({ state, declared }: LedgerEntry): boolean =>
+    state === "applied" || declared === "applied";
+  const applied = ledger.filter(isApplied);
   const undone = saga.compensations.flatMap(({ step, isOnFailure }) => {
-    if (isDone(step) || (isOnFailure && (isRunning(step) || isRetrying(step)))) return `'${step}'`;
+    const isDone = applied.some((one) => one.step === step && !one.isSuperseded);
+    if (isDone || (isOnFailure && active.some(({ name }) => name === step))) return `'${step}'`;
     return isRunning(step) ? `'${step}' (if it succeeds)` : [];
   });
-  const kept = [...saga.calls.keys(), ...requests.map(({ step }) => step)].filter(
-    (name) =>
-      !saga.compensations.some(({ step }) => step === name) && (isDone(name) || isRunning(name)),
-  );
+  const kept = saga.steps
+    .filter(isIrreversible)
+    .map(({ name }) => name)
+    .filter((name) => isRunning(name) || applied.some(({ step }) => step === name));
+  const last = saga.steps.at(-1);
+  const decisive = saga.steps
+    .filter((step) => step === last || (step.group !== undefined && step.group === last?.group))
+    .find(({ name }) => kept.includes(name));
   return [
     ...open.map(({ ref, status }) =>
       status === "dead"
@@ -89,5 +101,33 @@ function sagaFindings(
         `step '${name}' has no compensation, so its effect stays`,
       ),
     ),
+    ...leftoverFindings(
+      saga,
+      ledger.filter((one) => one.isSuperseded || !isRunning(one.step)),
+    ),
+    ...(decisive === undefined
+      ? []
+      : [
+          finding(
+            "Last step",
+            "warning",
+            `step '${decisive.name}' cannot be undone: if the running steps succeed, the saga completes and the cancellation is too late`,
+          ),
+        ]),
   ];
+}
+
+/** Warn about effects that the saga's own compensations will not reach. */
+function leftoverFindings(saga: SagaModel, settled: readonly LedgerEntry[]): readonly Finding[] {
+  const details = settled.flatMap((entry) => {
+    const { step, isSuperseded } = entry;
+    const remainder = remainderOf(saga, entry);
+    if (remainder === "outstanding" && isSuperseded)
+      return `step '${step}' took effect under an earlier key, which is not compensated`;
+    const isCovered = !isSuperseded && findStep(saga, step)?.compensation?.isOnFailure;
+    return remainder === "unknown" && !isCovered
+      ? `an attempt of step '${step}' may have taken effect, and is not compensated`
+      : [];
+  });
+  return [...new Set(details)].map((detail) => finding("Not compensated", "warning", detail));
 }

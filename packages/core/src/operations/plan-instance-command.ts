@@ -73,8 +73,12 @@ async function planAction(
       return now(() => planSkip({ ...situation, action }));
     case "cancel":
       return planCancel({ ...situation, action });
-    case "compensate":
-      return now(() => planCompensate({ ...situation, action }));
+    case "compensate": {
+      const isSaga =
+        situation.lookup.kind === "found" && situation.lookup.runtime.saga !== undefined;
+      const past = isSaga ? await deps.commands.findPast?.(situation.instance) : undefined;
+      return now(() => planCompensate({ ...situation, action }, past));
+    }
     case "rewind": {
       const step = await loadStep(deps, situation, action.revision);
       return now(() => planRewind({ ...situation, action }, step));

@@ -1,6 +1,7 @@
 import { parseChart } from "../charts/parse-chart.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
+import { hasRequestLogic } from "../sagas/saga-model.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
@@ -50,7 +51,7 @@ export function requireCommandDelivery(project: ProjectDefinition): void {
  * they are compiled.
  */
 function requestsOfMachine({ chart, logic }: MachineDefinition): readonly ChartRequest[] {
-  return logic?.actions?.sagaFailRequest === undefined ? [] : requestsOf(parseChart(chart));
+  return hasRequestLogic(logic) ? requestsOf(parseChart(chart)) : [];
 }
 
 /**

@@ -1,5 +1,5 @@
-import type { Chart, ChartState } from "../charts/chart.ts";
-import type { JsonObject } from "../kernel/json.ts";
+import type { Chart } from "../charts/chart.ts";
+import { type ModelStep, sagaModelOf } from "./saga-model.ts";
 
 /** A step whose code may read a result that instances of an earlier chart do not have. */
 export interface MissingResult {
@@ -24,28 +24,20 @@ export function findMissingResult(
   return undefined;
 }
 
-/**
- * For each step that runs user code, the results available to it. Relies on the builder writing its stages in order.
- */
-function resultsBeforeSteps({ states, context }: Chart): ReadonlyMap<string, readonly string[]> {
-  const before = new Map<string, readonly string[]>();
-  if (!("results" in context && "compensated" in context)) return before;
-  const results: string[] = [];
-  for (const [name, stage] of Object.entries(states?.steps?.states ?? {})) {
-    const inner = statesIn(stage);
-    const calls = inner.flatMap(({ invoke = [] }) => invoke.map(({ id }) => id));
-    const waits = inner
-      .flatMap(({ on = {} }) => Object.values(on).flat())
-      .flatMap(({ actions = [] }) => actions.filter(({ type }) => type === "sagaReceive"))
-      .map(({ params }) => String((params as JsonObject | undefined)?.step));
-    const compensated = waits.filter((step) => states?.compensating?.states?.[step] !== undefined);
-    const computedSleep = stage.entry === undefined ? [] : [name];
-    for (const step of [...calls, ...compensated, ...computedSleep]) before.set(step, [...results]);
-    results.push(...calls, ...waits);
-  }
-  return before;
+/** For each step that runs user code, the results available to it. */
+function resultsBeforeSteps(chart: Chart): ReadonlyMap<string, readonly string[]> {
+  const { steps = [] } = sagaModelOf(chart) ?? {};
+  const resultsBefore = (step: ModelStep): readonly string[] =>
+    steps
+      .slice(0, steps.indexOf(step))
+      .filter(
+        ({ kind, group }) => kind !== "sleep" && (group === undefined || group !== step.group),
+      )
+      .map(({ name }) => name);
+  return new Map(steps.filter(runsUserCode).map((step) => [step.name, resultsBefore(step)]));
 }
 
-function statesIn(state: ChartState): readonly ChartState[] {
-  return [state, ...Object.values(state.states ?? {}).flatMap(statesIn)];
+function runsUserCode(step: ModelStep): boolean {
+  if (step.kind === "sleep") return step.timer?.delayMs === undefined;
+  return "src" in step || step.compensation !== undefined;
 }

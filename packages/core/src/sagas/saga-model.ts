@@ -1,5 +1,6 @@
 import type { Chart, ChartTransition } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
+import type { MachineLogic } from "../charts/logic.ts";
 import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import {
   findTarget,
@@ -82,8 +83,18 @@ export function sagaModelOf(chart: Chart): SagaModel | undefined {
 
 /** The model of a machine; undefined unless it has both a saga's chart and a saga's logic. */
 export function sagaOfMachine({ chart, logic, internals }: CompiledMachine): SagaModel | undefined {
-  const hasLogic = internals.tree === undefined && logic.actions?.sagaRecord !== undefined;
+  const hasLogic = internals.tree === undefined && hasSagaLogic(logic);
   return hasLogic ? sagaModelOf(chart) : undefined;
+}
+
+/** Whether logic comes from `sagaBuilder`. For a machine whose chart has not been parsed yet. */
+export function hasSagaLogic(logic: MachineLogic | undefined): boolean {
+  return logic?.actions?.sagaRecord !== undefined;
+}
+
+/** Like {@link hasSagaLogic}, for a saga with a request step. */
+export function hasRequestLogic(logic: MachineLogic | undefined): boolean {
+  return logic?.actions?.sagaFailRequest !== undefined;
 }
 
 /** The step with this name, of any kind. */

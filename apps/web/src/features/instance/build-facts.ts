@@ -28,6 +28,7 @@ export interface ChartFacts {
   readonly letters: readonly string[];
   /** Whether a step may have taken effect without being compensated. */
   readonly hasUnknownOutcome?: boolean;
+  readonly notUndone?: ReadonlyMap<string, "skipped" | "incomplete">;
   readonly now: Date;
 }
 
@@ -55,8 +56,21 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
     effects: calls.flatMap((call) => effectFact(graph, call)),
     letters: isLive ? deadLetterStates(moment) : [],
     hasUnknownOutcome: instance.phaseDetail === "outcomeUnknown",
+    notUndone: isLive ? notUndoneOf(instance) : undefined,
     now,
   };
+}
+
+/** The compensation states whose step may still be in effect. A resolved dead letter counts as settled, as in the status. */
+function notUndoneOf({ stepRemainders = [], phase }: Moment["instance"]): ChartFacts["notUndone"] {
+  if (phase === "running" || phase === "completed") return undefined;
+  return new Map(
+    stepRemainders.flatMap(({ compensationState, remainders }) => {
+      const isSettled = remainders.every((one) => one === "compensated" || one === "resolved");
+      if (compensationState === undefined || isSettled) return [];
+      return [[compensationState, remainders.join() === "skipped" ? "skipped" : "incomplete"]];
+    }),
+  );
 }
 
 function statusOf({ status, phaseDetail }: Moment["instance"]): ChartFacts["status"] {

@@ -1,4 +1,5 @@
 import { type Reachability, reachabilityOf } from "@sagascope/core/internal/charts";
+import { isStepState } from "@sagascope/core/internal/sagas";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import { awaitsCancellation, type DrawnChart, type Instance, type Moment } from "./instance.ts";
 
@@ -44,7 +45,7 @@ function withoutLaterSteps(reachability: Reachability): Reachability {
     ...reachability,
     possibleNext: reachability.possibleNext.filter(({ kind }) => kind !== "done"),
     mayStillFail: reachability.mayStillFail.filter(
-      ({ isActive, state }) => isActive || !state.startsWith("steps."),
+      ({ isActive, state }) => isActive || !isStepState(state),
     ),
   };
 }

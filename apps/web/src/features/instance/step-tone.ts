@@ -1,4 +1,5 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
+import { compensationStateLabel } from "@sagascope/core/internal/sagas";
 import type { Step } from "./instance.ts";
 
 /**
@@ -27,16 +28,6 @@ export function nameOfState(path: string, graph: ChartGraph): string {
   return (
     compensationStateLabel(path, graph) ?? /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path
   );
-}
-
-/**
- * The label of a saga's compensation, such as `undo debit`. Undefined for other charts, where `compensating.refund`
- * does not undo a refund.
- */
-export function compensationStateLabel(path: string, graph: ChartGraph): string | undefined {
-  const [, step, rest] = /^compensating\.([^.]+)(.*)$/.exec(path) ?? [];
-  const isUndo = step !== undefined && graph.states.some((one) => one.path === `steps.${step}`);
-  return isUndo ? `undo ${step}${rest}` : undefined;
 }
 
 function isCausedByFailure({ event, transitions }: Step): boolean {

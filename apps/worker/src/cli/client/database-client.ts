@@ -8,6 +8,7 @@ import {
   findCauseTriage,
   findErasure,
   findReplayJob,
+  findShownInstance,
   forgetFeed,
   freezeInstances,
   freezeSelection,
@@ -21,7 +22,6 @@ import {
   listLetterSources,
   listReplayItems,
   listReplayJobs,
-  maskKeptErrors,
   maskLetter,
   moveFeedCursor,
   noteLetterGroup,
@@ -36,7 +36,7 @@ import {
   startReplayJob,
   unsealLetter,
 } from "@sagascope/core/internal";
-import { findInstance, findLetterView, listLetters, type SqlPool } from "@sagascope/core/postgres";
+import { findLetterView, listLetters, type SqlPool } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
 import type { OperatorClient } from "./operator-client.ts";
@@ -50,16 +50,7 @@ export function databaseClient(
   return {
     listInstances: (filter) => listInstances(sql, filter),
     listInstancesOfSubject: (subject) => listInstancesOfSubject(sql, subject),
-    async findInstance(machineId, subject) {
-      const found = await findInstance(sql, machineId, subject);
-      if (found === undefined) return undefined;
-      const { snapshot, ...instance } = found;
-      const redaction = await readDisplayRedaction(sql);
-      const { value: context } = redaction
-        .of(machineId)
-        .redact(maskKeptErrors(found.context, snapshot));
-      return { ...instance, context };
-    },
+    findInstance: (machineId, subject) => findShownInstance(sql, machineId, subject),
     diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
     async actOnInstance({ machineId, subject, timeoutMs, ...request }) {
       const { action } = request;

@@ -20,19 +20,16 @@ import type {
   LetterPurge,
   ListedInstance,
   MovedFeed,
+  PurgedLetters,
   ReplayItemView,
   ReplayJobView,
+  ShownInstance,
   SubjectReport,
   UnsealedField,
   UnsealRequest,
 } from "@sagascope/core/internal";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
-import type {
-  InstanceView,
-  LetterSelection,
-  LetterSummary,
-  LetterView,
-} from "@sagascope/core/postgres";
+import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
 
 export interface InstanceAct {
   readonly machineId: string;
@@ -43,11 +40,6 @@ export interface InstanceAct {
   readonly reason?: string;
   readonly timeoutMs: number;
 }
-
-/** An instance for display, with the secrets in its context masked. */
-export type ShownInstance = Omit<InstanceView, "snapshot" | "context"> & {
-  readonly context: unknown;
-};
 
 /**
  * The fields of a dead letter that the CLI prints as text. The remaining fields differ between the database client and
@@ -135,7 +127,7 @@ export interface OperatorClient {
   findLetter(id: string): Promise<ShownLetter | undefined>;
   /** @throws {CommandFailedError} if no worker answered in time */
   act(act: LetterAct): Promise<ReplayReport>;
-  purge(purge: Omit<LetterPurge, "actor">): Promise<{ readonly letters: number }>;
+  purge(purge: Omit<LetterPurge, "actor">): Promise<PurgedLetters>;
   /** @returns the ids that were archived or restored, or would be in a dry run */
   archive(request: {
     readonly kind: "archive" | "restore";

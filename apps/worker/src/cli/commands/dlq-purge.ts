@@ -32,13 +32,17 @@ export const dlqPurge = defineCommand({
       throw new UsageError(`${NEEDS_YES}, or use --dry-run to print the count`);
     }
     const reason = dryRun ? undefined : requireReason(options);
-    const { letters } = await withClient(invocation, (client) =>
+    const { letters, kept } = await withClient(invocation, (client) =>
       client.purge({ id, olderThanMs, unresolved, dryRun, reason }),
     );
     const verb = dryRun ? "would be purged" : "purged";
+    const rest =
+      kept === undefined
+        ? ""
+        : `; ${kept} kept, because the ledger or status of a saga depends on ${kept === 1 ? "it" : "them"}`;
     output.result(
-      { dry_run: dryRun, deleted: letters },
-      `${plural(letters, "dead letter")} ${verb}`,
+      { dry_run: dryRun, deleted: letters, kept },
+      `${plural(letters, "dead letter")} ${verb}${rest}`,
     );
   },
 });

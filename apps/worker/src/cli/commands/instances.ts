@@ -1,11 +1,11 @@
-import type { ListedInstance } from "@sagascope/core/internal";
+import type { ListedInstance, ShownInstance } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
-import type { ShownInstance } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
+import { ledgerText } from "../ledger-text.ts";
 import { choice, rowLimit, text } from "../options.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 import { diagnosisText, statusText } from "./diagnose.ts";
@@ -24,7 +24,8 @@ export const PHASES = [
 ] as const;
 
 export const instancesShow = defineCommand({
-  summary: "Show an instance's current state and its diagnosis; secrets in its context are masked.",
+  summary:
+    "Show an instance's current state, its diagnosis and a saga's ledger; secrets are masked.",
   usage: "KEY | MACHINE SUBJECT",
   arguments: "any",
   options: CLIENT_OPTIONS,
@@ -109,6 +110,7 @@ function toShown(instance: ShownInstance, displayStatus: DisplayStatus | undefin
     status: instance.status,
     revision: instance.revision,
     context: instance.context,
+    ledger: instance.ledger,
     phase: instance.phase,
     correlationId: instance.correlationId,
     startedAt: instance.startedAt,
@@ -132,7 +134,8 @@ function instanceText(shown: ReturnType<typeof toShown>): string {
     ["updated", timeText(shown.updatedAt)],
     ["finished", timeText(shown.finishedAt)],
   ]);
-  return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}`;
+  const ledger = shown.ledger === undefined ? "" : `\n\n${ledgerText(shown.ledger)}\n`;
+  return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}${ledger}`;
 }
 
 /** The version, or a dash if an older console did not send it. */

@@ -17,6 +17,7 @@ import { parseExact } from "../../kernel/json-text.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { MISSING_KEY } from "../../projects/instance-key.ts";
+import { isTerminated } from "../../sagas/saga-state.ts";
 import {
   type DeliverySettlements,
   type DeliveryWork,
@@ -104,7 +105,7 @@ function planResolved(handling: ResolvedHandling): Plan {
   if (address !== undefined && work.instance?.status !== "active") {
     return settledPlan("ignored", work, settlements);
   }
-  if (type === CANCEL_EVENT && isUndone(work.instance)) {
+  if (type === CANCEL_EVENT && isUndone(runtime, work.instance)) {
     return settledPlan("ignored", work, settlements);
   }
   if (dedup.kind === "failed") return failedPlan(handling, dedup.error);
@@ -141,8 +142,8 @@ function settledPlan(
  * Whether an instance ended without a result and has nothing left to compensate. A terminated instance may still have
  * uncompensated steps.
  */
-function isUndone(instance: InstanceRecord | undefined): boolean {
-  if (instance?.phase === "cancelled") return instance.states[0] === "failed";
+function isUndone({ saga }: MachineRuntime, instance: InstanceRecord | undefined): boolean {
+  if (instance?.phase === "cancelled") return !isTerminated(instance, saga !== undefined);
   return instance?.phase === "compensated";
 }
 

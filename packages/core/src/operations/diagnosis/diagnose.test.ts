@@ -198,7 +198,13 @@ describe("diagnose", () => {
 
   it("mentions the event and the machine of a failed step only once", () => {
     const error = "step 'pay' of machine 'payment' failed: no card";
-    const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined, error };
+    const letter = {
+      ...LETTER,
+      source: "envelope",
+      eventType: "pay",
+      effectId: undefined,
+      error,
+    };
     expect(diagnosed([at("payment", "idle")], { letters: [letter] }).diagnosis?.summary).toBe(
       "payment has stopped in idle: processing pay failed 4 times (no card).",
     );
@@ -383,12 +389,27 @@ describe("the diagnosis of a saga", () => {
   });
 
   it.each([
-    ["step 'charge' may have taken effect", "step 'charge' may have taken effect"],
-    ["503", "capturePayment may have taken effect, and its compensation failed (503)"],
+    [
+      "step 'charge' may have taken effect",
+      "step 'charge' may have taken effect",
+      "UnknownOutcome",
+    ],
+    ["503", "capturePayment may have taken effect, and its compensation failed (503)", "Error"],
+    [
+      "step 'x' is locked",
+      "capturePayment may have taken effect, and its compensation failed (step 'x' is locked)",
+      "Error",
+    ],
   ])(
     "reports the status blocked, not compensated, while a step's outcome is unknown: %s",
-    (error, clause) => {
-      const letter = { ...LETTER, reason: "unknown_outcome", effectId: undefined, error };
+    (error, clause, errorName) => {
+      const letter = {
+        ...LETTER,
+        reason: "unknown_outcome",
+        effectId: undefined,
+        error,
+        errorName,
+      };
       expect(saga("failed", { status: "done", phase: "compensated" }, [letter])).toMatchObject({
         status: "blocked",
         summary: `payment ended in failed, but ${clause}. A replay of the dead letter runs the compensation.`,

@@ -1,5 +1,6 @@
-import { graphOf } from "./awaited-events.ts";
-import { isTerminated } from "./cancellation.ts";
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { isTerminated } from "../../sagas/saga-state.ts";
 import { type DiagnosedCause, type Diagnosis, statesText, toDiagnosis } from "./diagnosis.ts";
 import { compensationText, failureClause, remainderText } from "./failure-text.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
@@ -90,7 +91,7 @@ function failedSaga(
   const { clause, ...cause } = letterCause(letter);
   if (letter.source !== "state")
     return { ...at, ...cause, text: `${text} It has an open dead letter: ${clause}.` };
-  const isConfirmedLate = letter.error.includes("resume the saga");
+  const isConfirmedLate = letter.errorName === LATE_COMPENSATION;
   const next = isConfirmedLate
     ? `Since then, ${letter.error}.`
     : "Resume it to finish compensating.";
@@ -124,7 +125,7 @@ function withoutCause(facts: SubjectFacts, instance: InstanceFacts): DiagnosedCa
 function endText(instance: InstanceFacts): string {
   const { chart, status, phase, states } = instance;
   const where = statesText(states);
-  if (isTerminated(graphOf(chart), instance))
+  if (isTerminated(instance, sagaModelOf(chart) !== undefined))
     return `was terminated in ${where}, without compensation`;
   if (status === "cancelled") return "was cancelled with compensation";
   if (phase === "failed") return `ended in the dead-letter state ${where}`;

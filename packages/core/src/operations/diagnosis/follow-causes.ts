@@ -1,12 +1,7 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
-import {
-  awaitedEvents,
-  canPublish,
-  declaresType,
-  graphOf,
-  initialStatesOf,
-} from "./awaited-events.ts";
-import { isTerminated } from "./cancellation.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { isTerminated } from "../../sagas/saga-state.ts";
+import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
 import { type DiagnosedCause, type DiagnosisStatus, statesText } from "./diagnosis.ts";
 import { failureClause } from "./failure-text.ts";
 import { type OwnCause, ownCauses } from "./own-causes.ts";
@@ -193,7 +188,8 @@ function cancellationNote({ instance }: Visit): string {
 
 function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): FollowedCause {
   const { status = "active", phase = "" } = visit.instance ?? {};
-  const terminated = visit.instance && isTerminated(graphOf(visit.instance.chart), visit.instance);
+  const terminated =
+    visit.instance && isTerminated(visit.instance, sagaModelOf(visit.instance.chart) !== undefined);
   const aborted = { cancelled: terminated ? "was terminated" : "was cancelled", failed: "failed" }[
     phase
   ];

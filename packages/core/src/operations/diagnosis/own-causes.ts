@@ -1,3 +1,4 @@
+import { isOutcomeReport } from "../../dead-letters/saga-errors.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { awaitedLimits } from "./awaited-limits.ts";
 import type { DiagnosisStatus } from "./diagnosis.ts";
@@ -60,7 +61,7 @@ export function letterCause(letter: LetterFacts): OwnCause {
   if (SELF_EXPLAINING.includes(letter.reason)) return { ...cause, clause: error };
   const what = source === "effect" ? eventType.replace(/^(invoke|action)\./, "") : eventType;
   if (letter.reason === "unknown_outcome")
-    return { ...cause, clause: unknownOutcomeClause(what, error) };
+    return { ...cause, clause: unknownOutcomeClause(what, letter) };
   const clause =
     source === "state"
       ? stateClause(letter)
@@ -72,8 +73,13 @@ export function letterCause(letter: LetterFacts): OwnCause {
  * The clause for a call with an unknown outcome. The engine's own error already names the step and is used as it is.
  * Any other error comes from a compensation that failed during a replay.
  */
-function unknownOutcomeClause(src: string, error: string): string {
-  const what = error.startsWith("step '")
+function unknownOutcomeClause(
+  src: string,
+  { error, errorName, hasNoCompensation }: LetterFacts,
+): string {
+  if (hasNoCompensation)
+    return `${error}. Check the step in its service, then resolve the dead letter`;
+  const what = isOutcomeReport(errorName)
     ? error
     : `${src} may have taken effect, and its compensation failed (${error})`;
   return `${what}. A replay of the dead letter runs the compensation`;

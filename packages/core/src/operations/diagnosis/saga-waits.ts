@@ -1,6 +1,7 @@
+import type { Chart } from "../../charts/chart.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../../charts/saga-requests.ts";
 import type { JsonObject } from "../../kernel/json.ts";
-import { graphOf } from "./awaited-events.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { letterCause, type OwnCause } from "./own-causes.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -11,10 +12,20 @@ export function awaitedRequest({ chart, states, status }: InstanceFacts): ChartR
     : undefined;
 }
 
+function activeSleep(chart: Chart, states: readonly string[]): string | undefined {
+  return sagaModelOf(chart)?.steps.find(
+    ({ kind, state }) => kind === "sleep" && states.includes(state),
+  )?.name;
+}
+
 /** The time in `context.wakeAt` of the step that an instance is in, if it has one. */
-export function declaredWakeTime(states: readonly string[], snapshot: unknown): Date | undefined {
+export function declaredWakeTime(
+  chart: Chart,
+  states: readonly string[],
+  snapshot: unknown,
+): Date | undefined {
   const stored = snapshot as { readonly context?: { readonly wakeAt?: JsonObject | null } } | null;
-  const time = stored?.context?.wakeAt?.[states.join().slice("steps.".length)];
+  const time = stored?.context?.wakeAt?.[activeSleep(chart, states) ?? ""];
   return typeof time === "string" && !Number.isNaN(Date.parse(time)) ? new Date(time) : undefined;
 }
 
@@ -25,13 +36,7 @@ export function sagaWaitCause(facts: SubjectFacts, instance: InstanceFacts): Own
   const request = awaitedRequest(instance);
   if (request !== undefined) return requestCause(facts, instance, request);
   const { chart, states, machineId, subject, timerDueAt, wakeAt } = instance;
-  const isSleeping = graphOf(chart).transitions.some(
-    ({ kind, from, publishes }) =>
-      kind === "after" &&
-      states.includes(from) &&
-      publishes?.type === `${chart.id}.${from.slice("steps.".length)}.completed`,
-  );
-  if (!isSleeping || timerDueAt === undefined) return undefined;
+  if (activeSleep(chart, states) === undefined || timerDueAt === undefined) return undefined;
   return {
     status: "waiting",
     clause: `it sleeps until ${(wakeAt ?? timerDueAt).toISOString()}`,

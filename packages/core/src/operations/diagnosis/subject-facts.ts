@@ -54,7 +54,7 @@ export interface FailureFacts extends LedgerSummary {
   /** Whether the compensation that failed was part of a cancellation. */
   readonly isCancelled?: boolean;
   readonly failedCompensation?: { readonly step: string; readonly error: string };
-  /** The steps that have no compensation. An operator can allow a restart to repeat them. */
+  /** The irreversible steps. An operator can allow a restart to repeat them. */
   readonly repeatable: readonly string[];
 }
 
@@ -94,6 +94,9 @@ export interface LetterFacts {
   readonly revision: number | undefined;
   readonly attempts: number;
   readonly error: string;
+  readonly errorName?: string | undefined;
+  /** Set for the unknown outcome of a step that a replay cannot compensate. */
+  readonly hasNoCompensation?: boolean | undefined;
   readonly lastSeenAt: Date;
 }
 

@@ -145,6 +145,7 @@ function summaryOf(letter: LetterRow | undefined): LetterSummary | undefined {
     letter && {
       id: letter.id,
       eventType: letter.eventType,
+      errorName: letter.errors.at(-1)?.name,
       message: letter.errors.at(-1)?.message ?? "",
     }
   );

@@ -1,7 +1,12 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
+import {
+  isDrawnAsSaga,
+  SAGA_LANES,
+  sagaCourses,
+  sagaStateName,
+} from "@sagascope/core/internal/sagas";
 import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "./drawing.ts";
 import { LABEL_LINE, labelWidth, nodeSize } from "./node-size.ts";
-import { isSaga, SAGA_LANES, sagaCourses, sagaStateName } from "./saga-parts.ts";
 import {
   arrowLabelLines,
   invokedServiceLabel,
@@ -11,7 +16,7 @@ import {
 
 /** Reduces a chart to boxes and arrows. Pure: the same chart always gives the same drawing. */
 export function buildDrawing(graph: ChartGraph): Drawing {
-  const saga = isSaga(graph);
+  const saga = isDrawnAsSaga(graph);
   const hidden = new Set([...(rootIsDrawn(graph) ? [] : [""]), ...(saga ? SAGA_LANES : [])]);
   const byPath = new Map(graph.states.map((state) => [state.path, state]));
   const edges = buildEdges(graph, byPath);

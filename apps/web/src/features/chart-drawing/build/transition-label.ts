@@ -1,4 +1,9 @@
 import type { GraphTransition } from "@sagascope/core/internal/charts";
+import {
+  generatedGuardLabels,
+  serviceOfGroup,
+  stepOfCompensation,
+} from "@sagascope/core/internal/sagas";
 import { formatDuration } from "../../../lib/format-duration.ts";
 
 /** The engine's events in plain words: `done`, `error`, `after 5 s`. Other names are unchanged. */
@@ -24,8 +29,8 @@ export function delayLabel(label: string): string {
  * The label of an invoked service. `undefined` for an inline function, whose name would only repeat the step's name.
  */
 export function invokedServiceLabel(src: string, step: string): string | undefined {
-  const service = src.replace(/^forEach_/, "");
-  const isInline = service === step || service === `compensate_${step}`;
+  const service = serviceOfGroup(src) ?? src;
+  const isInline = service === step || stepOfCompensation(service) === step;
   if (service === src) return isInline ? undefined : src;
   return isInline ? "for each item" : `${service} for each item`;
 }
@@ -47,21 +52,6 @@ export function transitionLabelText(
   if (generated) return guard ? generated[0] : (generated[1] ?? words);
   const condition = guard ? `if ${guard}` : "otherwise";
   return kind === "always" ? condition : `${words} ${condition}`;
-}
-
-/** For a guard that the saga builder generates, returns the labels for when it passes and for when it fails. */
-function generatedGuardLabels(
-  guard: string,
-  { kind, from }: GraphTransition,
-): readonly [string, string?] | undefined {
-  if (guard === "sagaWasSkipped") return ["was skipped"];
-  if (guard === "sagaHasUnconfirmedItems") return ["done"];
-  if (guard === "sagaHasNoWakeTime") return ["invalid time"];
-  if (guard === "sagaAnyFailed")
-    return kind === "always" ? ["had failed"] : ["any failed", "all done"];
-  if (kind === "after" && guard.endsWith("RetryCanRetry")) return ["retry", "retries exhausted"];
-  const isChoice = kind === "always" && /^steps\..*(If|\.deciding)$/.test(from);
-  return isChoice && guard.endsWith("When") ? ["yes", "no"] : undefined;
 }
 
 /** Joins the labels of one arrow's transitions, as in `error, or after 5 s`, and wraps long results. */

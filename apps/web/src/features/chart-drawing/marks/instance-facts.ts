@@ -12,6 +12,8 @@ export interface StepFact {
   /** Every state that the step entered, including containers. */
   readonly entered: readonly string[];
   readonly at: Date;
+  /** `command` if an operator caused the step. */
+  readonly causeKind?: string;
   /** Whether the step threw. If so, nothing was committed and its transitions did not complete. */
   readonly failed?: boolean;
 }
@@ -69,6 +71,8 @@ export interface InstanceFacts {
    * compensated.
    */
   readonly hasUnknownOutcome?: boolean;
+  /** The compensation states whose step the saga's ledger does not show as undone. Known only for the latest step. */
+  readonly notUndone?: ReadonlyMap<string, "skipped" | "incomplete">;
   /** The current time. Without it, live timers are never marked as overdue. */
   readonly now?: Date;
 }

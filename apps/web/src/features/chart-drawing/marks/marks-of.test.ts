@@ -406,3 +406,29 @@ it("does not claim that a failed parallel step had nothing to undo", () => {
   const { states } = marksIn(chart, { activeStates: ["failed"], status: "done", history });
   expect(states["compensating.a"]).toMatchObject({ mark: "visited", fact: { text: "not run" } });
 });
+
+it.each([
+  ["its history", "command", undefined],
+  ["its ledger", "effect", new Map([["compensating.a", "skipped" as const]])],
+])(
+  "does not mark a saga as compensated if %s shows a skipped compensation",
+  (_source, causeKind, notUndone) => {
+    const saga = sagaBuilder("order")
+      .step("a", { invoke: "a", compensate: "undoA" })
+      .step("b", { invoke: "b" });
+    const history = [
+      step(1, "steps.b", "error.platform.b", "compensating.a"),
+      { ...step(2, "compensating.a", "done.invoke.compensate_a", "failed"), causeKind },
+    ];
+    const { states } = marksIn(parseChart(saga.build()), {
+      activeStates: ["failed"],
+      status: "done",
+      history,
+      notUndone,
+    });
+    expect(states).toMatchObject({
+      "compensating.a": { mark: "visited", fact: { text: "skipped" } },
+      failed: { mark: "failed" },
+    });
+  },
+);

@@ -1,3 +1,4 @@
+import { bypassOf } from "@sagascope/core/internal/sagas";
 import type { StateName } from "../../../ui/state-table.ts";
 import { type ChartIndex, entryOf, isCompensation } from "./chart-index.ts";
 import type { Fact, StateMark, TimerMark } from "./chart-marks.ts";
@@ -85,22 +86,30 @@ function finalMarkName(view: InstanceView, path: string): StateName {
   const state = view.index.state(path);
   if (state?.tags.includes("dead-letter")) return "dead";
   if (state?.name !== "failed") return "done";
-  const isUndone = hasCompensated(view.index, view.steps) && !view.facts.hasUnknownOutcome;
+  const isLeft = (at: string): boolean =>
+    view.facts.notUndone?.has(at) === true || shortfallOf(view, at) === "skipped";
+  const isUndone =
+    hasCompensated(view.index, view.steps) &&
+    !view.facts.hasUnknownOutcome &&
+    !view.index.graph.states.some((one) => isLeft(one.path));
   return isUndone ? "compensated" : "failed";
 }
 
-/**
- * Whether the saga passed through this compensation state without running it. That happens for a step that was skipped,
- * and for a parallel step that failed.
- */
-function isPassedOver(view: InstanceView, path: string): boolean {
-  const { kind, guard = "" } = view.steps.lastExit.get(path)?.transition ?? {};
-  return kind === "always" && ["sagaWasSkipped", "sagaAnyFailed"].includes(guard);
-}
+const SHORTFALLS = {
+  unneeded: "nothing to undo",
+  // A parallel step that failed may still have taken effect.
+  failed: "not run",
+  items: "not for all items",
+  skipped: "skipped",
+  incomplete: "not fully undone",
+} as const;
 
-/** Whether this state compensated a `forEach`, except for items whose outcome was unknown. */
-function hasLeftItems(view: InstanceView, path: string): boolean {
-  return view.steps.lastExit.get(path)?.transition.guard === "sagaHasUnconfirmedItems";
+/** Why a compensation state that the saga has left did not undo its step. The history covers earlier steps, which have no ledger. */
+function shortfallOf(view: InstanceView, path: string): keyof typeof SHORTFALLS | undefined {
+  const exit = view.steps.lastExit.get(path);
+  if (exit?.isSkipped && view.isCompensation(path)) return "skipped";
+  const recorded = view.steps.visits.has(path) ? view.facts.notUndone?.get(path) : undefined;
+  return (exit && bypassOf(exit.transition)) ?? recorded;
 }
 
 /**
@@ -109,7 +118,7 @@ function hasLeftItems(view: InstanceView, path: string): boolean {
  */
 function hasUndone(view: InstanceView, path: string): boolean {
   const sends = (at: string) => view.index.from(at).some(({ publishes }) => publishes?.dataFrom);
-  if (sends(path) || isPassedOver(view, path) || hasLeftItems(view, path)) return false;
+  if (sends(path) || shortfallOf(view, path) !== undefined) return false;
   const children = view.index.childrenOf(path).map((child) => child.path);
   if (!children.some(sends)) return true;
   return children.some((at) => !sends(at) && view.steps.lastExit.has(at) && !isFailed(view, at));
@@ -160,14 +169,13 @@ function factOf(view: InstanceView, path: string, mark: StateName): Fact | undef
     const text = effect?.error ?? (exit?.transition.kind === "after" ? "timed out" : "failed");
     return { kind: "text", text, tone: "red" };
   }
-  if (isPassedOver(view, path)) {
-    // A parallel step that failed may still have taken effect.
-    const wasSkipped = exit?.transition.guard === "sagaWasSkipped";
-    return { kind: "text", text: wasSkipped ? "nothing to undo" : "not run" };
-  }
-  if (hasLeftItems(view, path)) {
-    const tone = view.facts.hasUnknownOutcome ? "amber" : undefined;
-    return { kind: "text", text: "not for all items", tone };
+  const shortfall = shortfallOf(view, path);
+  if (shortfall !== undefined) {
+    const isOpen =
+      shortfall === "skipped" ||
+      view.facts.notUndone?.has(path) ||
+      (shortfall === "items" && view.facts.hasUnknownOutcome);
+    return { kind: "text", text: SHORTFALLS[shortfall], tone: isOpen ? "amber" : undefined };
   }
   if (mark === "compensated" && exit) return { kind: "undone", at: exit.at };
   return lastAt && { kind: "last", at: lastAt };

@@ -1,4 +1,5 @@
 import type { GraphTransition } from "@sagascope/core/internal/charts";
+import { isStepFailure } from "@sagascope/core/internal/sagas";
 import { type ChartIndex, isCompensation } from "./chart-index.ts";
 import type { EarlierFacts, StepFact } from "./instance-facts.ts";
 
@@ -11,6 +12,8 @@ export interface Visits {
 export interface Exit {
   readonly transition: GraphTransition;
   readonly at: Date;
+  /** Whether an operator supplied the result of the state's call. */
+  readonly isSkipped?: boolean;
 }
 
 /** A history, summarised in terms of its chart's states and transitions. */
@@ -50,7 +53,8 @@ export function readSteps(
       else {
         taken.add(transition.id);
         broken.delete(transition.id);
-        lastExit.set(transition.from, { transition, at: step.at });
+        const isSkipped = step.causeKind === "command" && transition.kind === "done";
+        lastExit.set(transition.from, { transition, at: step.at, isSkipped });
       }
     }
     if (step.failed) continue;
@@ -91,8 +95,7 @@ export function findTransition(
  */
 export function isFailure(index: ChartIndex, transition: GraphTransition): boolean {
   if (transition.kind === "error") return true;
-  if (transition.actions.includes("sagaFailRequest") || transition.guard === "sagaHasNoWakeTime")
-    return true;
+  if (isStepFailure(transition)) return true;
   if (transition.kind !== "after") return false;
   return index
     .from(transition.from)

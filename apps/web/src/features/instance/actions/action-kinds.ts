@@ -1,3 +1,4 @@
+import { hasRolledBack } from "@sagascope/core/internal/sagas";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import {
   callNameOf,
@@ -128,7 +129,7 @@ export function defaultActionKind({
   isLive,
 }: Pick<Moment, "instance" | "isLive">): ActionKind {
   if (!isLive) return "rewind";
-  if (instance.phase === "compensated" && instance.states.join() === "failed") return "restart";
+  if (instance.phase === "compensated" && hasRolledBack(instance)) return "restart";
   if (openCalls(instance).some(hasUnstorableResult)) return "skip";
   return openCalls(instance).some(({ status }) => status === "dead") ? "resume" : "send";
 }

@@ -48,6 +48,11 @@ describe("a restarted saga", () => {
   it("the notice lists the steps that were not compensated", () => {
     const sent = { id: "t", event: "done.invoke.mail", from: "steps.mail", to: [], actions: [] };
     const steps = [makeStep(1, { transitions: [sent] }), ...STEPS.slice(1)];
-    expect(read(makeMoment({}, steps))).toContain("except for steps without a compensation: mail.");
+    const stepRemainders = [
+      { step: "mail", state: "steps.mail", remainders: ["irreversible" as const] },
+    ];
+    expect(read(makeMoment({ stepRemainders }, steps))).toContain(
+      "except for steps without a compensation: mail.",
+    );
   });
 });

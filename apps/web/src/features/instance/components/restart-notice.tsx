@@ -30,14 +30,13 @@ export function RestartNotice(props: { readonly moment: Moment; readonly classNa
   );
 }
 
-/** The steps that succeeded before a restart and have no compensation. */
-function uncompensatedSteps({ steps, graph }: Moment, restart: Step): string[] {
-  const succeeded = steps
+/** The steps that ended before a restart, have no compensation, and may still be in effect. */
+function uncompensatedSteps({ steps, instance }: Moment, restart: Step): string[] {
+  const left = steps
     .filter(({ revision }) => revision < restart.revision)
-    .flatMap(({ transitions }) => transitions)
-    .filter(({ event }) => event.startsWith("done.invoke."))
-    .flatMap(({ from }) => /^steps\.([^.]+)/.exec(from)?.[1] ?? []);
-  return [...new Set(succeeded)].filter(
-    (name) => !graph.states.some(({ path }) => path === `compensating.${name}`),
-  );
+    .flatMap(({ transitions }) => transitions.map(({ from }) => `${from}.`));
+  return (instance.stepRemainders ?? [])
+    .filter(({ compensationState, remainders }) => !compensationState && remainders.length > 0)
+    .filter(({ state }) => left.some((path) => path.startsWith(`${state}.`)))
+    .map(({ step }) => step);
 }

@@ -1,3 +1,4 @@
+import { compensationStateLabel } from "@sagascope/core/internal/sagas";
 import { cx } from "@/lib/cx.ts";
 import { CANCEL_EVENT, eventWords, TERMINATE_EVENT } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -12,7 +13,7 @@ import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { TimelineEntry } from "../build-timeline.ts";
 import type { Moment, Step } from "../instance.ts";
-import { compensationStateLabel, nameOfState } from "../step-tone.ts";
+import { nameOfState } from "../step-tone.ts";
 
 type StepOf = Extract<TimelineEntry, { kind: "step" }>;
 

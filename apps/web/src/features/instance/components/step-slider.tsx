@@ -1,3 +1,4 @@
+import { compensationStateLabel } from "@sagascope/core/internal/sagas";
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
@@ -5,7 +6,7 @@ import { useHydrated } from "@/lib/use-hydrated.ts";
 import { IconButton } from "@/ui/button.tsx";
 import type { Moment, Step } from "../instance.ts";
 import { revisionAfter, revisionBefore } from "../neighbour-steps.ts";
-import { compensationStateLabel, nameOfStep, type StepTone, toneOfStep } from "../step-tone.ts";
+import { nameOfStep, type StepTone, toneOfStep } from "../step-tone.ts";
 
 const DOTS_MAX = 14; // the most steps drawn as labelled dots; with more, the labels do not fit
 

@@ -1,4 +1,5 @@
-import { eventWords, guardWords } from "@/lib/event-words.ts";
+import { guardWords } from "@sagascope/core/internal/sagas";
+import { eventWords } from "@/lib/event-words.ts";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import { Button } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";

@@ -1,6 +1,7 @@
 import { defaultEventName } from "@sagascope/core";
 import type { Chart } from "@sagascope/core/charts";
 import { machineOfTopic, requestsOf, START_EVENT } from "@sagascope/core/internal";
+import { sagaModelOf } from "@sagascope/core/internal/sagas";
 
 type TopicType = { readonly topic: string; readonly type: string };
 type Route = TopicType & { readonly machine: string; readonly event?: string };
@@ -26,10 +27,11 @@ export function isSagaProgress(
   { machine, type }: { readonly machine: string; readonly type: string },
 ): boolean {
   const chart = machines.find(({ machineId }) => machineId === machine)?.chart;
-  const isSaga = ["steps", "completed", "failed", "compensationFailed"].every(
-    (state) => chart?.states?.[state] !== undefined,
+  return (
+    chart !== undefined &&
+    sagaModelOf(chart) !== undefined &&
+    requestsOf(chart).every((one) => one.command !== type)
   );
-  return chart !== undefined && isSaga && requestsOf(chart).every((one) => one.command !== type);
 }
 
 /**

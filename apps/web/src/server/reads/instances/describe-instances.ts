@@ -3,7 +3,6 @@ import type { DisplayStatus } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
-import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 
 export const rowSelect = {
@@ -59,7 +58,7 @@ export async function describeInstances(
     }),
   };
   const rowsMax = ROWS_MAX + rows.length * ROWS_EACH;
-  const [effects, timers, letters, graphs, rated] = await Promise.all([
+  const [effects, timers, letters, rated] = await Promise.all([
     prisma.effect.findMany({
       where: { ...own, status: { in: ["pending", "dead"] } },
       select: {
@@ -78,7 +77,7 @@ export async function describeInstances(
       take: rowsMax,
     }),
     prisma.deadLetter.groupBy({
-      by: ["machineId", "subject", "reason"],
+      by: ["machineId", "subject"],
       where: {
         ...own,
         // These conditions are implied by `own`, but without them PostgreSQL 15 may scan the whole index for an OR of
@@ -89,10 +88,6 @@ export async function describeInstances(
       },
       _count: { _all: true },
     }),
-    getChartGraphs(
-      prisma,
-      rows.map(({ chartId }) => chartId),
-    ),
     withDisplayStatus(fromPrisma(prisma), rows),
   ]);
   const now = new Date();
@@ -104,8 +99,6 @@ export async function describeInstances(
       .map((call) => ({ ...call, isLimited: call.queue !== "" }));
     const ownTimers = timers.filter(isOwn);
     const ownLetters = letters.filter(isOwn);
-    const hasUnknownOutcome = ownLetters.some(({ reason }) => reason === "unknown_outcome");
-    const graph = graphs.get(row.chartId);
     const { timeBudgetMs } = row.machineVersion;
     const facts = { ...row, timeBudgetMs, effects: ownEffects, timers: ownTimers };
     const { chartId: _chart, resumedAt: _resumed, machineVersion, finishedAt, ...shown } = row;
@@ -114,7 +107,7 @@ export async function describeInstances(
       version: machineVersion.version,
       finishedAt: finishedAt ?? undefined,
       attention: attentionOf(facts, now),
-      phaseDetail: phaseDetailOf(row, graph, hasUnknownOutcome),
+      phaseDetail: phaseDetailOf(row),
       openLetters: ownLetters.reduce((sum, { _count }) => sum + _count._all, 0),
       nextDueAt: earliest([
         ...ownTimers,

@@ -5,18 +5,20 @@ import {
   PAUSED_DUE_AT,
   withDisplayStatus,
 } from "@sagascope/core/internal";
+import { hasAcceptedCancellation, sagaModelOf } from "@sagascope/core/internal/sagas";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
-import { getChartGraphs } from "../charts/chart-graphs.ts";
+import { createChartCache } from "../charts/chart-cache.ts";
 import { InstanceNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";
 import { type CallView, listCalls } from "./list-calls.ts";
 import { listChildMachines } from "./list-child-machines.ts";
 import { type LetterView, listLetters } from "./list-letters.ts";
 import { listWaiting, type WaitingRow } from "./list-waiting.ts";
-import { claimsCompensation, type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
+import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
+import { readStepRemainders, type StepRemainders } from "./step-remainders.ts";
 
 /** A pending timer. */
 export interface TimerView {
@@ -44,6 +46,7 @@ export interface InstanceView {
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;
+  readonly stepRemainders?: readonly StepRemainders[] | undefined;
   readonly states: readonly string[];
   readonly correlationId: string;
   readonly startedAt: Date;
@@ -73,6 +76,8 @@ export interface InstanceView {
   readonly chain: { readonly envelopes: number; readonly envelopesMax: number };
 }
 
+const getSagaModels = createChartCache((chart) => ({ saga: sagaModelOf(chart) }));
+
 const TIMERS_MAX = 50;
 const CHAIN_COUNTED_MAX = 10_000;
 
@@ -90,7 +95,7 @@ export async function getInstance(
   });
   const [row] = await withDisplayStatus(fromPrisma(prisma), found ? [found] : []);
   if (!row) throw new InstanceNotFoundError(machineId, subject);
-  const [redaction, calls, timers, pausedTimers, letters, waiting, envelopes, present, graphs] =
+  const [redaction, calls, timers, pausedTimers, letters, waiting, envelopes, present, models] =
     await Promise.all([
       readRedaction(prisma),
       listCalls(prisma, machineId, subject),
@@ -122,9 +127,9 @@ export async function getInstance(
           machineVersion: { select: { version: true, structureHash: true } },
         },
       }),
-      getChartGraphs(prisma, [row.chartId]),
+      getSagaModels(prisma, [row.chartId]),
     ]);
-  const graph = graphs.get(row.chartId);
+  const saga = models.get(row.chartId)?.saga;
   const readAt = new Date();
   const { machineVersion, snapshot, finishedAt, resumedAt: _resumed, ...shownColumns } = row;
   const { timeBudgetMs } = machineVersion;
@@ -137,7 +142,8 @@ export async function getInstance(
     structureHash: machineVersion.structureHash,
     newerVersion: newerVersion(row, present),
     context: shownContext(snapshot, redaction.of(machineId)),
-    phaseDetail: phaseDetailOf(row, graph, await hasUnknownOutcome(prisma, row)),
+    phaseDetail: phaseDetailOf(row, saga && hasAcceptedCancellation(snapshot)),
+    stepRemainders: saga && (await readStepRemainders(prisma, saga, row)),
     attention: attentionOf(facts, readAt),
     heldBecause: await findHeldBecause(prisma, row),
     deferred: deferredEventsOf(snapshot as JsonValue).map(({ type }) => type),
@@ -153,16 +159,6 @@ export async function getInstance(
     moreWaiting: waiting.more,
     chain: { envelopes, envelopesMax: CHAIN_COUNTED_MAX },
   };
-}
-
-async function hasUnknownOutcome(
-  prisma: PrismaClient,
-  instance: Pick<InstanceView, "machineId" | "subject" | "phase">,
-): Promise<boolean> {
-  if (!claimsCompensation(instance)) return false;
-  const { machineId, subject } = instance;
-  const where = { machineId, subject, reason: "unknown_outcome", resolvedAt: null };
-  return (await prisma.deadLetter.count({ where, take: 1 })) > 0;
 }
 
 const HELD = `SELECT ${heldBecause("i")} AS why FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;

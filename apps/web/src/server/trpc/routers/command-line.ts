@@ -1,15 +1,14 @@
 import {
+  findShownInstance,
   forgetFeed,
   listFeedHolders,
   listFeeds,
   listInstances,
   listInstancesOfSubject,
-  maskKeptErrors,
   moveFeedCursor,
-  readDisplayRedaction,
 } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
-import { findInstance, fromPg, fromPgPool } from "@sagascope/core/postgres";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
@@ -56,15 +55,7 @@ export const commandLineRouter = router({
   instance: readProcedure()
     .input(key)
     .query(async ({ ctx, input: { machineId, subject } }) => {
-      const sql = fromPg(ctx.pool);
-      const found = await findInstance(sql, machineId, subject);
-      if (found === undefined) return null;
-      const { snapshot, ...instance } = found;
-      const redaction = await readDisplayRedaction(sql);
-      return {
-        ...instance,
-        context: redaction.of(machineId).redact(maskKeptErrors(found.context, snapshot)).value,
-      };
+      return (await findShownInstance(fromPg(ctx.pool), machineId, subject)) ?? null;
     }),
 
   feeds: readProcedure()

@@ -1,10 +1,13 @@
 import type { LetterRetention } from "../../../projects/project.ts";
+import { UNFINISHED_STATE } from "../../../sagas/saga-state.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { letterKey } from "../commit/write-letters.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
+import type { LetterRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
 
 /**
- * Delete a project's dead letters that are past their retention.
+ * Delete a project's dead letters that are past their retention, except those that a saga depends on.
  *
  * @returns the number deleted
  */
@@ -19,7 +22,7 @@ export function purgeLetters(
   const nowMs = db.nowMs();
   const over = db.letters.rows().filter((letter) => {
     const { resolvedAtMs, lastSeenAtMs } = letter;
-    if (letter.project !== project) return false;
+    if (letter.project !== project || isNeeded(db, letter)) return false;
     return resolvedAtMs === undefined
       ? lastSeenAtMs < nowMs - unresolvedMs
       : resolvedAtMs < nowMs - Math.min(resolvedMs, unresolvedMs);
@@ -31,4 +34,14 @@ export function purgeLetters(
     appendAudit(db, [{ ...entry, reason, outcome: "purged", detail: { deleted: over.length } }]);
   }
   return over.length;
+}
+
+/** Whether the ledger, status or diagnosis of an existing saga depends on a dead letter. PostgreSQL has the same rule. */
+function isNeeded(db: MemoryDatabase, letter: LetterRow): boolean {
+  const { machineId = "", subject, reason, source, revision, resolvedAtMs } = letter;
+  const instance = db.instances.get(keyOf(machineId, subject));
+  if (instance === undefined) return false;
+  if (reason === "unknown_outcome") return true;
+  if (instance.status === "cancelled" || !instance.states[0]?.match(UNFINISHED_STATE)) return false;
+  return resolvedAtMs === undefined || (source === "state" && revision === instance.revision);
 }

@@ -20,7 +20,8 @@ import { knownSubjects } from "./known-subjects.ts";
 
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 
-const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type, 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
+const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type,
+  'errorName', l.errors -> -1 ->> 'name', 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
 
 /**
  * Reads instances, each with the open dead letter that blocks it, if any. A dead-lettered start does not block while

@@ -1,5 +1,6 @@
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { UNFINISHED_STATE } from "../../../sagas/saga-state.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
@@ -22,16 +23,26 @@ const OLD_OPEN = {
   condition: `resolved_at IS NULL AND last_seen_at < $1::timestamptz AND ${OF_PROJECT}`,
 };
 
+/**
+ * Whether the ledger, status or diagnosis of an existing saga depends on dead letter `l`: it records an unknown
+ * outcome or a failed compensation, or it is open and the saga has work left. The in-memory store has the same rule.
+ */
+const IS_NEEDED = `coalesce((
+  SELECT l.reason = 'unknown_outcome' OR (i.status <> 'cancelled' AND i.states[1] ~ '${UNFINISHED_STATE}'
+           AND (l.resolved_at IS NULL OR (l.source = 'state' AND l.revision = i.revision)))
+  FROM sagascope.instance i WHERE i.machine_id = l.machine_id AND i.subject = l.subject), false)`;
+
 const BEFORE =
   "SELECT clock_timestamp() - $1::double precision * interval '1 millisecond' AS before";
 const countText = (condition: string) =>
-  `SELECT count(*)::int AS n FROM sagascope.dead_letter WHERE ${condition}`;
+  `SELECT count(*)::int AS n FROM sagascope.dead_letter l WHERE ${condition}`;
 const purgeText = (condition: string) =>
-  `WITH gone AS (DELETE FROM sagascope.dead_letter WHERE ${condition} RETURNING 1) SELECT count(*)::int AS n FROM gone`;
+  `WITH gone AS (DELETE FROM sagascope.dead_letter l WHERE ${condition} AND NOT ${IS_NEEDED} RETURNING 1) SELECT count(*)::int AS n FROM gone`;
 /** Deletes one batch. It locks the rows first, because a dead letter that is concurrently reopened must be kept. */
 const batchText = ({ at, condition }: typeof OLD_OPEN) => `
   WITH old AS MATERIALIZED (
-    SELECT id FROM sagascope.dead_letter WHERE ${condition} ORDER BY ${at} LIMIT ${BATCH_SIZE} FOR UPDATE
+    SELECT id FROM sagascope.dead_letter l WHERE ${condition} AND NOT ${IS_NEEDED}
+    ORDER BY ${at} LIMIT ${BATCH_SIZE} FOR UPDATE
   ), gone AS (
     DELETE FROM sagascope.dead_letter l USING old o WHERE l.id = o.id RETURNING 1
   )
@@ -52,6 +63,13 @@ export interface LetterPurge {
   readonly reason?: string;
 }
 
+/** The result of a purge. */
+export interface PurgedLetters {
+  readonly letters: number;
+  /** How many matching dead letters were kept because a saga depends on them; absent if none. */
+  readonly kept?: number;
+}
+
 /**
  * Permanently delete dead letters and their occurrences, or count them in a dry run. A purge by age runs in batches, each with its
  * own audit entry, so the audit log counts every deleted dead letter.
@@ -59,7 +77,7 @@ export interface LetterPurge {
  * @throws {OperationRefusedError} unless exactly one of `id` and a non-negative `olderThanMs` is given
  * @throws {ReplayRefusedError} without a reason, unless it is a dry run
  */
-export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ letters: number }> {
+export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<PurgedLetters> {
   const { id, olderThanMs, unresolved = false, dryRun } = purge;
   if ((id === undefined) === (olderThanMs === undefined)) {
     throw new OperationRefusedError("purge: exactly one of id and age is needed");
@@ -71,23 +89,24 @@ export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ 
   }
   const reason = checkedReason("purge", purge.reason, !dryRun);
   const project = purge.project ?? null;
-  if (id !== undefined) {
-    const condition = unresolved ? BY_ID : `${BY_ID} AND ${IS_RESOLVED}`;
-    const values = [id, project];
-    if (dryRun) return { letters: await counted(sql, COUNTING, countText(condition), values) };
-    return {
-      letters: await purgeBatch(sql, { ...purge, ...reason }, purgeText(condition), values),
-    };
-  }
-  const [clock] = await sql.query<{ before: Date }>("read clock", BEFORE, [olderThanMs]);
-  const values = [clock?.before, project];
+  const [clock] =
+    id === undefined ? await sql.query<{ before: Date }>("read clock", BEFORE, [olderThanMs]) : [];
+  const values = [id ?? clock?.before, project];
+  const byId = unresolved ? BY_ID : `${BY_ID} AND ${IS_RESOLVED}`;
+  const byAge = unresolved ? [OLD_RESOLVED, OLD_OPEN] : [OLD_RESOLVED];
+  const parts =
+    id === undefined
+      ? byAge.map((part) => ({ condition: part.condition, text: batchText(part) }))
+      : [{ condition: byId, text: purgeText(byId) }];
   let letters = 0;
-  for (const part of unresolved ? [OLD_RESOLVED, OLD_OPEN] : [OLD_RESOLVED]) {
+  let kept = 0;
+  for (const { condition, text } of parts) {
     letters += dryRun
-      ? await counted(sql, COUNTING, countText(part.condition), values)
-      : await purgePart(sql, { ...purge, ...reason }, batchText(part), values);
+      ? await counted(sql, COUNTING, countText(`${condition} AND NOT ${IS_NEEDED}`), values)
+      : await purgePart(sql, { ...purge, ...reason }, text, values);
+    kept += await counted(sql, COUNTING, countText(`${condition} AND ${IS_NEEDED}`), values);
   }
-  return { letters };
+  return kept === 0 ? { letters } : { letters, kept };
 }
 
 const COUNTING = "count dead letters to purge";

@@ -1,6 +1,7 @@
-import { type ChartGraph, chartGraph } from "../../../charts/graph.ts";
+import type { Chart } from "../../../charts/chart.ts";
+import { chartGraph } from "../../../charts/graph.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
-import { hasSagaShape } from "../../../operations/diagnosis/cancellation.ts";
+import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -41,7 +42,7 @@ export async function readChartTraits(sql: Sql): Promise<string> {
     ]);
     if (traitsByHash.size > CACHED_MAX) traitsByHash.clear();
     for (const { hash, chart } of rows) {
-      const traits = traitsOf(chartGraph(parseChart(chart)));
+      const traits = traitsOf(parseChart(chart));
       traitsByHash.set(hash, traits);
       known.set(hash, traits);
     }
@@ -53,7 +54,8 @@ export async function readChartTraits(sql: Sql): Promise<string> {
 }
 
 /** Derive a chart's traits. Wildcard transitions count as event transitions, and guards are assumed to pass. */
-function traitsOf(graph: ChartGraph): Traits {
+function traitsOf(chart: Chart): Traits {
+  const graph = chartGraph(chart);
   const parents = new Map(graph.states.map(({ path, parent }) => [path, parent]));
   const sources = new Set(
     graph.transitions.filter(({ kind }) => kind === "event").map(({ from }) => from),
@@ -61,7 +63,7 @@ function traitsOf(graph: ChartGraph): Traits {
   const takesEvents = (path: string | undefined): boolean =>
     path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
   return {
-    isSaga: hasSagaShape(graph),
+    isSaga: sagaModelOf(chart) !== undefined,
     deadEnds: sources.has("")
       ? undefined
       : [...parents.keys()].filter((path) => !takesEvents(path)),

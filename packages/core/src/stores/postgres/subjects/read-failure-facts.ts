@@ -1,14 +1,13 @@
 import type { Chart } from "../../../charts/chart.ts";
 import { errorChainText } from "../../../dead-letters/error-chain.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
-import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
-import { hasAcceptedCancellation } from "../../../operations/diagnosis/cancellation.ts";
 import type { FailureFacts, Position } from "../../../operations/diagnosis/subject-facts.ts";
 import { failureIn, type StepFailure } from "../../../operations/failures/step-failure.ts";
 import { ledgerOf } from "../../../operations/ledger/ledger-of.ts";
 import { summarizeLedger } from "../../../operations/ledger/ledger-summary.ts";
 import type { SagaPosition } from "../../../operations/ledger/saga-progress.ts";
 import { isIrreversible, sagaModelOf } from "../../../sagas/saga-model.ts";
+import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { type SagaRecordsRow, toSagaRecords } from "../operations/find-past.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import type { Sql } from "../sql.ts";
@@ -48,7 +47,7 @@ export async function readFailureFacts(
   return {
     ...facts,
     ...(isOfStep ? shown(first) : {}),
-    ...(hasAcceptedCancellation(graphOf(chart), snapshot) && { isCancelled: true }),
+    ...(hasAcceptedCancellation(snapshot) && { isCancelled: true }),
     failedCompensation: shown(last),
   };
 }

@@ -1,8 +1,9 @@
+import type { Chart } from "../../../charts/chart.ts";
 import { errorChainText } from "../../../dead-letters/error-chain.ts";
+import { requestOfLetter } from "../../../dispatcher/planning/request-letter.ts";
+import { abandonedCallOf } from "../../../dispatcher/planning/unknown-outcome-letter.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
-import { graphOf } from "../../../operations/diagnosis/awaited-events.ts";
-import { hasAcceptedCancellation } from "../../../operations/diagnosis/cancellation.ts";
 import { declaredWakeTime } from "../../../operations/diagnosis/saga-waits.ts";
 import type {
   CallFacts,
@@ -13,6 +14,9 @@ import type {
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
+import { groupRefOf } from "../../../ports/item-groups.ts";
+import { findStep, sagaModelOf } from "../../../sagas/saga-model.ts";
+import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
@@ -41,7 +45,10 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
     readonly failed: Pick<FailedInstance, "snapshot" | "records"> | null;
     readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
   })[];
-  readonly letters: readonly (WithErrors<LetterFacts> & { readonly title: string })[];
+  readonly letters: readonly (WithErrors<LetterFacts> & {
+    readonly title: string;
+    readonly workKey: string;
+  })[];
   readonly deliveries: readonly WithErrors<DeliveryFacts>[];
   readonly routes: readonly (Omit<RouteFacts, "event"> & { readonly event: string | null })[];
   readonly machines: readonly (Stored<Omit<MachineFacts, "chart">> & {
@@ -67,6 +74,13 @@ export async function readSubjectFacts(
       return readFailureFacts(sql, { ...instance, ...failed, chart }, redactor);
     }),
   );
+  const chartOf = ({
+    machineId,
+    subject,
+  }: Pick<Row["letters"][number], "machineId" | "subject">) => {
+    const own = row.instances.find((one) => one.machineId === machineId && one.subject === subject);
+    return own && versions.get(own.chartId)?.chart;
+  };
   return {
     subject,
     events: row.events,
@@ -88,10 +102,11 @@ export async function readSubjectFacts(
         startedAt: new Date(instance.startedAt),
         updatedAt: new Date(instance.updatedAt),
         timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
-        wakeAt: declaredWakeTime(instance.states, snapshot),
+        wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
         consumed: instance.consumed ?? undefined,
         heldBecause: instance.heldBecause ?? undefined,
-        isCancelling: hasAcceptedCancellation(graphOf(version.chart), snapshot) || undefined,
+        isCancelling:
+          (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
         calls: instance.calls.map(({ errors, call, ...rest }) => ({
           ...rest,
           waiting: rest.waiting ?? undefined,
@@ -100,8 +115,10 @@ export async function readSubjectFacts(
         })),
       };
     }),
-    letters: row.letters.map(({ errors, title, ...letter }) => ({
+    letters: row.letters.map(({ errors, title, workKey, ...letter }) => ({
       ...letter,
+      errorName: Array.isArray(errors) ? errors.at(-1)?.name : undefined,
+      hasNoCompensation: hasNoCompensation(chartOf(letter), workKey) || undefined,
       machineId: letter.machineId ?? undefined,
       effectId: letter.effectId ?? undefined,
       revision: letter.revision ?? undefined,
@@ -116,6 +133,14 @@ export async function readSubjectFacts(
       error: lastError(errors, redaction.of(delivery.machineId)),
     })),
   };
+}
+
+/** Whether a work key is that of an unknown outcome, of a step without a compensation. */
+function hasNoCompensation(chart: Chart | undefined, workKey: string): boolean {
+  const ref = (abandonedCallOf({ workKey }) ?? requestOfLetter({ workKey }))?.step;
+  const saga = chart && sagaModelOf(chart);
+  if (saga === undefined || ref === undefined) return false;
+  return findStep(saga, groupRefOf(ref))?.compensation === undefined;
 }
 
 /**

@@ -1,0 +1,17 @@
+// `@sagascope/core/internal/sagas`: the browser-safe saga functions that the console needs. This entry point is not part
+// of the npm package's public API.
+
+export {
+  bypassOf,
+  compensationStateLabel,
+  generatedGuardLabels,
+  guardWords,
+  isDrawnAsSaga,
+  isStepFailure,
+  SAGA_LANES,
+  sagaCourses,
+  sagaStateName,
+} from "./saga-graph.ts";
+export { type SagaModel, sagaModelOf } from "./saga-model.ts";
+export { serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
+export { hasAcceptedCancellation, hasRolledBack, isStepState } from "./saga-state.ts";

@@ -1,0 +1,43 @@
+// What an instance's stored state says about its saga. None of this needs the saga's code. Browser-safe.
+
+import { SAGA_STATES } from "./saga-names.ts";
+
+interface InstanceState {
+  readonly status: string;
+  readonly states: readonly string[];
+}
+
+/** A regular expression, for JavaScript and PostgreSQL, that matches the states of a saga with steps or compensations left. */
+export const UNFINISHED_STATE = `^((${SAGA_STATES.steps}|${SAGA_STATES.compensating})[.]|${SAGA_STATES.compensationFailed}$)`;
+
+/** Whether a saga has failed or was cancelled, and has passed all its compensations. */
+export function hasRolledBack({ states }: Pick<InstanceState, "states">): boolean {
+  return states.join() === SAGA_STATES.failed;
+}
+
+/** Whether a saga has stopped because a compensation failed. */
+export function hasFailedToCompensate({ states }: Pick<InstanceState, "states">): boolean {
+  return states.includes(SAGA_STATES.compensationFailed);
+}
+
+/** Whether a state of a saga belongs to one of its steps, and not to a compensation or an ending. */
+export function isStepState(path: string | undefined): boolean {
+  return path?.startsWith(`${SAGA_STATES.steps}.`) === true;
+}
+
+/**
+ * Whether an operator ended an instance without compensation. A saga that was cancelled with compensation also has the
+ * status `cancelled`. `displayStatusSql` applies the same rule.
+ */
+export function isTerminated(instance: InstanceState, isSaga: boolean): boolean {
+  return instance.status === "cancelled" && !(isSaga && hasRolledBack(instance));
+}
+
+/** Whether a saga's snapshot records a cancellation. */
+export function hasAcceptedCancellation(snapshot: unknown): boolean {
+  const stored = snapshot as
+    | { readonly context?: { readonly cancellation?: { readonly step?: unknown } } }
+    | null
+    | undefined;
+  return typeof stored?.context?.cancellation?.step === "string";
+}

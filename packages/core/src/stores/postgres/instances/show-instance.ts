@@ -1,0 +1,32 @@
+import { isSaga } from "../../../client/instance-outcome.ts";
+import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
+import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
+import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import type { Sql } from "../sql.ts";
+import { findInstance, type InstanceView } from "./find-instance.ts";
+import { readLedger } from "./read-ledger.ts";
+
+/** An instance whose context and ledger are masked. */
+export interface ShownInstance extends Omit<InstanceView, "snapshot" | "context"> {
+  readonly context: unknown;
+  readonly ledger?: readonly LedgerEntry[] | undefined;
+}
+
+/** Read an instance for display; undefined if it does not exist. */
+export async function findShownInstance(
+  sql: Sql,
+  machineId: string,
+  subject: string,
+): Promise<ShownInstance | undefined> {
+  const found = await findInstance(sql, machineId, subject);
+  if (found === undefined) return undefined;
+  const { snapshot, context, ...instance } = found;
+  const redactor = (await readDisplayRedaction(sql)).of(machineId);
+  const saga = isSaga(snapshot) ? await readLedger(sql, found) : undefined;
+  return {
+    ...instance,
+    context: redactor.redact(maskKeptErrors(context, snapshot)).value,
+    ...(saga && { ledger: maskLedger(saga.ledger, redactor, saga.instance.snapshot) }),
+  };
+}
