@@ -188,7 +188,10 @@ describe("cancelling a saga", () => {
           detail: "compensates 'label', then 'pack', then 'payment', then 'reserve'",
         }),
       ]),
-      warnings: ["step 'ship' has no compensation, so its effect stays"],
+      warnings: [
+        "step 'ship' has no compensation, so its effect stays",
+        expect.stringContaining("the cancellation is too late"),
+      ],
     });
     expect((await order.state())?.context).not.toHaveProperty("cancellation");
 

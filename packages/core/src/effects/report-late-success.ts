@@ -14,12 +14,12 @@ import {
   isKept,
   keyOfStepCall,
 } from "../dispatcher/planning/saga-calls.ts";
-import type { JsonObject } from "../kernel/json.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
+import { isTerminated } from "../sagas/saga-state.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
@@ -47,8 +47,7 @@ export async function reportLateSuccess(
   if (stored?.status === "done" && stored.token === effect.token && !stored.isSupplied) return;
   const instance = (await lanes.load([effect], [])).instance(effect);
   if (instance === undefined) return;
-  const { status, snapshot } = instance;
-  if (status === "cancelled" && (snapshot as JsonObject).status === "active") return;
+  if (isTerminated(instance, true)) return;
   const outcome =
     step.kind === "forEach"
       ? await outcomeOfItem(store, step, effect, stored?.status)

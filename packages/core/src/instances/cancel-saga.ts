@@ -4,6 +4,7 @@ import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts
 import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
 import { isIrreversible, type SagaModel, sagaOfMachine } from "../sagas/saga-model.ts";
 import { SAGA_STATES } from "../sagas/saga-names.ts";
+import { activeStageOf, hasRolledBack, isStepState } from "../sagas/saga-state.ts";
 import { StepFailedError } from "./errors.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { StepResult } from "./step-result.ts";
@@ -21,9 +22,7 @@ export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boo
 
 /** Whether a step ends a saga as cancelled: it was cancelled, and all its compensations have succeeded. */
 export function endsCancelled(machine: CompiledMachine, step: StepResult): boolean {
-  return (
-    step.status === "done" && step.states[0] === "failed" && isCancelling(machine, step.snapshot)
-  );
+  return step.status === "done" && hasRolledBack(step) && isCancelling(machine, step.snapshot);
 }
 
 /**
@@ -50,7 +49,7 @@ export function stepCancelling(
   // Add a suffix to the ids of transitions that the cancellation redirected, because in the stored chart the same ids
   // have different targets.
   const transitions = result.transitions.map((taken) =>
-    taken.from.startsWith("steps.") && !taken.to[0]?.startsWith("steps.")
+    isStepState(taken.from) && !isStepState(taken.to[0])
       ? { ...taken, id: `${taken.id}|cancel` }
       : taken,
   );
@@ -104,10 +103,8 @@ export function overruledCancellation(
  * The cancel event, with the name of the saga's current step added; undefined if the saga has already left its steps.
  */
 function cancellationOf(snapshot: JsonValue, { payload }: MachineEvent): MachineEvent | undefined {
-  const { value } = snapshot as JsonObject;
-  const stage = isJsonObject(value) ? value.steps : value === "idle" ? value : undefined;
-  if (stage === undefined) return undefined;
-  const [step = ""] = isJsonObject(stage) ? Object.keys(stage) : [String(stage)];
+  const step = activeStageOf((snapshot as JsonObject).value);
+  if (step === undefined) return undefined;
   const reason = isJsonObject(payload) ? payload.reason : undefined;
   return { type: CANCEL_EVENT, payload: typeof reason === "string" ? { step, reason } : { step } };
 }

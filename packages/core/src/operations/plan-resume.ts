@@ -1,8 +1,6 @@
 import type { ChartRequest } from "../charts/saga-requests.ts";
-import {
-  failedCompensationOf,
-  LATE_COMPENSATION,
-} from "../dispatcher/planning/failed-compensation.ts";
+import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
+import { failedCompensationOf } from "../dispatcher/planning/failed-compensation.ts";
 import { type ActiveWork, activeWorkOf } from "../instances/active-work.ts";
 import type { PlannedTimer } from "../instances/step-result.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";

@@ -1,5 +1,7 @@
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
+import { withoutCompensated } from "../dispatcher/planning/saga-events.ts";
+import { answeredRequest } from "../dispatcher/planning/saga-requests.ts";
 import { isReservedEventName } from "../envelope/event-names.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
@@ -49,7 +51,12 @@ export function planEvent(
   const { runtime } = lookup;
   const { type, payload } = event;
   try {
-    const step = stepInstance(runtime.compiled, instance.snapshot, event);
+    const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
+    // An operator who sends the reply to a compensating command skips that compensation.
+    const skipped = runtime.saga?.compensations.find(
+      ({ request }) => request && answeredRequest([request], stepped),
+    );
+    const step = skipped ? withoutCompensated(runtime, stepped, skipped.ref) : stepped;
     const { machineId, subject } = instance;
     const story = describeStep(env, machineId, instance, { outcome: "processed", step });
     const detail = {

@@ -1,4 +1,4 @@
-// What the generated states, transitions and guards of a saga's chart stand for, for drawing that chart. Browser-safe.
+// What the generated states, transitions and guards of a saga's chart stand for. Browser-safe.
 
 import type { ChartGraph, GraphState, GraphTransition } from "../charts/graph.ts";
 
@@ -137,4 +137,10 @@ export function bypassOf({
   if (kind !== "always") return undefined;
   if (guard === "sagaWasSkipped") return "unneeded";
   return guard === "sagaAnyFailed" ? "failed" : undefined;
+}
+
+/** What a transition with these actions completes: a wait or request, a compensation, or neither. */
+export function completedBy(actions: readonly string[]): "wait" | "compensation" | undefined {
+  if (actions.includes("sagaReceive")) return "wait";
+  return actions.includes("sagaCompensated") ? "compensation" : undefined;
 }

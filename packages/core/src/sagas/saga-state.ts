@@ -1,5 +1,6 @@
 // What an instance's stored state says about its saga. None of this needs the saga's code. Browser-safe.
 
+import { isJsonObject } from "../kernel/json.ts";
 import { SAGA_STATES } from "./saga-names.ts";
 
 interface InstanceState {
@@ -40,4 +41,11 @@ export function hasAcceptedCancellation(snapshot: unknown): boolean {
     | null
     | undefined;
   return typeof stored?.context?.cancellation?.step === "string";
+}
+
+/** The name of the stage in a saga's state value, or `idle`; undefined once the saga has left its steps. */
+export function activeStageOf(value: unknown): string | undefined {
+  if (value === SAGA_STATES.idle) return value;
+  const stage = isJsonObject(value) ? value[SAGA_STATES.steps] : undefined;
+  return isJsonObject(stage) ? Object.keys(stage)[0] : stage?.toString();
 }

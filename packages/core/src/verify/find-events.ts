@@ -1,5 +1,6 @@
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { Project } from "../projects/define-project.ts";
+import { completedBy } from "../sagas/saga-graph.ts";
 import { type Causality, causalityOf, type Exchanged } from "./causality.ts";
 import { type EventSource, sourceOf } from "./event-sources.ts";
 import { type Defect, quoted } from "./findings.ts";
@@ -137,7 +138,7 @@ function isMarkOf({ causality }: Scope, event: string, mark: string): boolean {
 /** Whether a saga needs this event to continue its steps or their compensation. */
 function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): boolean {
   const isSuccess = ({ transitions: [first] }: Edge) =>
-    first?.actions.some((name) => name === "sagaReceive" || name === "sagaCompensated");
+    completedBy(first?.actions ?? []) !== undefined;
   return saga !== undefined && edges.some((edge) => eventOf(edge) === event && isSuccess(edge));
 }
 

@@ -2,6 +2,8 @@ import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import { undoAttributes } from "../dispatcher/planning/request-id.ts";
 import { stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
 import type { StepResult } from "../instances/step-result.ts";
+import { completedBy } from "../sagas/saga-graph.ts";
+import { COMPENSATION_PREFIX } from "../sagas/saga-names.ts";
 import { applyCall, type Ledger } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import type { World } from "./world.ts";
@@ -22,9 +24,9 @@ export function applySagaStep(model: Model, ledger: Ledger, step: StepResult | u
   const isTracked = (name: string) => declared.nameOf({ ref: name, src: name }) !== undefined;
   for (const { from, actions } of step.transitions) {
     const [, name = ""] = from.split(".");
-    if (actions.includes("sagaReceive") && isTracked(name)) apply(name, true);
-    if (actions.includes("sagaCompensated") && requests.some((one) => one.step === name))
-      apply(`compensate_${name}`, true);
+    if (completedBy(actions) === "wait" && isTracked(name)) apply(name, true);
+    if (completedBy(actions) === "compensation" && requests.some((one) => one.step === name))
+      apply(COMPENSATION_PREFIX + name, true);
   }
   for (const { step: name } of timedOutRequests(model, step))
     if (isTracked(name)) apply(name, false);

@@ -66,8 +66,8 @@ export function buildStepCommit(
 ): StepCommit {
   const revision = (instance?.revision ?? 0) + 1;
   const run = runtime.saga && runOfStep(runtime.saga, instance, cause, reusedKeys);
-  const { event, causeEventId } = cause;
-  const facts = { revision, run, event, causeEventId, unconfirmed, repeatedRefs };
+  const { kind, event, causeEventId } = cause;
+  const facts = { revision, run, kind, event, causeEventId, unconfirmed, repeatedRefs };
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { snapshot, outgoing, unknown } = tracked;
   const written = instanceWrite(runtime, instance, step, snapshot, cause);
@@ -125,7 +125,7 @@ function trackStep(
   subject: string,
   instance: InstanceRecord | undefined,
   step: StepResult,
-  facts: CallFacts & Pick<StepCause, "event">,
+  facts: CallFacts & Pick<StepCause, "kind" | "event">,
 ): StepResult & {
   readonly outgoing: readonly OutgoingEvent[];
   readonly unknown: readonly UnknownOutcome[];

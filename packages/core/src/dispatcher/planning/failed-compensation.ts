@@ -1,5 +1,6 @@
 import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import type { LetterPosition } from "./instance-letter.ts";
@@ -7,18 +8,12 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 
 type Position = Pick<LetterPosition, "states" | "snapshot">;
 
-/**
- * The name of the error record that is appended to a `compensationFailed` dead letter when the service later confirms
- * that the compensation did succeed. Resuming the saga checks for this name.
- */
-export const LATE_COMPENSATION = "LateCompensation";
-
 /** The compensating request whose failure or timeout ended a saga in `compensationFailed`. */
 export function failedCompensationOf(
   { compiled }: MachineRuntime,
   position: Position,
 ): ChartRequest | undefined {
-  if (!position.states.includes("compensationFailed")) return undefined;
+  if (!hasFailedToCompensate(position)) return undefined;
   return requestsOf(compiled.chart).find(
     ({ step, isCompensation }) => isCompensation && step === sagaFailureOf(position)?.step,
   );

@@ -1,6 +1,7 @@
 import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import { wireOf } from "../../dead-letters/build-letter.ts";
 import type { DeadLetterReason } from "../../dead-letters/letter.ts";
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
@@ -13,7 +14,7 @@ import { type Handling, refusedPlan } from "../failures/failure-plans.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { eventsOf } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
-import { failedCompensationOf, LATE_COMPENSATION } from "./failed-compensation.ts";
+import { failedCompensationOf } from "./failed-compensation.ts";
 import { positionOf } from "./instance-letter.ts";
 import type { Plan } from "./plan.ts";
 import { type Evidence, reportUnknownOutcome } from "./report-unknown-outcome.ts";

@@ -28,6 +28,10 @@ type StepCall = {
   readonly unconfirmed?: string;
   /** For a request step: the id that its reply must carry. */
   readonly requestId?: string;
+  /** Set if the request got a failure reply, or a reply that an operator sent. The context keeps neither fact. */
+  readonly reply?: "failure" | "operator";
+  /** Set if an operator sent the reply to the request's compensation. */
+  readonly compensationReply?: "operator";
 };
 
 /**

@@ -38,11 +38,19 @@ export function trackRequests(
   subject: string,
   step: StepResult,
   tracked: JsonValue,
-  { event, ...facts }: CallFacts & { readonly event: string },
+  { kind, event, ...facts }: CallFacts & { readonly kind: string; readonly event: string },
 ): TrackedRequests {
   const requests = requestsOf(compiled.chart);
   if (requests.length === 0) return { snapshot: tracked, outgoing: step.publications };
   const calls = { ...stepCallsOf(tracked) };
+  const answered = answeredRequest(requests, step);
+  const sent = answered && findStepCall(tracked, answered.step);
+  if (answered !== undefined && sent !== undefined) {
+    const { step: name, isCompensation, failure } = answered;
+    if (kind === "command")
+      calls[name] = { ...sent, [isCompensation ? "compensationReply" : "reply"]: "operator" };
+    else if (!isCompensation && event === failure) calls[name] = { ...sent, reply: "failure" };
+  }
   const recordRequest = (name: string): string => {
     const { run } = facts;
     const call = newStepCall(facts, findStepCall(tracked, name));
@@ -68,6 +76,18 @@ export function trackRequests(
   });
   if (Object.keys(calls).length === 0) return { snapshot: tracked, outgoing };
   return { snapshot: { ...(tracked as JsonObject), stepCalls: calls }, outgoing };
+}
+
+/** The request whose reply caused this step, if any. */
+export function answeredRequest(
+  requests: readonly ChartRequest[],
+  { transitions }: StepResult,
+): ChartRequest | undefined {
+  return requests.find(({ waiting, success, failure }) =>
+    transitions.some(
+      ({ from, event }) => from === waiting && (event === success || event === failure),
+    ),
+  );
 }
 
 /**

@@ -67,7 +67,10 @@ function looksUndecided({ causes = [], ...error }: ErrorRecord): boolean {
       name,
       code,
       cause,
-      status: Number(statusCodesOf(message)[0]),
+      // A 503 stays assumed: its Retry-After was not stored, and it has no dead letter that could allow a restart.
+      status: statusCodesOf(message)
+        .map(Number)
+        .find((status, at) => at === 0 && status !== 503),
     }),
     undefined,
   );

@@ -1,3 +1,4 @@
+import { firstRevisionOf } from "../../dispatcher/planning/saga-calls.ts";
 import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
@@ -118,9 +119,7 @@ function withoutCall(records: StepRecords): readonly Evidence[] {
 function currentRevisions({ calls, progress, isReached }: StepRecords): ReadonlySet<number> {
   const whole = isReached ? calls.filter(({ ref }) => itemIndexOf(ref) === undefined) : [];
   // After a rewind, the latest call need not be the one whose result the saga holds.
-  const recorded: { readonly revision?: number; readonly firstRevision?: number } =
-    progress.call ?? {};
-  const first = recorded.firstRevision ?? recorded.revision;
+  const first = firstRevisionOf(progress.call);
   const key = (whole.find(({ revision }) => revision === first) ?? whole.at(-1))?.idempotencyKey;
   return new Set(whole.filter((call) => call.idempotencyKey === key).map((call) => call.revision));
 }

@@ -1,4 +1,5 @@
-import { stepCallsOf } from "../../dispatcher/planning/saga-calls.ts";
+import { findStepCall } from "../../dispatcher/planning/saga-calls.ts";
+import { reusedKeysOf, runOf } from "../../dispatcher/planning/saga-run.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
@@ -22,7 +23,9 @@ export interface StepProgress {
   /** The step's own failure. A cancellation or a failed compensation overwrites it. */
   readonly failure: SagaFailure | undefined;
   readonly compensationFailure: SagaFailure | undefined;
-  readonly call: NonNullable<ReturnType<typeof stepCallsOf>>[string] | undefined;
+  readonly call: ReturnType<typeof findStepCall>;
+  /** The keys that a restart carried over, until the saga reaches the step. */
+  readonly reusedKeys: readonly string[];
 }
 
 /** Read a step's progress. An operator can edit the context, so no field is assumed to exist. */
@@ -45,7 +48,8 @@ export function progressOf(
     hasPassedCompensation: Array.isArray(compensated) && compensated.includes(name),
     failure: errors.find(({ reason }) => reason !== "compensation"),
     compensationFailure: errors.find(({ reason }) => reason === "compensation"),
-    call: own(stepCallsOf(snapshot as JsonValue)) as StepProgress["call"],
+    call: findStepCall(snapshot as JsonValue, name),
+    reusedKeys: reusedKeysOf(runOf(snapshot as JsonValue), name) ?? [],
   };
 }
 
