@@ -24,6 +24,7 @@ export const SOURCE_CLI: string = path.join(WORKER, "bin/sagascope.mjs");
 const ENTRIES = [
   SOURCE_CLI,
   path.join(WORKER, "src/services/up/testing/fake-stack.ts"),
+  path.join(WORKER, "../../scripts/faults/fault-project.ts"),
   ...readdirSync(PROJECTS)
     .filter((name) => name.endsWith("project.ts"))
     .map((name) => path.join(PROJECTS, name)),

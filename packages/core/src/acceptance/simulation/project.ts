@@ -1,7 +1,6 @@
 import type { Service } from "../../charts/logic.ts";
 import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
-import { defineProject, type Project } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import type { RelayPublish } from "../../projects/relay-publish.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
@@ -18,25 +17,34 @@ export interface Release {
 
 type ServiceOf = (step: Step, isCompensation: boolean) => Service;
 
-export function buildProject(
+/** How a scenario's durations become those of a project. */
+export interface Pace {
+  readonly tickMs: number;
+  /** The timeout of compensations, and of calls for which the scenario sets none. */
+  readonly defaultTimeoutMs?: number;
+}
+
+/** The sagas of a release, and the relay that delivers their requests. */
+export function describeProject(
   sagas: readonly Saga[],
   release: Release,
   serviceOf: ServiceOf,
   publish: RelayPublish,
-): Project {
+  pace: Pace = { tickMs: TICK_MS },
+) {
   const machines = sagas.map((saga) => ({
-    ...buildMachine(saga, release.version, serviceOf),
+    ...buildMachine(saga, release.version, serviceOf, pace),
     previous: Array.from({ length: release.listsPrevious ? release.version : 0 }, (_, version) =>
-      buildMachine(saga, version, serviceOf),
+      buildMachine(saga, version, serviceOf, pace),
     ),
   }));
   const requests = sagas.flatMap(({ stages }) => stages.filter(({ kind }) => kind === "request"));
   const types = [...new Set(requests.flatMap(({ name }) => [name, `compensate_${name}`]))];
-  return defineProject({
+  return {
     name: PROJECT,
     machines,
     relays: [{ name: "commands", topic: "events", types, publish }],
-  });
+  };
 }
 
 /** The step name for a service name, or for the event type of a call's dead letter. */
@@ -57,8 +65,21 @@ export function stepOfLetter(letter: {
  * Build one version of the saga. Each version renames the service of the last call, so that no version can run on the
  * code of another.
  */
-function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): MachineDefinition {
-  const builder = sagaBuilder(saga.name, { version: `${version}.0.0` });
+function buildMachine(
+  saga: Saga,
+  version: number,
+  serviceOf: ServiceOf,
+  { tickMs, defaultTimeoutMs }: Pace,
+): MachineDefinition {
+  const builder = sagaBuilder(saga.name, {
+    version: `${version}.0.0`,
+    ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
+  });
+  const timeoutOf = ({ timeoutMs }: Step) => timeoutMs && (timeoutMs / TICK_MS) * tickMs;
+  const retryOf = (maxAttempts: number) =>
+    maxAttempts === 1
+      ? undefined
+      : new RetryPolicy({ maxAttempts, baseMs: 0.7 * tickMs, jitter: "none" });
   const renamed = saga.stages.findLast(({ kind }) => kind === "step" || kind === "parallel")
     ?.steps[0];
   const services: Record<string, Service> = {};
@@ -72,13 +93,14 @@ function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): Machin
       : {
           compensate: named(`compensate_${step.name}`, serviceOf(step, true)),
           compensateRetry: retryOf(step.compensationAttempts),
+          compensateTimeoutMs: defaultTimeoutMs,
         };
   const callOf = (step: Step) => ({
     invoke: named(
       step === renamed ? `${step.name}_v${version}` : step.name,
       serviceOf(step, false),
     ),
-    timeoutMs: step.timeoutMs,
+    timeoutMs: timeoutOf(step) ?? defaultTimeoutMs,
     retry: retryOf(step.attempts),
     keyPerAttempt: step.keyPerAttempt,
     ...conditionOf(step),
@@ -96,18 +118,20 @@ function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): Machin
         concurrency: ITEM_CONCURRENCY,
         invoke: (call): Promise<unknown> =>
           serviceOf(steps[call.index] as Step, false)(call as never),
-        timeoutMs: first.timeoutMs,
+        timeoutMs: timeoutOf(first),
         retry: retryOf(first.attempts),
         compensate: (call) => {
           const context = { results: { [call.item]: call.result } };
           return serviceOf(steps[call.index] as Step, true)({ ...call, context } as never);
         },
         compensateRetry: retryOf(first.compensationAttempts),
+        compensateTimeoutMs: defaultTimeoutMs,
         ...({ compensateOnFailure: first.compensation === "alsoOnFailure" } as object),
       });
-    } else if (kind === "request") builder.request(name, requestOf(first));
+    } else if (kind === "request")
+      builder.request(name, requestOf({ ...first, timeoutMs: timeoutOf(first) }));
     else if (kind === "sleep") {
-      const { timeoutMs: durationMs = 0 } = first;
+      const durationMs = timeoutOf(first) ?? 0;
       const end =
         first.timeoutMs === 1.5 * TICK_MS
           ? { durationMs }
@@ -117,7 +141,7 @@ function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): Machin
       const events = { event: `${name}_paid`, rejectEvent: `${name}_declined` };
       builder.waitFor(name, {
         ...events,
-        timeoutMs: first.timeoutMs,
+        timeoutMs: timeoutOf(first),
         ...compensationOf(first),
         ...conditionOf(first),
       });
@@ -147,9 +171,4 @@ function requestOf(step: Step) {
     compensate: compensation === "none" ? null : typesOf(`compensate_${name}`),
     compensateOnFailure: compensation === "alsoOnFailure",
   };
-}
-
-function retryOf(maxAttempts: number): RetryPolicy | undefined {
-  if (maxAttempts === 1) return undefined;
-  return new RetryPolicy({ maxAttempts, baseMs: 0.7 * TICK_MS, jitter: "none" });
 }

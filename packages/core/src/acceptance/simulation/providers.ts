@@ -1,5 +1,6 @@
 import type { ServiceCall } from "../../charts/logic.ts";
 import type { Timers } from "../../kernel/clock.ts";
+import { BEHAVIOURS, type Behaviour, errorMessageOf } from "./behaviours.ts";
 import {
   createDice,
   DELAY_TICKS_MAX,
@@ -9,25 +10,14 @@ import {
   TICK_MS,
 } from "./scenario.ts";
 
-/** The ways in which a provider can treat a request: whether it takes effect, and what the caller receives. */
-export const BEHAVIOURS = {
-  succeeds: { takesEffect: true, answer: "result" },
-  returnsUnstorable: { takesEffect: true, answer: "cycle" },
-  losesAnswer: { takesEffect: true, answer: "error", code: "ECONNRESET" },
-  hangsAfterEffect: { takesEffect: true, answer: "none" },
-  hangs: { takesEffect: false, answer: "none" },
-  fails: { takesEffect: false, answer: "error", code: "DECLINED" },
-  throwsObject: { takesEffect: false, answer: "object", code: "E42" },
-} as const;
-
-type Behaviour = keyof typeof BEHAVIOURS;
-
 const FAULTS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter((name) => name !== "succeeds");
 
 /** A worker, as seen by the providers. */
 export interface Caller {
   /** The tick in which the worker crashed or stopped. */
   endTick?: number;
+  /** Whether it is another process, so that the providers cannot tell which answers it recorded. */
+  readonly isRemote?: boolean;
 }
 
 export interface Request {
@@ -60,13 +50,14 @@ export interface Entry {
 
 /** A bank, a warehouse and a courier. Each applies an idempotency key once. */
 export interface Providers {
+  /** Resolves when the provider answers, with the behaviour to pass to `readAnswer`. */
   call(
     caller: Caller,
     order: Order,
     step: Step,
     isCompensation: boolean,
     call: ServiceCall,
-  ): Promise<unknown>;
+  ): Promise<Behaviour>;
   receivePayment(order: Order, step: Step, id: string): void;
   /** Stop injecting faults: every later request succeeds promptly. */
   recover(): void;
@@ -123,7 +114,8 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     const drawn = isFaulty ? dice.pick(["prompt", "prompt", "lateAnswer", "lateEffect"]) : "prompt";
     const timing = isSlow ? "lateEffect" : drawn;
     const fails = isFaulty && (drawn === "prompt" || dice.chance(0.5));
-    const behaviour = fails ? dice.pick(FAULTS) : "succeeds";
+    const scripted = hasRecovered || isCompensation ? undefined : order.script?.[earlier];
+    const behaviour = scripted ?? (fails ? dice.pick(FAULTS) : "succeeds");
     const delayTicks = timing === "prompt" ? 0 : dice.int(isSlow ? 4 : 1, DELAY_TICKS_MAX);
     return { behaviour, timing, delayTicks, obeysSignal: dice.chance(0.25) } as const;
   };
@@ -164,15 +156,12 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         after(delayTicks, () => {
           const hasLeft = caller.endTick !== undefined || (obeysSignal && signal.aborted);
           if (does.answer === "none" || hasLeft) return;
-          const error =
-            "code" in does
-              ? { code: does.code, message: `${step.provider} ${behaviour}` }
-              : undefined;
-          request.answer = { tick: tickNow(), error: error?.message, isLate: signal.aborted };
-          const result: Record<string, unknown> = { id: key };
-          if (does.answer === "cycle") result.self = result;
-          if (error === undefined) resolve(result);
-          else reject(does.answer === "object" ? error : Object.assign(new Error(), error));
+          request.answer = {
+            tick: tickNow(),
+            error: errorMessageOf(behaviour),
+            isLate: signal.aborted,
+          };
+          resolve(behaviour);
         });
       }),
     receivePayment: book,

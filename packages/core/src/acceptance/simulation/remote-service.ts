@@ -1,13 +1,13 @@
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
-import type { RelayPublish } from "../../projects/relay-publish.ts";
+import { BEHAVIOURS } from "./behaviours.ts";
 import { stepNameOf } from "./project.ts";
 import type { Providers } from "./providers.ts";
 import type { Order, Step } from "./scenario.ts";
 
 /** A service that offers the providers through a broker, for request steps. It outlives every worker. */
 export interface RemoteService {
-  readonly receive: RelayPublish;
+  receive(command: { readonly envelope: string }): Promise<void>;
   /** The replies that were sent since `takeReplies` was last called. */
   takeReplies(): readonly Envelope[];
 }
@@ -44,14 +44,15 @@ export function createRemoteService(orders: readonly Order[], providers: Provide
         context: { results: {} },
         signal: new AbortController().signal,
       };
-      providers.call({}, order, step, compensates !== undefined, call as never).then(
-        (result) => {
-          reply("ok");
+      void providers
+        .call({}, order, step, compensates !== undefined, call as never)
+        .then((behaviour) => {
+          const { takesEffect, answer } = BEHAVIOURS[behaviour];
+          if (!takesEffect) reply("failed");
+          else if (typeof answer !== "function") reply("ok");
           // A reply is always JSON, so here the fault `returnsUnstorable` sends a duplicate reply instead.
-          if (Object.hasOwn(Object(result), "self")) reply("ok");
-        },
-        ({ code }) => code === "ECONNRESET" || reply("failed"),
-      );
+          if (answer === "cycle") reply("ok");
+        });
     },
     takeReplies: () => replies.splice(0),
   };

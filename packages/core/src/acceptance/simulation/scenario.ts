@@ -1,5 +1,6 @@
 import { seededDraw } from "../../sagas/seeded-draw.ts";
 import type { Death } from "../mortal-engine.ts";
+import type { Behaviour } from "./behaviours.ts";
 
 /**
  * The length of a simulation tick. Every simulated action happens on a tick, and deadlines fall halfway between ticks,
@@ -52,6 +53,7 @@ export interface Stage {
 export interface Saga {
   readonly name: string;
   readonly stages: readonly Stage[];
+  readonly pausesOnBugs?: boolean;
 }
 
 /** A message from a customer. A redelivery has the same id. */
@@ -66,6 +68,8 @@ export interface Order {
   readonly startTick: number;
   /** The fraction of the order's requests that do not get a prompt, successful response. */
   readonly faultRate: number;
+  /** The behaviours of each step's first requests, instead of random ones. */
+  readonly script?: readonly Behaviour[];
   /** Whether every step request takes effect late, so that compensations overtake the requests. */
   readonly isSlow: boolean;
   /** Whether an operator acts on the order's dead letters at once, while requests may still be in flight. */

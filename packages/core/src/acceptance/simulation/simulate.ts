@@ -1,30 +1,21 @@
 import type { Service } from "../../charts/logic.ts";
-import type { Client, InstanceState } from "../../client/client.ts";
-import type { NoResultError } from "../../client/errors.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import { jsonLogger } from "../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../kernel/seal/seal-key-ring.ts";
-import type { CommandRequest } from "../../operations/command-request.ts";
-import type { InstanceAction } from "../../operations/instance-action.ts";
-import type { LetterState, RecordedEvent } from "../../ports/engine-inspection.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import type { ChartRecord } from "../../ports/records.ts";
-import type { Project } from "../../projects/define-project.ts";
+import { defineProject, type Project } from "../../projects/define-project.ts";
 import { runRound } from "../../runtime/round.ts";
 import { createRoundContext } from "../../runtime/run-once.ts";
 import { createTally, isQuiet } from "../../runtime/run-result.ts";
 import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
 import type { ManualClock } from "../../testing/kit/manual-clock.ts";
 import { createMortality } from "../mortal-engine.ts";
-import { buildProject, PROJECT, type Release, stepOfLetter } from "./project.ts";
-import {
-  type Caller,
-  createProviders,
-  type Entry,
-  type Providers,
-  type Request,
-} from "./providers.ts";
+import { readAnswer } from "./behaviours.ts";
+import { playOperator, type Reports, repair } from "./operator.ts";
+import { describeProject, PROJECT, type Release } from "./project.ts";
+import { type Caller, createProviders, type Request } from "./providers.ts";
 import { createRemoteService, type RemoteService } from "./remote-service.ts";
 import {
   DELAY_TICKS_MAX,
@@ -34,45 +25,21 @@ import {
   type Step,
   TICK_MS,
 } from "./scenario.ts";
+import { type Access, playCustomer, type World } from "./world.ts";
 
 const LEASES = { leaseMs: 1.5 * TICK_MS, effectLeaseMs: 1.5 * TICK_MS };
 /** Ticks from a worker's start until its predecessor's leases have expired. */
 const TAKEOVER_TICKS = 1;
 const TICKS_MAX = 1_000;
-/**
- * The most passes that the simulated operator makes. An order needs one pass for each consecutive unstorable result,
- * failed compensation or unknown outcome.
- */
-const OPERATOR_PASSES_MAX = 5;
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
-export type Letter = Pick<
-  LetterState,
-  "id" | "consumer" | "subject" | "source" | "reason" | "eventType" | "envelopeId"
-> & { readonly workKey: string; readonly callRef?: string | null | undefined };
-
 /** An empty database that uses `clock` as its time source. */
-export interface Backend {
+export interface Backend extends Access {
   readonly clock: ManualClock;
-  /** A client whose `result` does not wait. */
-  readonly client: Client;
-  openLetters(): Promise<readonly Letter[]>;
-  events(): Promise<readonly RecordedEvent[]>;
   publish(topic: string, envelopes: readonly Envelope[]): Promise<unknown>;
   advance(ms: number): Promise<void>;
   register(project: Project): Promise<readonly ChartRecord[]>;
   storesOf(worker: MemoryWorker): EngineStores;
-  request(command: CommandRequest): Promise<unknown>;
-}
-
-/** What Sagascope reports about an order, and the order's ledger entries at that time. */
-export interface Report {
-  readonly order: Order;
-  readonly state: InstanceState | undefined;
-  /** `completed` if `client.result` resolves, otherwise the reason of its error. */
-  readonly result: string;
-  readonly letters: readonly Letter[];
-  readonly entries: readonly Entry[];
 }
 
 export interface LogLine {
@@ -85,12 +52,8 @@ export interface LogLine {
 }
 
 /** Everything that is externally observable in one simulation run. */
-export interface Run {
+export interface Run extends Reports {
   readonly scenario: Scenario;
-  /** Reports taken once the workers have no work left, before the operator acts. */
-  readonly beforeOperator: readonly Report[];
-  /** Reports taken after the operator has worked through the dead letters. */
-  readonly afterOperator: readonly Report[];
   readonly requests: readonly Request[];
   readonly published: readonly { subject: string; type: string; tick: number }[];
   readonly log: readonly LogLine[];
@@ -101,10 +64,9 @@ export interface Run {
   readonly healthyTicks: readonly number[];
 }
 
-interface World {
+interface SimulatedWorld extends World {
   readonly scenario: Scenario;
   readonly backend: Backend;
-  readonly providers: Providers;
   readonly remote: RemoteService;
   readonly log: LogLine[];
   tickNow(): number;
@@ -117,7 +79,15 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   const tickNow = () => tickOf(backend.clock.now());
   const providers = createProviders(scenario.seed, backend.clock, tickNow);
   const remote = createRemoteService(scenario.orders, providers);
-  const world: World = { scenario, backend, providers, remote, log: [], tickNow };
+  const world: SimulatedWorld = {
+    scenario,
+    orders: scenario.orders,
+    backend,
+    providers,
+    remote,
+    log: [],
+    tickNow,
+  };
   const watched = scenario.orders.filter(({ isWatched }) => isWatched);
   const healthyTicks: number[] = [];
   let release: Release = { version: 0, listsPrevious: true };
@@ -158,16 +128,7 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
     }
   };
 
-  await playUntilRest(DELAY_TICKS_MAX + 1);
-  const beforeOperator = await readReports(world);
-  providers.recover();
-  for (
-    let pass = 0;
-    pass < OPERATOR_PASSES_MAX && (await playOperator(world, scenario.orders));
-    pass += 1
-  ) {
-    await playUntilRest(DELAY_TICKS_MAX + 1);
-  }
+  const reports = await repair(world, () => playUntilRest(DELAY_TICKS_MAX + 1));
   const published = (await backend.events())
     .filter(({ direction }) => direction === "published")
     .map(({ subject, type, envelope }) => ({
@@ -177,10 +138,9 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
     }));
   return {
     scenario,
-    beforeOperator,
+    ...reports,
     published,
     healthyTicks,
-    afterOperator: await readReports(world),
     requests: providers.requests,
     log: world.log,
   };
@@ -200,7 +160,7 @@ interface Worker {
  * Start a simulated worker. It runs the same rounds as the once-runner, but does not use that runner because it cannot
  * be stopped gracefully.
  */
-async function startWorker(world: World, release: Release): Promise<Worker> {
+async function startWorker(world: SimulatedWorld, release: Release): Promise<Worker> {
   const { scenario, backend, providers, tickNow } = world;
   const { clock } = backend;
   const caller: Caller = {};
@@ -208,14 +168,12 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
   const serviceOf =
     (step: Step, isCompensation: boolean): Service =>
     (call) =>
-      providers.call(
-        caller,
-        orders.get(call.subject) as Order,
-        step,
-        isCompensation,
-        call,
-      ) as never;
-  const project = buildProject(scenario.sagas, release, serviceOf, world.remote.receive);
+      providers
+        .call(caller, orders.get(call.subject) as Order, step, isCompensation, call)
+        .then((behaviour) => readAnswer(behaviour, call.idempotencyKey));
+  const project = defineProject(
+    describeProject(scenario.sagas, release, serviceOf, world.remote.receive),
+  );
   const charts = await backend.register(project);
   const mortality = createMortality();
   const own = backend.storesOf({ project: PROJECT, workerId: `w-${tickNow()}`, ...LEASES });
@@ -267,69 +225,4 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
     },
     idle: mortality.idle,
   };
-}
-
-async function playCustomer({ backend: { client }, providers }: World, order: Order, tick: number) {
-  const { saga, subject } = order;
-  if (order.startTick === tick) await client.start(saga.name, subject, { skips: order.skips });
-  for (const { kind, wait, id } of order.messages.filter((message) => message.tick === tick)) {
-    const step = saga.stages.find(({ name }) => name === wait)?.steps[0];
-    if (kind === "paid" && step !== undefined) providers.receivePayment(order, step, id);
-    if (kind === "cancel") await client.cancel(saga.name, subject, { id });
-    else await client.send(saga.name, subject, { type: `${wait}_${kind}`, id }, { id });
-  }
-}
-
-/**
- * Act as the operator: take the action that each service call's dead letter requires.
- *
- * @returns whether there were any such dead letters
- */
-async function playOperator(
-  { backend, providers }: World,
-  orders: readonly Order[],
-): Promise<boolean> {
-  const letters = (await backend.openLetters()).filter(
-    ({ source, subject }) =>
-      source !== "envelope" && orders.some((order) => order.subject === subject),
-  );
-  const base = {
-    project: PROJECT,
-    actor: "operator",
-    reason: "checked with the provider",
-    dryRun: false,
-  };
-  for (const letter of letters) {
-    const { id: letterId, consumer: machineId, subject, reason } = letter;
-    const act = (action: InstanceAction) =>
-      backend.request({ ...base, kind: "instance", target: { machineId, subject }, action });
-    if (reason === "unknown_outcome") {
-      await backend.request({ ...base, kind: "replay", target: { letterId } });
-    } else if (reason === "unstorable_result") {
-      const call = stepOfLetter(letter);
-      const last = providers.requests.findLast(
-        ({ order, step, isCompensation }) =>
-          order.subject === subject && step.name === call && !isCompensation,
-      );
-      await act({ kind: "skip", call, output: { id: last?.key ?? null } });
-    } else {
-      await act({ kind: "resume", letterId });
-    }
-  }
-  return letters.length > 0;
-}
-
-async function readReports({ scenario, backend, providers }: World): Promise<readonly Report[]> {
-  const [letters, entries] = [await backend.openLetters(), providers.entries()];
-  const read = async (order: Order): Promise<Report> => ({
-    order,
-    state: await backend.client.get(order.saga.name, order.subject),
-    result: await backend.client.result(order.saga.name, order.subject).then(
-      () => "completed",
-      (error: NoResultError) => error.reason,
-    ),
-    letters: letters.filter(({ subject }) => subject === order.subject),
-    entries: entries.filter((entry) => entry.order === order),
-  });
-  return Promise.all(scenario.orders.map(read));
 }

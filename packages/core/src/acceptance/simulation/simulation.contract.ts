@@ -1,10 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
-import { findViolations, listSituations } from "./oracle.ts";
-import { BEHAVIOURS } from "./providers.ts";
+import { BEHAVIOURS } from "./behaviours.ts";
+import { findViolations } from "./oracle.ts";
 import { buildScenario } from "./scenario.ts";
 import { type Backend, simulate } from "./simulate.ts";
+import { listSituations } from "./situations.ts";
+import { findTimingViolations } from "./timing-rules.ts";
 
 /** The faults and outcomes that must each occur in some scenario. Otherwise the rules could pass vacuously. */
 const SITUATIONS = [
@@ -48,7 +50,7 @@ export function simulationContract(
       await fc.assert(
         fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
           const run = await simulate(buildScenario(seed, orders), await openBackend());
-          expect(findViolations(run)).toEqual([]);
+          expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
           for (const situation of listSituations(run)) occurred.add(situation);
         }),
         { numRuns: scenarios },

@@ -32,6 +32,8 @@ export interface OwnCluster {
   /** Write a file into the data directory. */
   write(name: string, text: string): void;
   start(settings?: readonly string[]): Promise<void>;
+  /** Shut down cleanly, ending all sessions. */
+  stop(): Promise<void>;
   crash(): Promise<void>;
   promote(): Promise<void>;
   /** Copy this cluster. The cluster must be stopped first. */
@@ -69,6 +71,7 @@ export async function createCluster(source?: string): Promise<OwnCluster> {
       );
       return control("-l", path.join(folder, "log"), "start");
     },
+    stop: () => control("-m", "fast", "stop"),
     crash,
     promote: () => control("promote"),
     copy: () => createCluster(data),

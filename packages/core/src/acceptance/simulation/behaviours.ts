@@ -1,0 +1,33 @@
+/** One way in which a provider, together with its client library, can treat a request. */
+interface Treatment {
+  readonly takesEffect: boolean;
+  readonly answer: "result" | "cycle" | "none" | ((message: string) => object);
+}
+
+const failure = (fields: object) => (message: string) => Object.assign(new Error(message), fields);
+
+export const BEHAVIOURS = {
+  succeeds: { takesEffect: true, answer: "result" },
+  returnsUnstorable: { takesEffect: true, answer: "cycle" },
+  losesAnswer: { takesEffect: true, answer: failure({ code: "ECONNRESET" }) },
+  hitsBug: { takesEffect: true, answer: (message) => new TypeError(message) },
+  hangsAfterEffect: { takesEffect: true, answer: "none" },
+  hangs: { takesEffect: false, answer: "none" },
+  fails: { takesEffect: false, answer: failure({ code: "DECLINED" }) },
+  throwsObject: { takesEffect: false, answer: (message) => ({ code: "E42", message }) },
+} as const satisfies Record<string, Treatment>;
+
+export type Behaviour = keyof typeof BEHAVIOURS;
+
+/** The message of the error that a behaviour causes, if any. */
+export function errorMessageOf(behaviour: Behaviour): string | undefined {
+  return typeof BEHAVIOURS[behaviour].answer === "function" ? `provider ${behaviour}` : undefined;
+}
+
+/** Act as the provider's client library: return the result of a request, or throw its error. */
+export function readAnswer(behaviour: Behaviour, key: string): { id: string } {
+  const { answer } = BEHAVIOURS[behaviour];
+  if (typeof answer === "function") throw answer(errorMessageOf(behaviour) ?? "");
+  const result = { id: key };
+  return answer === "cycle" ? Object.assign(result, { self: result }) : result;
+}

@@ -1,0 +1,27 @@
+import type pg from "pg";
+import type { InstanceReading } from "../../client/client-store.ts";
+import { createStoreClient } from "../../client/store-client.ts";
+import { postgresClientStore } from "../../stores/postgres/client/postgres-client-store.ts";
+import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
+import { fromPgPool } from "../../stores/postgres/sql.ts";
+import { postgresInspection } from "../../testing/fixtures/postgres-inspection.ts";
+import type { Access } from "./world.ts";
+
+const OPEN_LETTERS = `
+  SELECT id, consumer, subject, source, reason, event_type AS "eventType", envelope_id AS "envelopeId", work_key AS "workKey",
+         (SELECT ref FROM sagascope.effect e WHERE e.id = effect_id) AS "callRef"
+  FROM sagascope.dead_letter WHERE resolved_at IS NULL ORDER BY captured_at, work_key`;
+
+export function postgresAccess(pool: pg.Pool): Access {
+  const sql = fromPgPool(pool);
+  const store = postgresClientStore(sql);
+  return {
+    client: createStoreClient(store, {
+      wait: async (key) => (await store.read([key]))[0] as InstanceReading,
+      close: async () => undefined,
+    }),
+    openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,
+    events: postgresInspection(pool).events,
+    request: (command) => requestCommand(sql, command),
+  };
+}

@@ -1,0 +1,63 @@
+import { itemsOf } from "./case.ts";
+import type { Run } from "./simulate.ts";
+import { enteredWaits, isUneventful, type TimedCase, timedCaseOf } from "./timing-rules.ts";
+
+/** The faults and outcomes that occurred, so that a test can require each of them. */
+export function listSituations(run: Run): readonly string[] {
+  const cases = run.afterOperator.map((report) => timedCaseOf(run, report));
+  return [
+    ...run.scenario.outages.map(({ kind }) => kind),
+    ...run.requests.flatMap(({ behaviour, timing, isCompensation }) =>
+      [behaviour, timing].map((fault) => `${isCompensation ? "compensation" : "step"} ${fault}`),
+    ),
+    ...run.beforeOperator.flatMap(({ result, letters }) => [
+      result,
+      ...letters.map(({ reason }) => reason),
+    ]),
+    ...cases.flatMap((one) => [
+      ...(isUneventful(one) ? ["uneventful order"] : []),
+      ...blockSituations(one),
+      ...itemSituations(one),
+      ...one.entries
+        .filter((entry) => entry.followsCompensation && entry.isUndone)
+        .map(() => "compensated again"),
+      ...enteredWaits(one).flatMap(({ messages: [first], enteredTick, deadlineTick }) => {
+        if (first === undefined) return [];
+        if (first.tick < enteredTick) return ["early event"];
+        const isUnattended = !one.healthyTicks.some(
+          (tick) => (tick - first.tick) * (tick - deadlineTick) <= 0,
+        );
+        const timing = first.tick < deadlineTick ? "timely event" : "late event";
+        return [isUnattended ? `${timing} in an outage` : timing];
+      }),
+    ]),
+  ];
+}
+
+function itemSituations({ order, entries, requests }: TimedCase): readonly string[] {
+  const undoneCount = entries.filter(({ step, isUndone }) => step.group && isUndone).length;
+  const called = new Set(requests.map(({ step }) => step).filter(({ group }) => group));
+  return [
+    ...entries
+      .filter(({ step }) => step.group)
+      .map(({ isUndone }) => (isUndone ? "item compensated" : "item kept")),
+    ...(undoneCount > 0 && undoneCount === itemsOf(order.saga).length
+      ? ["all items compensated"]
+      : []),
+    ...(called.size > 0 && called.size < itemsOf(order.saga).length ? ["item not started"] : []),
+  ];
+}
+
+function blockSituations({ order, entries, context, published }: TimedCase): readonly string[] {
+  const requested = entries.filter(({ step }) => step.isRequest);
+  const unanswered = requested.filter(({ step }) => !(step.name in context.results));
+  const seen = {
+    skipped: context.skipped !== undefined,
+    slept: published.some(({ type }) => type === `${order.saga.name}.pause.completed`),
+    "request kept": requested.some(({ isUndone }) => !isUndone),
+    "request compensated": requested.some(({ isUndone }) => isUndone),
+    "request unanswered": unanswered.length > 0,
+    "late reply": unanswered.some(({ request }) => request?.answer !== undefined),
+  };
+  return Object.entries(seen).flatMap(([situation, hasOccurred]) => (hasOccurred ? situation : []));
+}

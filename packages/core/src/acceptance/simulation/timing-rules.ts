@@ -1,0 +1,233 @@
+import { applyRules, type Case, caseOf, isReceived, itemsOf, type Rule } from "./case.ts";
+import { stepNameOf } from "./project.ts";
+import type { Request } from "./providers.ts";
+import { type Message, type Stage, TICK_MS } from "./scenario.ts";
+import type { Run } from "./simulate.ts";
+import type { Report } from "./world.ts";
+
+/** The minimum interval between log lines for the same failure: one minute, in ticks. */
+const LOG_THROTTLE_TICKS = 60_000 / TICK_MS;
+
+export interface TimedCase extends Case, Pick<Run, "published" | "log" | "healthyTicks"> {}
+
+const AFTER_OPERATOR: readonly Rule<TimedCase>[] = [
+  stepsRunInOrder,
+  onlyCalledItemsAreCompensated,
+  deadlinesDecideWaits,
+  sleepsLastTheirDuration,
+  cancelStopsTheSaga,
+  failuresAreVisible,
+];
+
+export function findTimingViolations(run: Run): readonly string[] {
+  const casesOf = (reports: readonly Report[]) => reports.map((report) => timedCaseOf(run, report));
+  return [
+    ...run.log
+      .filter(({ level }) => level === "error")
+      .map((line) => `log: ${JSON.stringify(line)}`),
+    ...applyRules([noFalseAlarm], casesOf(run.beforeOperator), "before the operator"),
+    ...applyRules(AFTER_OPERATOR, casesOf(run.afterOperator), "after the operator"),
+  ];
+}
+
+export function timedCaseOf({ published, log, healthyTicks }: Run, report: Report): TimedCase {
+  const own = published.filter(({ subject }) => subject === report.order.subject);
+  return { ...caseOf(report), published: own, log, healthyTicks };
+}
+
+function* noFalseAlarm(one: TimedCase): Iterable<string> {
+  if (!isUneventful(one)) return;
+  const { error } = one.context;
+  for (const { step, attempt } of one.requests.filter(({ isCompensation }) => !isCompensation)) {
+    if (attempt > step.attempts) yield `${step.name} had attempt ${attempt}`;
+    if (error?.step === step.name && error.reason === "timeout") yield `${step.name} timed out`;
+  }
+  for (const { source, reason, eventType } of one.letters)
+    if (source !== "envelope" || /_(ok|failed)$/.test(eventType)) yield `dead letter '${reason}'`;
+}
+
+/**
+ * Whether the order met no faults: a worker was running throughout, and every request either succeeded promptly or was
+ * a step request that was promptly refused.
+ */
+export function isUneventful({
+  order,
+  requests,
+  published,
+  healthyTicks,
+  result,
+}: TimedCase): boolean {
+  const endTick = Math.max(...published.map(({ tick }) => tick));
+  const ticks = healthyTicks.filter((tick) => tick >= order.startTick && tick <= endTick);
+  const isClear = ({ behaviour, timing, isCompensation }: Request) =>
+    timing === "prompt" &&
+    (behaviour === "succeeds" ||
+      (!isCompensation && ["fails", "throwsObject"].includes(behaviour)));
+  return (
+    result !== "timeout" &&
+    ticks.length === endTick - order.startTick + 1 &&
+    requests.every(isClear)
+  );
+}
+
+function* stepsRunInOrder(one: TimedCase): Iterable<string> {
+  const { order, requests } = one;
+  const { stages } = order.saga;
+  for (const { step, tick } of requests.filter(({ isCompensation }) => !isCompensation)) {
+    const at = stages.findIndex(({ steps }) => steps.includes(step));
+    if (at > 0 && tick < completedTick(one, stages[at - 1])) yield `${step.name} began too early`;
+  }
+}
+
+/**
+ * Require that a `forEach` item is compensated only if it was called. `everyEffectIsAccountedFor` checks the converse.
+ */
+function* onlyCalledItemsAreCompensated(one: TimedCase): Iterable<string> {
+  for (const { step } of one.requests.filter((request) => request.isCompensation)) {
+    if (step.group === undefined) continue;
+    const calls = one.requests.filter((other) => other.step === step && !other.isCompensation);
+    const mustHaveSucceeded = step.compensation === "afterSuccess" && isUneventful(one);
+    if (!calls.some(({ behaviour }) => !mustHaveSucceeded || behaviour === "succeeds"))
+      yield `${step.name} was compensated without a cause`;
+  }
+}
+
+/** Require each sleep to end when it is due. `stepsRunInOrder` checks that the next stage waits for the sleep. */
+function* sleepsLastTheirDuration(one: TimedCase): Iterable<string> {
+  const {
+    saga: { stages },
+    skips,
+  } = one.order;
+  for (const [at, stage] of stages.entries()) {
+    const endTick = completedTick(one, stage);
+    if (stage.kind !== "sleep" || skips.includes(stage.name) || !Number.isFinite(endTick)) continue;
+    const dueTick = completedTick(one, stages[at - 1]) + (stage.steps[0].timeoutMs ?? 0) / TICK_MS;
+    if (endTick < dueTick || one.healthyTicks.some((tick) => tick >= dueTick && tick < endTick))
+      yield `${stage.name} was due at tick ${dueTick}, and ended at ${endTick}`;
+  }
+}
+
+/**
+ * The tick by which the saga had published a completed or skipped event for every step of the stage; infinity if any is
+ * missing.
+ */
+function completedTick({ order, published }: TimedCase, stage: Stage | undefined): number {
+  const ticks = (stage?.steps ?? []).map(
+    ({ name, group = name }) =>
+      published.find(({ type }) =>
+        ["completed", "skipped"].some((end) => type === `${order.saga.name}.${group}.${end}`),
+      )?.tick,
+  );
+  return Math.max(...ticks.map((tick) => tick ?? Number.POSITIVE_INFINITY));
+}
+
+/**
+ * Require each wait to be decided by the first message stored before its deadline, regardless of when a worker handles
+ * that message.
+ */
+function* deadlinesDecideWaits(one: TimedCase): Iterable<string> {
+  const { results, error } = one.context;
+  for (const { name, messages, deadlineTick } of enteredWaits(one)) {
+    const first = messages.find(({ tick }) => tick < deadlineTick);
+    const expected = first
+      ? { paid: first.id, declined: "rejected", cancel: "cancelled" }[first.kind]
+      : "timeout";
+    const actual = results[name]?.id ?? error?.reason;
+    if (actual !== expected) yield `${name} ended with ${actual} instead of ${expected}`;
+  }
+}
+
+interface Wait {
+  readonly name: string;
+  readonly messages: readonly Message[];
+  readonly enteredTick: number;
+  readonly deadlineTick: number;
+}
+
+export function enteredWaits(one: TimedCase): readonly Wait[] {
+  const { saga, messages } = one.order;
+  const cancelledAt = saga.stages.findIndex(({ name }) => name === one.context.cancellation?.step);
+  return saga.stages.flatMap(
+    ({ kind, name, steps: [{ timeoutMs = Number.POSITIVE_INFINITY }] }, at) => {
+      const enteredTick = completedTick(one, saga.stages[at - 1]);
+      if (
+        kind !== "wait" ||
+        one.order.skips.includes(name) ||
+        !Number.isFinite(enteredTick) ||
+        (cancelledAt >= 0 && cancelledAt < at)
+      )
+        return [];
+      const own = messages.filter(({ wait = name }) => wait === name);
+      return [
+        { name, messages: own, enteredTick, deadlineTick: enteredTick + timeoutMs / TICK_MS },
+      ];
+    },
+  );
+}
+
+/**
+ * Require that a cancellation stops the saga from starting new attempts. A worker that takes over a running call
+ * repeats it, which does not count as a new attempt.
+ */
+function* cancelStopsTheSaga({
+  order,
+  requests,
+  healthyTicks,
+  context,
+  result,
+  published,
+}: TimedCase): Iterable<string> {
+  if ((result === "cancelled") !== (context.cancellation !== undefined))
+    yield `the result is '${result}'`;
+  const cancel = order.messages.find(({ kind }) => kind === "cancel");
+  const seenTick = cancel && healthyTicks.find((tick) => tick >= cancel.tick);
+  if (seenTick === undefined) return;
+  const calls = requests.filter(({ isCompensation }) => !isCompensation);
+  for (const { step, attempt, tick } of calls.filter((call) => call.tick > seenTick)) {
+    if (
+      calls.some((call) => call.step === step && call.attempt === attempt && call.tick <= seenTick)
+    )
+      continue;
+    yield `attempt ${attempt} of ${step.name} began at tick ${tick}, after the cancellation at ${cancel?.tick}`;
+  }
+  const isLate = ({ type, tick }: TimedCase["published"][number]) =>
+    type.endsWith(".completed") && tick > seenTick;
+  if (result !== "cancelled" && published.some(isLate))
+    yield `it continued, and the result is '${result}'`;
+}
+
+function* failuresAreVisible({
+  order,
+  requests,
+  log,
+  context: { error },
+}: TimedCase): Iterable<string> {
+  for (const { step, answer } of requests.filter(isReceived)) {
+    if (answer?.error === undefined || answer.isLate || step.isRequest) continue;
+    const isLogged = log.some(
+      (line) =>
+        line.machineId === order.saga.name &&
+        stepNameOf(line.service ?? "") === (step.group ?? step.name) &&
+        line.error?.message === answer.error &&
+        line.tick <= answer.tick &&
+        line.tick > answer.tick - LOG_THROTTLE_TICKS,
+    );
+    if (!isLogged) yield `'${answer.error}' of ${step.name} is not in the log`;
+  }
+  if (error?.reason !== "error") return;
+  const lastOf = (name: string) =>
+    requests.findLast(({ step, isCompensation }) => step.name === name && !isCompensation);
+  // Find the last request of the step that failed. The error of a `forEach` names several failed items, so pick the
+  // item that used all its attempts and thereby stopped the others.
+  const last =
+    itemsOf(order.saga)
+      .filter(({ name }) => error.message.includes(name))
+      .map(({ name }) => lastOf(name))
+      .find((one) => one && one.attempt >= one.step.attempts) ?? lastOf(error.step);
+  const message = last?.answer?.isLate === false ? last.answer.error : "did not answer";
+  if (message === undefined || !error.message.includes(message)) {
+    yield `${error.step} failed with '${error.message}' instead of '${message}'`;
+  }
+  if (last === undefined || last.attempt < last.step.attempts)
+    yield `${error.step} failed after attempt ${last?.attempt}`;
+}

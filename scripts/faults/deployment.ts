@@ -1,0 +1,96 @@
+// The system under test: a PostgreSQL server of its own, and real worker processes.
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import type pg from "pg";
+import {
+  createCluster,
+  type OwnCluster,
+} from "../../apps/worker/src/services/worker/testing/own-cluster.ts";
+import {
+  startWorker,
+  type WorkerProcess,
+} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { generateSealKey } from "../../packages/core/src/kernel/seal/seal-key-ring.ts";
+import { outboxTableSql } from "../../packages/core/src/stores/postgres/outbox/table/outbox-table-sql.ts";
+import {
+  BROKER_TABLE,
+  openCalmPool,
+} from "../../packages/core/src/testing/fixtures/test-outbox-broker.ts";
+import type { Fault } from "./plan.ts";
+
+export const LEASE_MS = 3_000;
+const PROJECT_FILE = new URL("./fault-project.ts", import.meta.url);
+
+export interface Deployment {
+  readonly cluster: OwnCluster;
+  readonly pool: pg.Pool;
+  /** Where a failed run leaves its evidence. */
+  readonly folder: string;
+  /** The file to which the callback actors append what they receive. */
+  readonly socketFile: string;
+  /** Every worker that was started. */
+  readonly workers: readonly WorkerProcess[];
+  /** The workers that no fault has ended. */
+  readonly live: Set<WorkerProcess>;
+  /** The version of the sagas that new workers run. */
+  version: number;
+  start(): Promise<void>;
+  addWorker(): Promise<void>;
+  remove(): Promise<void>;
+}
+
+export async function createDeployment(
+  seed: number,
+  faults: readonly Fault[],
+  servicesUrl: string,
+): Promise<Deployment> {
+  const folder = path.resolve(import.meta.dirname, `../../.reports/faults/${seed}`);
+  const socketFile = path.join(folder, "sockets.txt");
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(socketFile, "");
+  const cluster = await createCluster();
+  const pool = openCalmPool({ connectionString: cluster.url, max: 2, idleTimeoutMillis: 0 });
+  const workers: WorkerProcess[] = [];
+  const settings = {
+    SAGASCOPE_SEAL_KEYS: `k1:${generateSealKey()}`,
+    SAGASCOPE_LEASE_MS: String(LEASE_MS),
+    SAGASCOPE_HEARTBEAT_MS: String(LEASE_MS / 4),
+    SAGASCOPE_SESSION_GRACE_MS: "1000",
+    SAGASCOPE_STOP_MS: "2000",
+  };
+  const deployment: Deployment = {
+    cluster,
+    pool,
+    folder,
+    socketFile,
+    workers,
+    live: new Set(),
+    version: 0,
+    async start() {
+      await cluster.start();
+      await pool.query(outboxTableSql(BROKER_TABLE));
+      await Promise.all([deployment.addWorker(), deployment.addWorker()]);
+    },
+    async addWorker() {
+      const worker = startWorker(cluster.url, servicesUrl, PROJECT_FILE, {
+        ...settings,
+        TEST_FAULT_PROJECT: JSON.stringify({
+          seed,
+          faults,
+          version: deployment.version,
+          socketFile,
+        }),
+      });
+      workers.push(worker);
+      deployment.live.add(worker);
+      await worker.started;
+    },
+    async remove() {
+      await Promise.all(workers.map((worker) => worker.kill()));
+      await cluster.remove();
+      await pool.end();
+    },
+  };
+  return deployment;
+}

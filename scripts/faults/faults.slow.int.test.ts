@@ -1,0 +1,124 @@
+import { rmSync } from "node:fs";
+import { env } from "node:process";
+import { setTimeout as delay } from "node:timers/promises";
+import { it } from "vitest";
+import type { WorkerProcess } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { repair } from "../../packages/core/src/acceptance/simulation/operator.ts";
+import { findViolations } from "../../packages/core/src/acceptance/simulation/oracle.ts";
+import { postgresAccess } from "../../packages/core/src/acceptance/simulation/postgres-access.ts";
+import { createDice } from "../../packages/core/src/acceptance/simulation/scenario.ts";
+import type { World } from "../../packages/core/src/acceptance/simulation/world.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
+import { outboxBrokerOn } from "../../packages/core/src/testing/fixtures/test-outbox-broker.ts";
+import {
+  checkDestinations,
+  checkOtherLetters,
+  checkSchedule,
+  checkSessions,
+} from "./delivery-rules.ts";
+import { createDeployment, type Deployment } from "./deployment.ts";
+import { saveEvidence } from "./evidence.ts";
+import { INJECT } from "./inject.ts";
+import { FAULTS, type Fault, planFaults, REAL_TICK_MS, type Wave } from "./plan.ts";
+import { awaitProgress, drain } from "./progress.ts";
+import { type Hold, type Services, startServices } from "./services.ts";
+import { startTraffic } from "./traffic.ts";
+
+const SEEDS = (
+  env.SAGASCOPE_TEST_FAULT_SEEDS ??
+  env.SAGASCOPE_TEST_SEED ??
+  `${sized(1, Date.now())}`
+)
+  .split(",")
+  .map(Number);
+const CHOSEN_FAULTS =
+  (env.SAGASCOPE_TEST_FAULTS?.split(",") as Fault[] | undefined) ??
+  Array.from({ length: sized(1, 15) }, () => FAULTS).flat();
+
+interface Run {
+  readonly seed: number;
+  readonly waves: readonly Wave[];
+  readonly world: World;
+  readonly deployment: Deployment;
+  readonly services: Services;
+  /** Add a line to the timeline that a failure prints. */
+  note(what: string): void;
+}
+
+it.concurrent.for(SEEDS)(
+  "real workers finish all work after real faults, and report what the providers recorded (seed %i)",
+  { timeout: sized(1_200_000, 7_200_000) },
+  async (seed, { onTestFinished }) => {
+    const { waves } = planFaults(seed, CHOSEN_FAULTS);
+    const orders = waves.flatMap((wave) => wave.orders);
+    const services = await startServices(seed, orders);
+    onTestFinished(services.close);
+    const deployment = await createDeployment(seed, CHOSEN_FAULTS, services.url);
+    onTestFinished(deployment.remove);
+    const world = {
+      orders,
+      providers: services.providers,
+      backend: postgresAccess(deployment.pool),
+    };
+    const timeline: string[] = [];
+    const note = (what: string) => void timeline.push(`${new Date().toISOString()} ${what}`);
+
+    const violations = await play({ seed, waves, world, deployment, services, note }).catch(
+      (error: Error) => [error.stack],
+    );
+
+    if (violations.length === 0) return rmSync(deployment.folder, { recursive: true });
+    await saveEvidence(deployment, world);
+    throw new Error([...violations, "", ...timeline, `Evidence: ${deployment.folder}`].join("\n"));
+  },
+);
+
+/** Inject the faults, repair the sagas, and return the violations. */
+async function play({
+  seed,
+  waves,
+  world,
+  deployment,
+  services,
+  note,
+}: Run): Promise<readonly string[]> {
+  await deployment.start();
+  const startMs = Date.now();
+  const traffic = await startTraffic(world, services.remote, outboxBrokerOn(deployment.pool));
+  for (const [at, { fault, orders }] of waves.entries()) {
+    const dice = createDice(seed, "wave", at);
+    const hold = services.hold();
+    traffic.add(orders);
+    await traffic.during(delay(dice.int(2, 5) * REAL_TICK_MS));
+    const victim = await traffic.during(chooseVictim(deployment, hold));
+    note(`${fault}, with most work in flight on worker ${victim.pid}`);
+    await INJECT[fault]({ deployment, services, traffic, dice, victim, release: hold.release });
+    await traffic.during(delay(dice.int(1, 3) * REAL_TICK_MS));
+  }
+  await traffic.finish();
+  const endMs = Date.now();
+  note("the faults have stopped");
+  const reports = await repair(world, () =>
+    drain(deployment, services, traffic).then(() => note("drained")),
+  );
+  return [
+    ...findViolations(reports),
+    ...(await checkDestinations(world, deployment, services)),
+    ...(await checkSchedule(deployment, services, startMs, endMs)),
+    ...(await checkSessions(world, deployment, traffic.saidCount())),
+    ...(await checkOtherLetters(world)),
+  ];
+}
+
+/** Wait until both a probe's call and a relay delivery are in flight, and pick the worker that has the most. */
+async function chooseVictim(deployment: Deployment, { waiting }: Hold): Promise<WorkerProcess> {
+  await awaitProgress(deployment, async () =>
+    ["call", "relay"]
+      .filter((path) => !waiting.some((one) => one.path === path))
+      .map((path) => `a ${path} request`),
+  );
+  const countOf = ({ pid }: WorkerProcess) => waiting.filter((one) => one.pid === pid).length;
+  return [...deployment.live].reduce((most, worker) =>
+    countOf(worker) > countOf(most) ? worker : most,
+  );
+}

@@ -1,0 +1,103 @@
+// What a seed decides: the sagas, the order of the faults, and the orders that run into each fault.
+import {
+  buildScenario,
+  createDice,
+  type Order,
+  type Saga,
+  TICK_MS,
+} from "../../packages/core/src/acceptance/simulation/scenario.ts";
+
+/** The real duration of a scenario's tick. */
+export const REAL_TICK_MS = 700;
+export const SCHEDULE_SECONDS = 5;
+export const FAULTS = [
+  "kill",
+  "freeze",
+  "deploy",
+  "databaseRestart",
+  "destinationOutage",
+  "starvation",
+] as const;
+const ORDERS_PER_WAVE = 12;
+/** A wave's orders start within this many ticks. */
+const WAVE_TICKS = 8;
+const PROBES_PER_WAVE = 6;
+
+export type Fault = (typeof FAULTS)[number];
+
+/** One fault and its traffic. The orders' ticks count from the start of the wave. */
+export interface Wave {
+  readonly fault: Fault;
+  readonly orders: readonly Order[];
+}
+
+/**
+ * The bank applies a probe's charge, and withholds the answer until the fault has struck. It declines every other
+ * probe's repeated request, so only the engine's record of the interrupted call accounts for the money.
+ */
+export const PROBE: Saga = {
+  name: "probe",
+  stages: [
+    {
+      kind: "step",
+      name: "charge",
+      steps: [
+        {
+          name: "charge",
+          provider: "bank",
+          timeoutMs: 5_000 * TICK_MS,
+          attempts: 1,
+          keyPerAttempt: false,
+          compensation: "afterSuccess",
+          compensationAttempts: 1,
+        },
+      ],
+    },
+  ],
+};
+
+export interface Plan {
+  readonly sagas: readonly Saga[];
+  readonly waves: readonly Wave[];
+}
+
+/** Plan one wave for each of `faults`, in a random order. */
+export function planFaults(seed: number, faults: readonly Fault[]): Plan {
+  const dice = createDice(seed, "faults");
+  const { sagas, orders } = buildScenario(seed, ORDERS_PER_WAVE * faults.length);
+  const shuffled: Fault[] = [];
+  for (const fault of faults) shuffled.splice(dice.int(0, shuffled.length), 0, fault);
+  return {
+    sagas: [...sagas.map((saga, at) => ({ ...saga, pausesOnBugs: at % 2 === 0 })), PROBE],
+    waves: shuffled.map((fault, wave) => ({
+      fault,
+      orders: [
+        ...Array.from({ length: PROBES_PER_WAVE }, (_, at) => buildProbe(wave, at)),
+        ...orders.filter((_, at) => at % faults.length === wave).map(withinWave),
+      ],
+    })),
+  };
+}
+
+function withinWave(order: Order): Order {
+  const startTick = order.startTick % WAVE_TICKS;
+  const messages = order.messages.map((message) => ({
+    ...message,
+    tick: message.tick - order.startTick + startTick,
+  }));
+  return { ...order, startTick, messages };
+}
+
+function buildProbe(wave: number, at: number): Order {
+  return {
+    subject: `probe-${wave}-${at}`,
+    saga: PROBE,
+    startTick: 0,
+    faultRate: 0,
+    script: ["succeeds", at % 2 === 0 ? "fails" : "succeeds"],
+    isSlow: false,
+    isWatched: false,
+    skips: [],
+    messages: [],
+  };
+}
