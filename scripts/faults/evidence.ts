@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
+import type { Reports } from "../../packages/core/src/acceptance/simulation/operator.ts";
 import type { World } from "../../packages/core/src/acceptance/simulation/world.ts";
 import type { Deployment } from "./deployment.ts";
 
@@ -16,16 +17,34 @@ const TABLES = [
   "lane_shard",
 ];
 
+function writeRows(folder: string, name: string, rows: readonly object[]): void {
+  writeFileSync(
+    path.join(folder, `${name}.jsonl`),
+    rows.map((row) => `${JSON.stringify(row)}\n`).join(""),
+  );
+}
+
+/** Save what Sagascope reported in each phase of the repair. */
+export function saveReports({ folder }: Deployment, { restarts: _, ...phases }: Reports): void {
+  const rows = Object.entries(phases).flatMap(([phase, reports]) =>
+    reports.map(({ order: { subject }, status, result, state, letters }) => ({
+      subject,
+      phase,
+      status,
+      result,
+      state,
+      letters,
+    })),
+  );
+  writeRows(folder, "reports", rows);
+}
+
 /** Save the logs, tables and providers' books of a failed run, one record per line, so that `grep` finds a subject's story. */
 export async function saveEvidence(
   { folder, workers, pool }: Deployment,
   { orders, providers }: World,
 ): Promise<void> {
-  const save = (name: string, rows: readonly object[]) =>
-    writeFileSync(
-      path.join(folder, `${name}.jsonl`),
-      rows.map((row) => `${JSON.stringify(row)}\n`).join(""),
-    );
+  const save = (name: string, rows: readonly object[]) => writeRows(folder, name, rows);
   for (const { pid, output } of workers)
     writeFileSync(path.join(folder, `worker-${pid}.log`), output());
   save("orders", orders);

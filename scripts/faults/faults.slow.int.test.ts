@@ -17,7 +17,7 @@ import {
   checkSessions,
 } from "./delivery-rules.ts";
 import { createDeployment, type Deployment } from "./deployment.ts";
-import { saveEvidence } from "./evidence.ts";
+import { saveEvidence, saveReports } from "./evidence.ts";
 import { INJECT } from "./inject.ts";
 import { FAULTS, type Fault, planFaults, REAL_TICK_MS, type Wave } from "./plan.ts";
 import { awaitProgress, drain } from "./progress.ts";
@@ -58,6 +58,7 @@ it.concurrent.for(SEEDS)(
     const world = {
       orders,
       providers: services.providers,
+      declarations: [],
       backend: postgresAccess(deployment.pool),
     };
     const timeline: string[] = [];
@@ -98,15 +99,19 @@ async function play({
   await traffic.finish();
   const endMs = Date.now();
   note("the faults have stopped");
-  const reports = await repair(world, () =>
-    drain(deployment, services, traffic).then(() => note("drained")),
-  );
+  const otherLetters = new Set<string>(); // collected after each drain, because the repair purges dead letters
+  const reports = await repair(world, async () => {
+    await drain(deployment, services, traffic);
+    note("drained");
+    for (const violation of await checkOtherLetters(world)) otherLetters.add(violation);
+  });
+  saveReports(deployment, reports);
   return [
     ...findViolations(reports),
     ...(await checkDestinations(world, deployment, services)),
     ...(await checkSchedule(deployment, services, startMs, endMs)),
     ...(await checkSessions(world, deployment, traffic.saidCount())),
-    ...(await checkOtherLetters(world)),
+    ...otherLetters,
   ];
 }
 

@@ -17,7 +17,7 @@ const PENDING_WORK = `
     UNION ALL SELECT subject, 'call ' || src FROM sagascope.effect
       WHERE status = 'pending' AND due_at < '${PAUSED_DUE_AT}' AND NOT (machine_id = 'session' AND revision = 1)
     UNION ALL SELECT target::text, kind || ' command' FROM sagascope.operator_command WHERE finished_at IS NULL
-    UNION ALL SELECT 'the intake', 'message' FROM messages) AS work
+    UNION ALL SELECT 'the intake', 'message' FROM messages WHERE status = 'pending') AS work
   WHERE subject NOT LIKE 'closing%'`;
 
 /**

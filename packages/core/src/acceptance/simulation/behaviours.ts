@@ -1,7 +1,11 @@
+import { NonRetryableError } from "../../kernel/non-retryable.ts";
+
 /** One way in which a provider, together with its client library, can treat a request. */
 interface Treatment {
   readonly takesEffect: boolean;
   readonly answer: "result" | "cycle" | "none" | ((message: string) => object);
+  /** Set if the error is evidence that the request had no effect. */
+  readonly isRefusal?: true;
 }
 
 const failure = (fields: object) => (message: string) => Object.assign(new Error(message), fields);
@@ -11,10 +15,22 @@ export const BEHAVIOURS = {
   returnsUnstorable: { takesEffect: true, answer: "cycle" },
   losesAnswer: { takesEffect: true, answer: failure({ code: "ECONNRESET" }) },
   hitsBug: { takesEffect: true, answer: (message) => new TypeError(message) },
+  failsAfterEffect: { takesEffect: true, answer: failure({}) },
+  timesOutAtProxy: { takesEffect: true, answer: failure({ status: 503 }) },
   hangsAfterEffect: { takesEffect: true, answer: "none" },
   hangs: { takesEffect: false, answer: "none" },
   fails: { takesEffect: false, answer: failure({ code: "DECLINED" }) },
   throwsObject: { takesEffect: false, answer: (message) => ({ code: "E42", message }) },
+  declines: {
+    takesEffect: false,
+    answer: (message) => new NonRetryableError(message),
+    isRefusal: true,
+  },
+  shedsLoad: {
+    takesEffect: false,
+    answer: failure({ status: 503, headers: { "retry-after": "1" } }),
+    isRefusal: true,
+  },
 } as const satisfies Record<string, Treatment>;
 
 export type Behaviour = keyof typeof BEHAVIOURS;

@@ -1,10 +1,13 @@
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
-import type { Request } from "./providers.ts";
+import { BEHAVIOURS } from "./behaviours.ts";
+import type { Entry, Request } from "./providers.ts";
 import type { Saga, Step } from "./scenario.ts";
 import type { Report } from "./world.ts";
 
 /** The evidence about one order: what Sagascope reports, and what the providers saw. */
 export interface Case extends Report {
+  readonly ledger: readonly LedgerEntry[];
   readonly context: SagaContext<unknown, Record<string, { readonly id: string } | undefined>>;
 }
 
@@ -26,12 +29,60 @@ export function applyRules<Evidence extends Case>(
 
 export function caseOf(report: Report): Case {
   const context = { results: {}, ...(report.state?.context as object) } as Case["context"];
-  return { ...report, context: withItemsAsSteps(report.order.saga, context) };
+  return {
+    ...report,
+    ledger: report.state?.ledger ?? [],
+    context: withItemsAsSteps(report.order.saga, context),
+  };
 }
 
 /** Whether a worker is known to have received the answer in time to record it. */
 export function isReceived({ answer, caller }: Request): boolean {
   return answer !== undefined && !caller.isRemote && answer.tick !== caller.endTick;
+}
+
+/**
+ * Whether the request took effect after its compensation ran, and no worker learned of that in time to record it. No
+ * engine could report such an effect.
+ */
+export function isUnknowable({ followsCompensation, request }: Entry): boolean {
+  return (
+    followsCompensation && !(request && isReceived(request) && request.answer?.error === undefined)
+  );
+}
+
+/**
+ * Whether only plain errors followed an effect, or its compensation, in a saga that assumes those to mean "no effect".
+ */
+export function isHiddenByError(
+  { order, requests }: Case,
+  { id, step }: Entry,
+  ofCompensation = false,
+): boolean {
+  const effective = requests
+    .filter((one) => (ofCompensation ? one.isCompensation && one.step === step : one.key === id))
+    .filter(({ behaviour }) => BEHAVIOURS[behaviour].takesEffect);
+  const isPlain = ({ behaviour }: Request) => behaviour === "failsAfterEffect";
+  const isHidden =
+    effective.length > 0 && (ofCompensation ? effective.some(isPlain) : effective.every(isPlain));
+  return isHidden && !order.saga.distrustsErrors && !step.isRequest;
+}
+
+/** Whether the ledger says that an operator took responsibility for the effect. */
+export function isDismissed(one: Case, entry: Entry): boolean {
+  const declared = rowOf(one, entry)?.declared;
+  return declared === "resolved" || declared === "undone";
+}
+
+/** The row of Sagascope's ledger for an entry of the providers' books. A payment's row has no key. */
+export function rowOf({ ledger, context }: Case, { id, step }: Entry): LedgerEntry | undefined {
+  return ledger.find(
+    (row) => nameOfRow(row) === step.name && (row.key ?? context.results[row.step]?.id) === id,
+  );
+}
+
+export function nameOfRow({ step, item }: LedgerEntry): string {
+  return item === undefined ? step : `${step}[${item}]`;
 }
 
 export function itemsOf({ stages }: Saga): readonly Step[] {

@@ -1,71 +1,168 @@
 import type { InstanceAction } from "../../operations/instance-action.ts";
 import { PROJECT, stepOfLetter } from "./project.ts";
-import type { Order } from "./scenario.ts";
-import { type Report, readReports, type World } from "./world.ts";
+import { isIrreversible, type Order, stepsOf } from "./scenario.ts";
+import { type Letter, type Report, readReports, sendMessage, type World } from "./world.ts";
 
 /**
- * The most passes that the operator makes. An order needs one pass for each consecutive unstorable result, failed
+ * The most passes over the dead letters. An order needs one pass for each consecutive unstorable result, failed
  * compensation or unknown outcome, and on a busy machine a repair can time out.
  */
 const PASSES_MAX = 20;
+const COMMAND = {
+  project: PROJECT,
+  actor: "operator",
+  reason: "checked with the provider",
+  dryRun: false,
+};
 
-/** The reports after each phase of the operator's work. */
+/** The reports after each phase of the operator's work. Each list is in the order of the orders. */
 export interface Reports {
-  /** Reports taken once the workers have no work left, before the operator acts. */
+  /** Once the workers have no work left. */
   readonly beforeOperator: readonly Report[];
-  /** Reports taken after the operator has worked through the dead letters. */
+  /** After the operator has worked through the dead letters. */
   readonly afterOperator: readonly Report[];
+  /** After a purge of all dead letters, including open ones. */
+  readonly afterPurge: readonly Report[];
+  /** After an attempt to restart every failed saga. */
+  readonly afterRestart: readonly Report[];
+  /** By subject: the outcome of a restart's dry run before the purge, and of the real restart after it. */
+  readonly restarts: ReadonlyMap<string, { readonly predicted: string; readonly actual: string }>;
 }
 
-/**
- * Repair every order once the faults have stopped.
- *
- * @param settle - waits until neither the workers nor the providers have work left
- */
-export async function repair(world: World, settle: () => Promise<void>): Promise<Reports> {
+/** Waits until neither the workers nor the providers have work left. */
+type Settle = () => Promise<void>;
+
+/** Once the faults have stopped: work through the dead letters, purge them, and restart the failed sagas. */
+export async function repair(world: World, settle: Settle): Promise<Reports> {
   await settle();
   const beforeOperator = await readReports(world);
   world.providers.recover();
+  await clearLetters(world, settle);
+  const afterOperator = await readReports(world);
+  const failed = afterOperator
+    .filter(({ result }) => result === "failed")
+    .map(({ order }) => order);
+  const predicted = await restart(world, failed, settle, true);
+  await world.backend.purgeLetters();
+  const afterPurge = await readReports(world);
+  const actual = await restart(world, failed, settle, false);
+  for (const order of failed) await payAgain(world, order);
+  await settle();
+  await clearLetters(world, settle);
+  const restarts = new Map(
+    failed.map(({ subject }, at) => [
+      subject,
+      { predicted: `${predicted[at]}`, actual: `${actual[at]}` },
+    ]),
+  );
+  return {
+    beforeOperator,
+    afterOperator,
+    afterPurge,
+    afterRestart: await readReports(world),
+    restarts,
+  };
+}
+
+async function clearLetters(world: World, settle: Settle): Promise<void> {
   for (let pass = 0; pass < PASSES_MAX && (await playOperator(world, world.orders)); pass += 1)
     await settle();
-  return { beforeOperator, afterOperator: await readReports(world) };
 }
 
 /**
- * Act as the operator: take the action that each service call's dead letter requires.
+ * Act on the dead letters of these orders' service calls.
  *
- * @returns whether there were any such dead letters
+ * @returns whether there were any to act on
  */
-export async function playOperator(
-  { backend, providers }: World,
-  orders: readonly Order[],
-): Promise<boolean> {
-  const letters = (await backend.openLetters()).filter(
-    ({ source, subject }) =>
-      source !== "envelope" && orders.some((order) => order.subject === subject),
-  );
-  const base = {
-    project: PROJECT,
-    actor: "operator",
-    reason: "checked with the provider",
-    dryRun: false,
-  };
-  for (const letter of letters) {
-    const { id: letterId, consumer: machineId, subject, reason } = letter;
-    const act = (action: InstanceAction) =>
-      backend.request({ ...base, kind: "instance", target: { machineId, subject }, action });
-    if (reason === "unknown_outcome" || reason === "paused") {
-      await backend.request({ ...base, kind: "replay", target: { letterId } });
-    } else if (reason === "unstorable_result") {
-      const call = stepOfLetter(letter);
-      const last = providers.requests.findLast(
-        ({ order, step, isCompensation }) =>
-          order.subject === subject && step.name === call && !isCompensation,
-      );
-      await act({ kind: "skip", call, output: { id: last?.key ?? null } });
-    } else {
-      await act({ kind: "resume", letterId });
-    }
+export async function playOperator(world: World, orders: readonly Order[]): Promise<boolean> {
+  let hasActed = false;
+  for (const letter of await world.backend.openLetters()) {
+    const order = orders.find(({ subject }) => subject === letter.subject);
+    if (order === undefined || !needsAction(order, letter)) continue;
+    await handleLetter(world, order, letter);
+    hasActed = true;
   }
-  return letters.length > 0;
+  return hasActed;
+}
+
+export function needsAction(order: Order, { source, reason }: Letter): boolean {
+  return reason === "unknown_outcome" ? order.operator !== "neglects" : source !== "envelope";
+}
+
+async function handleLetter(world: World, order: Order, letter: Letter): Promise<unknown> {
+  const { id: letterId, reason } = letter;
+  const name = stepOfLetter(letter);
+  const request = (kind: "replay" | "resolve") =>
+    world.backend.request({ ...COMMAND, kind, target: { letterId } });
+  if (reason === "paused") return request("replay");
+  if (reason === "unknown_outcome") {
+    const step = stepsOf(order.saga).find((one) => one.name === name);
+    if (step?.compensation !== "none" && order.operator !== "dismisses") return request("replay");
+    world.declarations.push({ order, step: name, declared: "resolved" });
+    return request("resolve");
+  }
+  if (reason === "unstorable_result") {
+    const last = world.providers.requests.findLast(
+      (one) => one.order === order && one.step.name === name && !one.isCompensation,
+    );
+    world.declarations.push({ order, step: name, declared: "applied" });
+    return act(world, order, { kind: "skip", call: name, output: { id: last?.key ?? null } });
+  }
+  return resume(world, order, letterId);
+}
+
+/** Resume a failed compensation. An operator who dismisses problems skips the first one, while its provider hangs. */
+async function resume(world: World, order: Order, letterId: string): Promise<void> {
+  const { providers, declarations } = world;
+  const failed = providers.requests.findLast((one) => one.order === order && one.isCompensation);
+  const hasSkipped = declarations.some((one) => one.order === order && one.declared === "undone");
+  const skipped = order.operator === "dismisses" && !hasSkipped ? failed?.step : undefined;
+  if (skipped !== undefined) providers.hangNextRequest(order);
+  await act(world, order, { kind: "resume", letterId });
+  if (skipped === undefined) return;
+  declarations.push({ order, step: skipped.name, declared: "undone" });
+  await act(world, order, { kind: "skip", call: `compensate_${skipped.name}` });
+}
+
+/** @returns the outcome of each order's command */
+async function restart(
+  world: World,
+  orders: readonly Order[],
+  settle: Settle,
+  dryRun: boolean,
+): Promise<readonly string[]> {
+  const ids: string[] = [];
+  for (const order of orders) {
+    const repeat = order.saga.stages
+      .flatMap(({ kind, steps }) => (kind === "wait" || kind === "sleep" ? [] : steps))
+      .filter(isIrreversible)
+      .map(({ name }) => name);
+    ids.push(await act(world, order, { kind: "restart", repeat }, dryRun));
+  }
+  await settle();
+  const commands = await Promise.all(ids.map(world.backend.findCommand));
+  return commands.map((command) => Object(command?.result).outcome);
+}
+
+/** A restarted saga needs its payments again, if it has not timed out waiting for them. */
+async function payAgain(world: World, order: Order): Promise<void> {
+  const { saga, subject } = order;
+  if ((await world.backend.client.get(saga.name, subject))?.status !== "active") return;
+  for (const { name: wait } of saga.stages.filter(({ kind }) => kind === "wait"))
+    await sendMessage(world, order, {
+      kind: "paid",
+      wait,
+      id: `${subject}-${wait}-again`,
+      tick: 0,
+    });
+}
+
+function act(
+  { backend }: World,
+  { saga, subject }: Order,
+  action: InstanceAction,
+  dryRun = false,
+): Promise<string> {
+  const target = { machineId: saga.name, subject };
+  return backend.request({ ...COMMAND, dryRun, kind: "instance", target, action });
 }

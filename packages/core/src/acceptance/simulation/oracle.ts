@@ -1,31 +1,95 @@
-import { applyRules, type Case, caseOf, isReceived, type Rule } from "./case.ts";
-import type { Reports } from "./operator.ts";
+import { isDeepStrictEqual } from "node:util";
+import {
+  applyRules,
+  type Case,
+  caseOf,
+  isDismissed,
+  isHiddenByError,
+  isUnknowable,
+  type Rule,
+  rowOf,
+} from "./case.ts";
+import { needsAction, type Reports } from "./operator.ts";
 import { stepOfLetter } from "./project.ts";
-import type { Entry } from "./providers.ts";
+import {
+  eventsMatchTheBooks,
+  failuresAnnounceRetries,
+  ledgerMatchesTheBooks,
+  readOnlyStepsRaiseNoAlarm,
+  statusAndResultAgree,
+} from "./report-rules.ts";
+import type { Report } from "./world.ts";
 
-const ALWAYS: readonly Rule[] = [everyEffectIsAccountedFor, resultsAreTrue];
-const AFTER_OPERATOR: readonly Rule[] = [
+const ALWAYS: readonly Rule[] = [
+  everyEffectIsAccountedFor,
+  resultsAreTrue,
+  ledgerMatchesTheBooks,
+  statusAndResultAgree,
+  eventsMatchTheBooks,
+  readOnlyStepsRaiseNoAlarm,
+];
+const AT_THE_END: readonly Rule[] = [
   ...ALWAYS,
   nothingIsLeftToDo,
-  stepsTakeEffectOnce,
   compensationsRunInReverse,
-  everyEventIsHandledOrDeadLettered,
   conditionsDecideSteps,
+  failuresAnnounceRetries,
 ];
+const AFTER_OPERATOR: readonly Rule[] = [
+  ...AT_THE_END,
+  stepsTakeEffectOnce,
+  everyEventIsHandledOrDeadLettered,
+];
+const AFTER_RESTART: readonly Rule[] = [...AT_THE_END, restartDoublesNothing];
 
 /** Compare the providers' books with what Sagascope reports. */
 export function findViolations(reports: Reports): readonly string[] {
   return [
     ...applyRules(ALWAYS, reports.beforeOperator.map(caseOf), "before the operator"),
     ...applyRules(AFTER_OPERATOR, reports.afterOperator.map(caseOf), "after the operator"),
+    ...purgeChangesNothing(reports),
+    ...applyRules(AFTER_RESTART, restartedCases(reports), "after the restart"),
   ];
 }
 
-function* everyEffectIsAccountedFor({ entries, result, context, letters }: Case): Iterable<string> {
+/** The restarted sagas, with the events of their second run, and the purged dead letters that named their payments. */
+export function restartedCases({
+  afterOperator,
+  afterRestart,
+  restarts,
+}: Reports): readonly Case[] {
+  return afterRestart.flatMap((report, at) => {
+    if ((restarts.get(report.order.subject)?.actual ?? "refused") === "refused") return [];
+    const { events, letters } = afterOperator[at] as Report;
+    return caseOf({
+      ...report,
+      events: report.events.slice(events.length),
+      letters: [...letters, ...report.letters],
+    });
+  });
+}
+
+function* purgeChangesNothing({ afterOperator, afterPurge, restarts }: Reports): Iterable<string> {
+  for (const [at, before] of afterOperator.entries()) {
+    const lead = `purgeChangesNothing: ${before.order.subject},`;
+    for (const field of ["state", "status", "result"] as const) {
+      const [was, is] = [before[field], afterPurge[at]?.[field]];
+      if (!isDeepStrictEqual(was, is))
+        yield `${lead} the ${field} was ${JSON.stringify(was)}, and is ${JSON.stringify(is)}`;
+    }
+    const { predicted, actual } = restarts.get(before.order.subject) ?? {};
+    if ((predicted === "refused") !== (actual === "refused"))
+      yield `${lead} a restart was ${predicted}, and is ${actual}`;
+  }
+}
+
+function* everyEffectIsAccountedFor(one: Case): Iterable<string> {
+  const { entries, result, context, letters } = one;
   const isBlocked = letters.some(({ reason }) =>
     ["unstorable_result", "dead_letter_state", "paused"].includes(reason),
   );
-  for (const entry of entries.filter((one) => !one.isUndone && !isUnknowable(one))) {
+  for (const entry of entries.filter(({ isUndone, step }) => !isUndone && !step.isReadOnly)) {
+    if (isUnknowable(entry) || isHiddenByError(one, entry) || isDismissed(one, entry)) continue;
     const { id, step, request } = entry;
     const isResult = context.results[step.name]?.id === id;
     const isNamed = letters.some((letter) =>
@@ -34,22 +98,18 @@ function* everyEffectIsAccountedFor({ entries, result, context, letters }: Case)
     const isKept = isResult && result === "completed";
     const isPending =
       isBlocked && (isResult || !request || step.compensation === "alsoOnFailure" || step.group);
-    if (isKept || step.compensation === "none" || isNamed || isPending) continue;
+    const isIrreversible =
+      step.compensation === "none" &&
+      (!request ||
+        isResult ||
+        (rowOf(one, entry)?.isSuperseded && rowOf(one, entry)?.state !== "unknown"));
+    if (isKept || isIrreversible || isNamed || isPending) continue;
     yield `${id} stays at the ${step.provider} without a dead letter, and the result is '${result}'`;
   }
 }
 
-/**
- * Whether the request took effect after its compensation ran, and no worker learned of that in time to record it. No
- * engine could report such an effect.
- */
-function isUnknowable({ followsCompensation, request }: Entry): boolean {
-  return (
-    followsCompensation && !(request && isReceived(request) && request.answer?.error === undefined)
-  );
-}
-
-function* resultsAreTrue({ order, entries, result, context }: Case): Iterable<string> {
+function* resultsAreTrue(one: Case): Iterable<string> {
+  const { order, entries, result, context } = one;
   for (const { name } of order.saga.stages.flatMap(({ kind, steps }) =>
     kind === "sleep" ? [] : steps,
   )) {
@@ -60,19 +120,24 @@ function* resultsAreTrue({ order, entries, result, context }: Case): Iterable<st
     if (result === "completed" && entry?.isUndone !== false)
       yield `completed without the effect of ${name}`;
     if (name in context.results && entry === undefined) yield `no ledger has the result of ${name}`;
-    if (context.compensated?.includes(name) && entry?.isUndone === false)
+    if (
+      context.compensated?.includes(name) &&
+      entry?.isUndone === false &&
+      !entry.followsCompensation &&
+      !isDismissed(one, entry)
+    )
       yield `${name} is not compensated`;
   }
 }
 
 /**
- * Require the saga to have ended, with no open dead letters except those of envelopes. Together with
+ * Require the saga to have ended, with no open dead letters that the operator acts on. Together with
  * `everyEffectIsAccountedFor`, this means that the ledgers match the outcome, except for dead-lettered payments.
  */
-function* nothingIsLeftToDo({ result, letters }: Case): Iterable<string> {
+function* nothingIsLeftToDo({ order, result, letters }: Case): Iterable<string> {
   if (!["completed", "failed", "cancelled"].includes(result)) yield `the result is '${result}'`;
-  for (const { source, reason } of letters)
-    if (source !== "envelope") yield `dead letter '${reason}' is open`;
+  for (const letter of letters)
+    if (needsAction(order, letter)) yield `dead letter '${letter.reason}' is open`;
 }
 
 /**
@@ -85,6 +150,14 @@ function* stepsTakeEffectOnce({ entries }: Case): Iterable<string> {
     .map(({ step }) => step);
   for (const [at, step] of steps.entries())
     if (steps.indexOf(step) < at) yield `${step.name} took effect again`;
+}
+
+/** Require that at most one run's effect of each step remains, even if the first run wrongly assumed that it had none. */
+function restartDoublesNothing(one: Case): Iterable<string> {
+  const entries = one.entries.filter(
+    (entry) => !entry.isUndone && !entry.step.isReadOnly && !isUnknowable(entry),
+  );
+  return stepsTakeEffectOnce({ ...one, entries });
 }
 
 function* compensationsRunInReverse({ order, context }: Case): Iterable<string> {

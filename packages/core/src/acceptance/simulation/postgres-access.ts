@@ -2,6 +2,8 @@ import type pg from "pg";
 import type { InstanceReading } from "../../client/client-store.ts";
 import { createStoreClient } from "../../client/store-client.ts";
 import { postgresClientStore } from "../../stores/postgres/client/postgres-client-store.ts";
+import { purgeLetters } from "../../stores/postgres/dead-letters/purge-letters.ts";
+import { withDisplayStatus } from "../../stores/postgres/instances/read-statuses.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { postgresInspection } from "../../testing/fixtures/postgres-inspection.ts";
@@ -22,6 +24,20 @@ export function postgresAccess(pool: pg.Pool): Access {
     }),
     openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,
     events: postgresInspection(pool).events,
+    findCommand: postgresInspection(pool).findCommand,
+    purgeLetters: () =>
+      purgeLetters(sql, {
+        olderThanMs: 0,
+        unresolved: true,
+        dryRun: false,
+        actor: "operator",
+        reason: "cleanup",
+      }),
+    async statuses(orders) {
+      const keys = orders.map(({ saga, subject }) => ({ machineId: saga.name, subject }));
+      const rows = await withDisplayStatus(sql, keys);
+      return new Map(rows.map(({ subject, displayStatus }) => [subject, displayStatus]));
+    },
     request: (command) => requestCommand(sql, command),
   };
 }

@@ -73,6 +73,7 @@ function buildMachine(
 ): MachineDefinition {
   const builder = sagaBuilder(saga.name, {
     version: `${version}.0.0`,
+    ...(saga.distrustsErrors ? { unrecognizedErrors: "unknown" } : {}),
     ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
   });
   const timeoutOf = ({ timeoutMs }: Step) => timeoutMs && (timeoutMs / TICK_MS) * tickMs;
@@ -103,6 +104,7 @@ function buildMachine(
     timeoutMs: timeoutOf(step) ?? defaultTimeoutMs,
     retry: retryOf(step.attempts),
     keyPerAttempt: step.keyPerAttempt,
+    readOnly: step.isReadOnly,
     ...conditionOf(step),
     ...compensationOf(step),
     compensateOnFailure: (step.compensation === "alsoOnFailure") as false,

@@ -11,6 +11,12 @@ import {
 } from "./scenario.ts";
 
 const FAULTS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter((name) => name !== "succeeds");
+const LATE_SUCCESS = {
+  behaviour: "succeeds",
+  timing: "lateEffect",
+  delayTicks: 6,
+  obeysSignal: false,
+} as const;
 
 /** A worker, as seen by the providers. */
 export interface Caller {
@@ -36,7 +42,7 @@ export interface Request {
   answer?: { readonly tick: number; readonly error?: string; readonly isLate: boolean };
 }
 
-/** A ledger entry: a charge, reservation, shipment or incoming payment. */
+/** An entry in a provider's books: a charge, reservation, shipment or incoming payment. */
 export interface Entry {
   /** The request's idempotency key, or the id of the payment's event. */
   readonly id: string;
@@ -48,7 +54,7 @@ export interface Entry {
   isUndone: boolean;
 }
 
-/** A bank, a warehouse and a courier. Each applies an idempotency key once. */
+/** A bank, a warehouse and a courier. Each applies an idempotency key once, but the warehouse forgets a key that it has undone. */
 export interface Providers {
   /** Resolves when the provider answers, with the behaviour to pass to `readAnswer`. */
   call(
@@ -61,6 +67,7 @@ export interface Providers {
   receivePayment(order: Order, step: Step, id: string): void;
   /** Stop injecting faults: every later request succeeds promptly. */
   recover(): void;
+  hangNextRequest(order: Order): void;
   readonly requests: readonly Request[];
   /** A copy of all ledgers. */
   entries(): readonly Entry[];
@@ -75,12 +82,13 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   const compensationKeys = new Set<string>();
   const compensatedIds = new Set<string>();
   const requests: Request[] = [];
+  const hanging = new Set<Order>();
   let hasRecovered = false;
 
   const book = (order: Order, step: Step, id: string, request?: Request): void => {
     const ledger = ledgers[step.provider];
     const followsCompensation = compensatedIds.has(id);
-    if (!ledger.has(id))
+    if (!ledger.has(id) || (step.provider === "warehouse" && ledger.get(id)?.isUndone))
       ledger.set(id, { id, order, step, request, followsCompensation, isUndone: false });
   };
 
@@ -114,8 +122,11 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     const drawn = isFaulty ? dice.pick(["prompt", "prompt", "lateAnswer", "lateEffect"]) : "prompt";
     const timing = isSlow ? "lateEffect" : drawn;
     const fails = isFaulty && (drawn === "prompt" || dice.chance(0.5));
-    const scripted = hasRecovered || isCompensation ? undefined : order.script?.[earlier];
-    const behaviour = scripted ?? (fails ? dice.pick(FAULTS) : "succeeds");
+    const scripted =
+      hasRecovered || isCompensation ? undefined : order.script?.[step.name]?.[earlier];
+    if (scripted === "succeedsLate") return LATE_SUCCESS;
+    const forced = hanging.delete(order) ? "hangs" : scripted;
+    const behaviour = forced ?? (fails ? dice.pick(FAULTS) : "succeeds");
     const delayTicks = timing === "prompt" ? 0 : dice.int(isSlow ? 4 : 1, DELAY_TICKS_MAX);
     return { behaviour, timing, delayTicks, obeysSignal: dice.chance(0.25) } as const;
   };
@@ -165,6 +176,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         });
       }),
     receivePayment: book,
+    hangNextRequest: (order) => void hanging.add(order),
     recover() {
       hasRecovered = true;
     },

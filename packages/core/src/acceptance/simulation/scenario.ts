@@ -38,6 +38,7 @@ export interface Step {
   readonly compensationAttempts: number;
   /** Whether the step has a `when` condition. */
   readonly isConditional?: boolean;
+  readonly isReadOnly?: boolean;
   readonly isRequest?: boolean;
   /** For an item, the name of its `forEach`. */
   readonly group?: string;
@@ -54,6 +55,8 @@ export interface Saga {
   readonly name: string;
   readonly stages: readonly Stage[];
   readonly pausesOnBugs?: boolean;
+  /** Whether the saga has `unrecognizedErrors: "unknown"`. */
+  readonly distrustsErrors?: boolean;
 }
 
 /** A message from a customer. A redelivery has the same id. */
@@ -68,12 +71,17 @@ export interface Order {
   readonly startTick: number;
   /** The fraction of the order's requests that do not get a prompt, successful response. */
   readonly faultRate: number;
-  /** The behaviours of each step's first requests, instead of random ones. */
-  readonly script?: readonly Behaviour[];
+  /** By step name, the behaviours of its first requests, instead of random ones. */
+  readonly script?: Readonly<Record<string, readonly (Behaviour | "succeedsLate")[]>>;
   /** Whether every step request takes effect late, so that compensations overtake the requests. */
   readonly isSlow: boolean;
   /** Whether an operator acts on the order's dead letters at once, while requests may still be in flight. */
   readonly isWatched: boolean;
+  /**
+   * Whether the operator follows the guide, `dismisses` problems by resolving and skipping without asking the provider,
+   * or `neglects` unknown outcomes and leaves them open.
+   */
+  readonly operator: "repairs" | "dismisses" | "neglects";
   /** The steps whose `when` condition is false for this order. */
   readonly skips: readonly string[];
   /** The customer's messages, in the order in which they are sent. */
@@ -102,6 +110,14 @@ export interface Scenario {
   readonly outages: readonly Outage[];
   /** No order, message or outage is scheduled after this tick. */
   readonly lastTick: number;
+}
+
+export function stepsOf({ stages }: Saga): readonly Step[] {
+  return stages.flatMap(({ steps }) => steps);
+}
+
+export function isIrreversible({ compensation, isReadOnly }: Step): boolean {
+  return compensation === "none" && !isReadOnly;
 }
 
 export interface Dice {
@@ -135,6 +151,9 @@ export function buildScenario(seed: number, orderCount: number): Scenario {
       orders.push(buildOrder(dice, `o-${orders.length}`, saga)),
     );
   }
+  const rare = buildRareOrders(dice, Math.ceil(0.03 * orderCount));
+  sagas.push(GIFT_CARD);
+  orders.push(...rare);
   const lastTick = Math.max(
     START_TICK_MAX,
     ...outages.map(({ restartTick }) => restartTick),
@@ -177,7 +196,23 @@ function buildSaga(dice: Dice, index: number): Saga {
   });
   if (index % 3 === 0 && index < SAGAS)
     stages.splice(index === 6 ? -1 : 0, 0, buildForEach(dice, index));
-  return { name: `saga${index}`, stages };
+  if (index % 4 === 1)
+    stages.push(buildUncompensated(dice, "lookup", true), buildUncompensated(dice, "gift", false));
+  return { name: `saga${index}`, stages, distrustsErrors: dice.chance(0.5) };
+}
+
+function buildUncompensated(dice: Dice, name: string, isReadOnly: boolean): Stage {
+  const step: Step = {
+    name,
+    provider: "courier",
+    timeoutMs: (dice.pick([2, 6]) + 0.5) * TICK_MS,
+    attempts: dice.int(1, 2),
+    keyPerAttempt: false,
+    compensation: "none",
+    compensationAttempts: 1,
+    isReadOnly,
+  };
+  return { kind: "step", name, steps: [step] };
 }
 
 function buildForEach(dice: Dice, index: number): Stage {
@@ -253,8 +288,59 @@ function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
       .map(({ name }) => name),
     isSlow: dice.chance(0.2),
     isWatched: dice.chance(0.4),
+    operator: dice.pick(["repairs", "repairs", "repairs", "dismisses", "dismisses", "neglects"]),
     messages: [...messages, ...redelivered].sort((first, second) => first.tick - second.tick),
   };
+}
+
+const PLAIN_STEP = {
+  timeoutMs: 1.5 * TICK_MS,
+  attempts: 1,
+  keyPerAttempt: false,
+  compensation: "afterSuccess",
+  compensationAttempts: 1,
+} as const;
+const GIFT_CARD: Saga = {
+  name: "giftCard",
+  stages: (
+    [
+      { ...PLAIN_STEP, name: "reserve", provider: "warehouse", attempts: 2 },
+      { ...PLAIN_STEP, name: "charge", provider: "bank" },
+      {
+        ...PLAIN_STEP,
+        name: "send",
+        provider: "courier",
+        compensation: "none",
+        timeoutMs: 6.5 * TICK_MS,
+      },
+    ] as const
+  ).map((step) => ({ kind: "step", name: step.name, steps: [step] })),
+};
+
+/** Orders for the coincidences that random faults seldom produce. */
+function buildRareOrders(dice: Dice, copies: number): readonly Order[] {
+  const scripts: Readonly<Record<string, Order["script"]>> = {
+    "late-attempt": { reserve: ["succeedsLate"], charge: ["declines"] },
+    "late-cancel": { send: ["succeedsLate"] },
+    "hidden-charge": { charge: ["failsAfterEffect"] },
+  };
+  return Object.entries(scripts).flatMap(([name, script]) =>
+    times(copies, (at): Order => {
+      const order = buildOrder(dice, `${name}-${at}`, GIFT_CARD);
+      const cancel = {
+        kind: "cancel",
+        id: `${order.subject}-m0`,
+        tick: order.startTick + 3,
+      } as const;
+      return {
+        ...order,
+        script,
+        faultRate: 0,
+        isSlow: false,
+        messages: name === "late-cancel" ? [cancel] : [],
+      };
+    }),
+  );
 }
 
 /**

@@ -55,6 +55,7 @@ export interface LogLine {
 export interface Run extends Reports {
   readonly scenario: Scenario;
   readonly requests: readonly Request[];
+  /** The events that were published before any restart. */
   readonly published: readonly { subject: string; type: string; tick: number }[];
   readonly log: readonly LogLine[];
   /**
@@ -82,6 +83,7 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   const world: SimulatedWorld = {
     scenario,
     orders: scenario.orders,
+    declarations: [],
     backend,
     providers,
     remote,
@@ -129,8 +131,8 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   };
 
   const reports = await repair(world, () => playUntilRest(DELAY_TICKS_MAX + 1));
-  const published = (await backend.events())
-    .filter(({ direction }) => direction === "published")
+  const published = reports.afterOperator
+    .flatMap(({ events }) => events)
     .map(({ subject, type, envelope }) => ({
       subject,
       type,

@@ -1,4 +1,5 @@
 import { describe } from "vitest";
+import { purgeLetters } from "../../stores/memory/dead-letters/purge-letters.ts";
 import { memoryInspection } from "../../stores/memory/inspection/memory-inspection.ts";
 import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
@@ -32,6 +33,8 @@ describe("random sagas in memory", () => {
           .filter(({ resolvedAtMs }) => resolvedAtMs === undefined)
           .map((row) => ({ ...row, callRef: database.effects.get(row.effectId ?? "")?.ref })),
       events: memoryInspection(database).events,
+      findCommand: memoryInspection(database).findCommand,
+      purgeLetters: async () => purgeLetters(database, PROJECT, { unresolvedMs: 0 }),
       publish: async (topic, envelopes) =>
         insertEvents(
           database,

@@ -1,4 +1,5 @@
-import { itemsOf } from "./case.ts";
+import { isHiddenByError, itemsOf } from "./case.ts";
+import { restartedCases } from "./oracle.ts";
 import type { Run } from "./simulate.ts";
 import { enteredWaits, isUneventful, type TimedCase, timedCaseOf } from "./timing-rules.ts";
 
@@ -14,7 +15,22 @@ export function listSituations(run: Run): readonly string[] {
       result,
       ...letters.map(({ reason }) => reason),
     ]),
+    ...[...run.restarts.values()].map(({ actual }) => `restart ${actual}`),
+    ...restartedCases(run).flatMap(({ order, context }) => {
+      const first = cases.find((one) => one.order === order) as TimedCase;
+      return first.entries
+        .filter(
+          (entry) =>
+            isHiddenByError(first, entry) && context.results[entry.step.name]?.id === entry.id,
+        )
+        .map(() => "hidden effect adopted by a restart");
+    }),
+    ...run.afterPurge.flatMap(({ letters }, at) => [
+      ...letters.map(({ reason }) => `${reason} kept by a purge`),
+      ...(letters.length < Number(cases[at]?.letters.length) ? ["purged"] : []),
+    ]),
     ...cases.flatMap((one) => [
+      ...ledgerSituations(one),
       ...(isUneventful(one) ? ["uneventful order"] : []),
       ...blockSituations(one),
       ...itemSituations(one),
@@ -31,6 +47,30 @@ export function listSituations(run: Run): readonly string[] {
         return [isUnattended ? `${timing} in an outage` : timing];
       }),
     ]),
+  ];
+}
+
+function ledgerSituations({
+  order,
+  ledger,
+  entries,
+  context,
+  published,
+  result,
+}: TimedCase): readonly string[] {
+  const cancel = order.messages.find(({ kind }) => kind === "cancel");
+  const isOvertaken =
+    cancel && result === "completed" && published.some(({ tick }) => tick > cancel.tick + 1);
+  return [
+    ...ledger.map(({ state, declared, isReadOnly }) =>
+      [isReadOnly ? "read-only" : "ledger", state, declared ?? []].flat().join(" "),
+    ),
+    ...(isOvertaken ? ["cancellation too late"] : []),
+    ...entries
+      .filter(
+        ({ followsCompensation, step }) => followsCompensation && step.name in context.results,
+      )
+      .map(() => "earlier attempt after the compensation"),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { applyRules, type Case, caseOf, isReceived, itemsOf, type Rule } from "./case.ts";
 import { stepNameOf } from "./project.ts";
 import type { Request } from "./providers.ts";
-import { type Message, type Stage, TICK_MS } from "./scenario.ts";
+import { isIrreversible, type Message, type Stage, TICK_MS } from "./scenario.ts";
 import type { Run } from "./simulate.ts";
 import type { Report } from "./world.ts";
 
@@ -59,10 +59,14 @@ export function isUneventful({
 }: TimedCase): boolean {
   const endTick = Math.max(...published.map(({ tick }) => tick));
   const ticks = healthyTicks.filter((tick) => tick >= order.startTick && tick <= endTick);
+  const refusals = [
+    "declines",
+    "shedsLoad",
+    ...(order.saga.distrustsErrors ? [] : ["fails", "throwsObject"]),
+  ];
   const isClear = ({ behaviour, timing, isCompensation }: Request) =>
     timing === "prompt" &&
-    (behaviour === "succeeds" ||
-      (!isCompensation && ["fails", "throwsObject"].includes(behaviour)));
+    (behaviour === "succeeds" || (!isCompensation && refusals.includes(behaviour)));
   return (
     result !== "timeout" &&
     ticks.length === endTick - order.startTick + 1 &&
@@ -192,7 +196,12 @@ function* cancelStopsTheSaga({
   }
   const isLate = ({ type, tick }: TimedCase["published"][number]) =>
     type.endsWith(".completed") && tick > seenTick;
-  if (result !== "cancelled" && published.some(isLate))
+  // A cancellation is too late once the last stage is running, if that stage cannot be undone.
+  const last = order.saga.stages.findLast(({ steps }) =>
+    steps.some(({ name }) => !order.skips.includes(name)),
+  );
+  const isTooLate = result === "completed" && last?.steps.some(isIrreversible);
+  if (result !== "cancelled" && !isTooLate && published.some(isLate))
     yield `it continued, and the result is '${result}'`;
 }
 
@@ -215,6 +224,8 @@ function* failuresAreVisible({
     if (!isLogged) yield `'${answer.error}' of ${step.name} is not in the log`;
   }
   if (error?.reason !== "error") return;
+  const isFinal = ({ attempt, step, behaviour }: Request) =>
+    attempt >= step.attempts || behaviour === "declines";
   const lastOf = (name: string) =>
     requests.findLast(({ step, isCompensation }) => step.name === name && !isCompensation);
   // Find the last request of the step that failed. The error of a `forEach` names several failed items, so pick the
@@ -223,11 +234,11 @@ function* failuresAreVisible({
     itemsOf(order.saga)
       .filter(({ name }) => error.message.includes(name))
       .map(({ name }) => lastOf(name))
-      .find((one) => one && one.attempt >= one.step.attempts) ?? lastOf(error.step);
+      .find((one) => one && isFinal(one)) ?? lastOf(error.step);
   const message = last?.answer?.isLate === false ? last.answer.error : "did not answer";
   if (message === undefined || !error.message.includes(message)) {
     yield `${error.step} failed with '${error.message}' instead of '${message}'`;
   }
-  if (last === undefined || last.attempt < last.step.attempts)
+  if (last === undefined || !isFinal(last))
     yield `${error.step} failed after attempt ${last?.attempt}`;
 }

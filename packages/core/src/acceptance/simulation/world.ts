@@ -1,9 +1,14 @@
 import type { Client, InstanceState } from "../../client/client.ts";
 import type { NoResultError } from "../../client/errors.ts";
 import type { CommandRequest } from "../../operations/command-request.ts";
-import type { LetterState, RecordedEvent } from "../../ports/engine-inspection.ts";
+import type {
+  EngineInspection,
+  LetterState,
+  RecordedEvent,
+} from "../../ports/engine-inspection.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { Entry, Providers, Request } from "./providers.ts";
-import type { Order } from "./scenario.ts";
+import type { Message, Order } from "./scenario.ts";
 
 export type Letter = Pick<
   LetterState,
@@ -11,12 +16,20 @@ export type Letter = Pick<
 > & { readonly workKey: string; readonly callRef?: string | null | undefined };
 
 /** What applications and operators can see of Sagascope, and do with it. */
-export interface Access {
+export interface Access extends Pick<EngineInspection, "events" | "findCommand"> {
   /** A client whose `result` does not wait. */
   readonly client: Client;
   openLetters(): Promise<readonly Letter[]>;
-  events(): Promise<readonly RecordedEvent[]>;
-  request(command: CommandRequest): Promise<unknown>;
+  request(command: CommandRequest): Promise<string>;
+  /** Purge every dead letter that Sagascope allows to be purged. */
+  purgeLetters(): Promise<unknown>;
+  /** The status of each order, by subject. Only PostgreSQL computes statuses. */
+  statuses?(orders: readonly Order[]): Promise<ReadonlyMap<string, string>>;
+}
+
+/** A skip or resolution that the operator requested. */
+export interface Declaration extends Pick<LedgerEntry, "step" | "declared"> {
+  readonly order: Order;
 }
 
 /** Everything outside the workers. The simulation and the fault test share it. */
@@ -24,49 +37,66 @@ export interface World {
   readonly orders: readonly Order[];
   readonly backend: Access;
   readonly providers: Providers;
+  readonly declarations: Declaration[];
 }
 
-/** What Sagascope reports about an order, and the order's ledger entries at that time. */
+/** What Sagascope reports about an order, and what the providers have recorded at that time. */
 export interface Report {
   readonly order: Order;
   readonly state: InstanceState | undefined;
   /** `completed` if `client.result` resolves, otherwise the reason of its error. */
   readonly result: string;
+  /** The dead letter that the error of `client.result` names. */
+  readonly resultLetterId?: string | undefined;
+  readonly status: string | undefined;
+  /** The events that the saga published. */
+  readonly events: readonly RecordedEvent[];
+  readonly declarations: readonly Declaration[];
   readonly letters: readonly Letter[];
   readonly entries: readonly Entry[];
   readonly requests: readonly Request[];
 }
 
 /** Send what an order's customer sends in this tick. */
-export async function playCustomer(
+export async function playCustomer(world: World, order: Order, tick: number): Promise<void> {
+  const { saga, subject, skips } = order;
+  if (order.startTick === tick) await world.backend.client.start(saga.name, subject, { skips });
+  for (const message of order.messages)
+    if (message.tick === tick) await sendMessage(world, order, message);
+}
+
+export async function sendMessage(
   { backend: { client }, providers }: World,
   order: Order,
-  tick: number,
+  { kind, wait, id }: Message,
 ): Promise<void> {
   const { saga, subject } = order;
-  if (order.startTick === tick) await client.start(saga.name, subject, { skips: order.skips });
-  for (const { kind, wait, id } of order.messages.filter((message) => message.tick === tick)) {
-    const step = saga.stages.find(({ name }) => name === wait)?.steps[0];
-    if (kind === "paid" && step !== undefined) providers.receivePayment(order, step, id);
-    if (kind === "cancel") await client.cancel(saga.name, subject, { id });
-    else await client.send(saga.name, subject, { type: `${wait}_${kind}`, id }, { id });
-  }
+  const step = saga.stages.find(({ name }) => name === wait)?.steps[0];
+  if (kind === "paid" && step !== undefined) providers.receivePayment(order, step, id);
+  if (kind === "cancel") await client.cancel(saga.name, subject, { id });
+  else await client.send(saga.name, subject, { type: `${wait}_${kind}`, id }, { id });
 }
 
 export async function readReports({
   orders,
   backend,
   providers,
+  declarations,
 }: World): Promise<readonly Report[]> {
   const [letters, entries] = [await backend.openLetters(), providers.entries()];
+  const events = (await backend.events()).filter(({ direction }) => direction === "published");
+  const statuses = await backend.statuses?.(orders);
   const read = async (order: Order): Promise<Report> => ({
     order,
     state: await backend.client.get(order.saga.name, order.subject),
-    result: await backend.client.result(order.saga.name, order.subject).then(
-      () => "completed",
-      (error: NoResultError) => error.reason,
-    ),
+    ...(await backend.client.result(order.saga.name, order.subject).then(
+      () => ({ result: "completed" }),
+      (error: NoResultError) => ({ result: error.reason, resultLetterId: error.deadLetterId }),
+    )),
+    status: statuses?.get(order.subject),
+    events: events.filter(({ subject }) => subject === order.subject),
     letters: letters.filter(({ subject }) => subject === order.subject),
+    declarations: declarations.filter((declaration) => declaration.order === order),
     entries: entries.filter((entry) => entry.order === order),
     requests: providers.requests.filter((request) => request.order === order),
   });

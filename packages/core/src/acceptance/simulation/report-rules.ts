@@ -1,0 +1,132 @@
+// The rules that compare the ledger, the status, the result and the published events with the providers' books.
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { BEHAVIOURS } from "./behaviours.ts";
+import { type Case, isDismissed, isHiddenByError, isUnknowable, nameOfRow, rowOf } from "./case.ts";
+import { stepOfLetter } from "./project.ts";
+import type { Entry } from "./providers.ts";
+import { stepsOf } from "./scenario.ts";
+
+export function* ledgerMatchesTheBooks(one: Case): Iterable<string> {
+  for (const entry of one.entries) {
+    const { id, request, isUndone, step } = entry;
+    if (request && !isUndone && !step.isReadOnly && rowOf(one, entry) === undefined)
+      yield `${id} is not in the ledger`;
+  }
+  for (const row of one.ledger) {
+    const entry = one.entries.find((each) => rowOf(one, each) === row);
+    const booked =
+      entry === undefined ? "no effect" : entry.isUndone ? "undone it" : "it in effect";
+    if (!isTruthful(one, row, entry))
+      yield `${row.key ?? row.step} is '${row.state}', and the provider has ${booked}`;
+  }
+}
+
+function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): boolean {
+  switch (row.state) {
+    case "applied":
+      return entry !== undefined && (!entry.isUndone || isHiddenByError(one, entry, true));
+    case "undone":
+      return entry === undefined || entry.isUndone || isUnknowable(entry);
+    case "refused":
+      return (
+        entry === undefined &&
+        one.requests
+          .filter(({ key }) => key === row.key)
+          .every(({ behaviour, step }) => step.isRequest || "isRefusal" in BEHAVIOURS[behaviour])
+      );
+    case "assumed":
+      return (
+        !one.order.saga.distrustsErrors && (entry === undefined || isHiddenByError(one, entry))
+      );
+    case "declared":
+      return one.declarations.some(
+        ({ step, declared }) => step === nameOfRow(row) && declared === row.declared,
+      );
+    case "unknown":
+      return (
+        row.isReadOnly === true ||
+        one.letters.some(
+          ({ source, reason }) => source !== "envelope" || reason === "unknown_outcome",
+        )
+      );
+  }
+}
+
+export function* readOnlyStepsRaiseNoAlarm({ order, letters }: Case): Iterable<string> {
+  for (const { name } of stepsOf(order.saga).filter(({ isReadOnly }) => isReadOnly))
+    if (
+      letters.some((letter) => letter.reason === "unknown_outcome" && stepOfLetter(letter) === name)
+    )
+      yield `${name} has a dead letter`;
+}
+
+export function* statusAndResultAgree(one: Case): Iterable<string> {
+  const { status, result, resultLetterId, state, ledger, entries } = one;
+  const isInDoubt = ledger.some((row) => row.state === "unknown" && !row.isReadOnly);
+  if (isInDoubt && result !== "completed" && resultLetterId === undefined)
+    yield `the result '${result}' names no dead letter, although an outcome is unknown`;
+  const expected = expectedStatus(one, isInDoubt);
+  if (status !== undefined && status !== expected)
+    yield `the status is '${status}' instead of '${expected}', in ${JSON.stringify(state?.value)}`;
+  if (expected !== "compensated" && expected !== "cancelled") return;
+  for (const entry of entries.filter(
+    ({ request, step }) => request && step.compensation !== "none",
+  ))
+    if (isKnownToRemain(one, entry) && !isDismissed(one, entry))
+      yield `it is ${expected}, but ${entry.id} is in effect`;
+}
+
+function expectedStatus({ result, state }: Case, isInDoubt: boolean): string {
+  if (state?.value === "compensationFailed") return "failed";
+  if (result !== "failed" && result !== "cancelled") return result;
+  if (isInDoubt) return "outcome_unknown";
+  return result === "failed" ? "compensated" : "cancelled";
+}
+
+function isKnownToRemain(one: Case, entry: Entry): boolean {
+  return !entry.isUndone && !isUnknowable(entry) && !isHiddenByError(one, entry);
+}
+
+export function* eventsMatchTheBooks(one: Case): Iterable<string> {
+  const { order, entries, ledger, context } = one;
+  for (const name of callingSteps(one)) {
+    const has = (end: string) =>
+      one.events.some(({ type }) => type === `${order.saga.name}.${name}.${end}`);
+    if (has("completed") !== name in context.results)
+      yield `the result of ${name} and its .completed event disagree`;
+    const rows = ledger.filter(({ step, isSuperseded }) => step === name && !isSuperseded);
+    if (rows.length > 0 && rows.every(({ state }) => state === "undone") && !has("compensated"))
+      yield `${name} is undone, without a .compensated event`;
+    if (!has("compensated")) continue;
+    // An effect that landed after the compensation cannot recall the event.
+    for (const entry of entries.filter(({ followsCompensation }) => !followsCompensation))
+      if (rows.some((row) => row === rowOf(one, entry)) && isKnownToRemain(one, entry))
+        yield `${name}.compensated was published, but ${entry.id} is in effect`;
+  }
+}
+
+/** Require `willRetry` to predict whether the step goes on. Only a cancellation may prevent an announced retry. */
+export function* failuresAnnounceRetries(one: Case): Iterable<string> {
+  for (const name of callingSteps(one)) {
+    const prefix = `${one.order.saga.name}.${name}`;
+    const ends = one.events.filter(
+      ({ type }) => type === `${prefix}.failed` || type === `${prefix}.completed`,
+    );
+    for (const [at, { type, envelope }] of ends.entries()) {
+      const willRetry = JSON.parse(envelope).data?.willRetry;
+      const isLast = at === ends.length - 1;
+      if (
+        type.endsWith(".failed") &&
+        willRetry !== !isLast &&
+        !(willRetry && one.context.cancellation)
+      )
+        yield `failure ${at + 1} of ${name} has willRetry ${willRetry}`;
+    }
+  }
+}
+
+/** The declared names of the steps that can have an effect. */
+function callingSteps({ order }: Case): ReadonlySet<string> {
+  const steps = order.saga.stages.flatMap(({ kind, steps }) => (kind === "sleep" ? [] : steps));
+  return new Set(steps.map(({ name, group = name }) => group));
+}
