@@ -20,7 +20,7 @@ import { createDeployment, type Deployment } from "./deployment.ts";
 import { saveEvidence, saveReports } from "./evidence.ts";
 import { INJECT } from "./inject.ts";
 import { FAULTS, type Fault, planFaults, REAL_TICK_MS, type Wave } from "./plan.ts";
-import { awaitProgress, drain } from "./progress.ts";
+import { awaitProgress, drain, findStalls } from "./progress.ts";
 import { type Hold, type Services, startServices } from "./services.ts";
 import { startTraffic } from "./traffic.ts";
 
@@ -112,6 +112,7 @@ async function play({
     ...(await checkSchedule(deployment, services, startMs, endMs)),
     ...(await checkSessions(world, deployment, traffic.saidCount())),
     ...otherLetters,
+    ...findStalls(deployment),
   ];
 }
 

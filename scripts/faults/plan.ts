@@ -68,7 +68,13 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
   const shuffled: Fault[] = [];
   for (const fault of faults) shuffled.splice(dice.int(0, shuffled.length), 0, fault);
   return {
-    sagas: [...sagas.map((saga, at) => ({ ...(at % 4 === 3 ? saga : withPatientCalls(saga)), pausesOnBugs: at % 2 === 0 })), PROBE],
+    sagas: [
+      ...sagas.map((saga, at) => ({
+        ...(at % 4 === 3 ? saga : withPatientCalls(saga)),
+        pausesOnBugs: at % 2 === 0,
+      })),
+      PROBE,
+    ],
     waves: shuffled.map((fault, wave) => ({
       fault,
       orders: [
@@ -81,8 +87,15 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
 
 /** With the scenario's own timeouts, a fault would end most sagas at their first step. */
 function withPatientCalls(saga: Saga): Saga {
-const stages = saga.stages.map((stage) => stage.kind === "wait" || stage.kind === "sleep" ? stage : { ...stage, steps: stage.steps.map((step) => ({ ...step, timeoutMs: 6.5 * TICK_MS })) as never });
-return { ...saga, stages };
+  const stages = saga.stages.map((stage) =>
+    stage.kind === "wait" || stage.kind === "sleep"
+      ? stage
+      : {
+          ...stage,
+          steps: stage.steps.map((step) => ({ ...step, timeoutMs: 6.5 * TICK_MS })) as never,
+        },
+  );
+  return { ...saga, stages };
 }
 
 function withinWave(order: Order): Order {

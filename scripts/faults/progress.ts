@@ -51,3 +51,10 @@ export function drain(deployment: Deployment, services: Services, traffic: Traff
     return quietPolls >= 3 ? [] : [...rows.map(({ what }) => what), "the providers"];
   });
 }
+
+/** A stalled worker hands its shards to the others, so the work may drain although a dispatcher has frozen. */
+export function findStalls({ workers }: Deployment): readonly string[] {
+  return workers.flatMap(
+    ({ output }) => output().match(/^.*worker is making no progress.*$/gm) ?? [],
+  );
+}

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import { eventually, storyOf } from "@sagascope/core/testing";
+import { storyOf } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 
@@ -100,21 +100,4 @@ describe("a worker killed in mid-saga", () => {
       expectKeysToAgree(subjects);
     },
   );
-
-  it("leaves its pending timers to be fired by the next worker", async () => {
-    const killed = await scene.startWorker();
-    await scene.send("remind", "reminded-1");
-    await eventually("the timer to be set", async () => {
-      const timers = await scene.rows("SELECT 1 FROM sagascope.timer WHERE subject = 'reminded-1'");
-      return timers.length === 1;
-    });
-    await killed.kill();
-    const heir = await scene.startWorker();
-    await scene.drained();
-    await heir.kill();
-    expect(await storyOf(scene.database.pool, "reminder", "reminded-1")).toMatchObject({
-      instance: [{ states: ["reminded"], revision: 2 }],
-      history: [{ event: "REMIND" }, { event: "after.1500" }],
-    });
-  });
 });

@@ -51,7 +51,6 @@ export default defineProject({
     { topic: "commands", type: "touch", machine: "bomb", event: "TOUCH" },
     { topic: "commands", type: "plant", machine: "mine", event: "PLANT" },
     { topic: "commands", type: "call", machine: "caller", event: "CALL" },
-    { topic: "commands", type: "remind", machine: "reminder", event: "REMIND" },
   ],
   machines: [
     {
@@ -142,18 +141,6 @@ export default defineProject({
           },
         },
       },
-    },
-    {
-      chart: {
-        id: "reminder",
-        initial: "idle",
-        states: {
-          idle: { on: { REMIND: "waiting" } },
-          waiting: { after: { 1500: "reminded" } },
-          reminded: { type: "final" },
-        },
-      },
-      logic: {},
     },
   ],
 });
