@@ -16,7 +16,7 @@ export const BEHAVIOURS = {
   losesAnswer: { takesEffect: true, answer: failure({ code: "ECONNRESET" }) },
   hitsBug: { takesEffect: true, answer: (message) => new TypeError(message) },
   failsAfterEffect: { takesEffect: true, answer: failure({}) },
-  timesOutAtProxy: { takesEffect: true, answer: failure({ status: 503 }) },
+  timesOutAtProxy: { takesEffect: true, answer: failure({ status: 503, code: "PROXY" }) },
   hangsAfterEffect: { takesEffect: true, answer: "none" },
   hangs: { takesEffect: false, answer: "none" },
   fails: { takesEffect: false, answer: failure({ code: "DECLINED" }) },
@@ -28,7 +28,7 @@ export const BEHAVIOURS = {
   },
   shedsLoad: {
     takesEffect: false,
-    answer: failure({ status: 503, headers: { "retry-after": "1" } }),
+    answer: failure({ status: 503, code: "BUSY", headers: { "retry-after": "1" } }),
     isRefusal: true,
   },
 } as const satisfies Record<string, Treatment>;

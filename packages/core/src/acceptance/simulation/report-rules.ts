@@ -95,7 +95,16 @@ export function* eventsMatchTheBooks(one: Case): Iterable<string> {
     if (has("completed") !== name in context.results)
       yield `the result of ${name} and its .completed event disagree`;
     const rows = ledger.filter(({ step, isSuperseded }) => step === name && !isSuperseded);
-    if (rows.length > 0 && rows.every(({ state }) => state === "undone") && !has("compensated"))
+    // The ledger learns of a compensation that succeeds after its timeout, but only the resume publishes the event.
+    const isUnconfirmed =
+      (context.error?.reason === "compensation" && context.error.step === name) ||
+      one.declarations.some(({ step, declared }) => step.startsWith(name) && declared === "undone");
+    if (
+      !isUnconfirmed &&
+      rows.length > 0 &&
+      rows.every(({ state }) => state === "undone") &&
+      !has("compensated")
+    )
       yield `${name} is undone, without a .compensated event`;
     if (!has("compensated")) continue;
     // An effect that landed after the compensation cannot recall the event.
