@@ -3,6 +3,7 @@ import { once } from "node:events";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
 import {
   createProviders,
   type Providers,
@@ -19,6 +20,12 @@ import {
 import type { ServiceCall } from "../../packages/core/src/charts/logic.ts";
 import { systemTimers, type Timers } from "../../packages/core/src/kernel/clock.ts";
 import { PROBE, REAL_TICK_MS } from "./plan.ts";
+
+/**
+ * A provider that hangs drops the connection after this long, which is beyond every timeout. Otherwise a call that
+ * ignores its signal would occupy its worker and its limit for up to a minute.
+ */
+const HANG_MS = 10 * REAL_TICK_MS;
 
 /** The request bodies, by path. */
 export interface Posts {
@@ -79,13 +86,10 @@ export async function startServices(seed: number, orders: readonly Order[]): Pro
           .flatMap(({ steps }) => steps)
           .find((one) => one.name === name) as Step;
         const whole = { ...call, signal: new AbortController().signal } as ServiceCall;
-        const behaviour = await providers.call(
-          { isRemote: true },
-          order,
-          step,
-          isCompensation,
-          whole,
-        );
+        const behaviour = await Promise.race([
+          providers.call({ isRemote: true }, order, step, isCompensation, whole),
+          delay(HANG_MS, "losesAnswer", { ref: false }),
+        ]);
         if (order.saga === PROBE) await passHold?.({ path: "call", pid });
         return behaviour;
       },

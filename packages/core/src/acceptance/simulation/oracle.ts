@@ -93,7 +93,9 @@ function* everyEffectIsAccountedFor(one: Case): Iterable<string> {
     const { id, step, request } = entry;
     const isResult = context.results[step.name]?.id === id;
     const isNamed = letters.some((letter) =>
-      request === undefined ? letter.envelopeId === id : stepOfLetter(letter) === step.name,
+      request === undefined
+        ? letter.source === "envelope" && letter.envelopeId === id
+        : stepOfLetter(letter) === step.name,
     );
     const isKept = isResult && result === "completed";
     const isPending =
@@ -195,7 +197,9 @@ function* everyEventIsHandledOrDeadLettered({
         ? result !== "completed"
         : results[wait]?.id === id ||
           (isFirst && error?.step === wait && error.reason === "rejected");
-    const count = letters.filter(({ envelopeId }) => envelopeId === id).length;
+    const count = letters.filter(
+      ({ source, envelopeId }) => source === "envelope" && envelopeId === id,
+    ).length;
     // Allow one dead letter per delivery unless the saga completed: while a failed compensation has stopped the saga,
     // every event is dead-lettered, even a cancellation or a redelivery.
     const countMax =
