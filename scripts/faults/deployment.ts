@@ -57,6 +57,7 @@ export async function createDeployment(
     SAGASCOPE_LEASE_MS: String(LEASE_MS),
     SAGASCOPE_HEARTBEAT_MS: String(LEASE_MS / 4),
     SAGASCOPE_SESSION_GRACE_MS: "1000",
+    SAGASCOPE_SWEEP_MS: "1000",
     SAGASCOPE_STOP_MS: "2000",
   };
   const deployment: Deployment = {

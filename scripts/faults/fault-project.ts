@@ -84,7 +84,7 @@ const closing = sagaBuilder<{ scheduledFor: string }>("closing")
   .machine();
 
 const brokerPool = openCalmPool({ connectionString: env.DATABASE_URL, max: 2 });
-const brokerOptions = { leaseMs: 3_000, pollMs: 200 };
+const brokerOptions = { leaseMs: 3_000, pollMs: 500 };
 
 export default defineProject({
   name: PROJECT,

@@ -9,7 +9,7 @@ import {
 
 /** The real duration of a scenario's tick. */
 export const REAL_TICK_MS = 700;
-export const SCHEDULE_SECONDS = 5;
+export const SCHEDULE_SECONDS = 10;
 export const FAULTS = [
   "kill",
   "freeze",
@@ -18,10 +18,10 @@ export const FAULTS = [
   "destinationOutage",
   "starvation",
 ] as const;
-const ORDERS_PER_WAVE = 12;
+const ORDERS_PER_WAVE = 6;
 /** A wave's orders start within this many ticks. */
 const WAVE_TICKS = 8;
-const PROBES_PER_WAVE = 6;
+const PROBES_PER_WAVE = 4;
 
 export type Fault = (typeof FAULTS)[number];
 

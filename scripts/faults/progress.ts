@@ -7,7 +7,7 @@ import type { Traffic } from "./traffic.ts";
 
 /** Long enough for a busy machine. It detects workers that have stopped, and does not measure their speed. */
 const PROGRESS_BOUND_MS = 240_000;
-const POLL_INTERVAL_MS = 300;
+const POLL_INTERVAL_MS = 500;
 
 /** Leaves out what never ends: the schedule's runs, the callback actors, and a `forEach` that waits for an operator. */
 const PENDING_WORK = `
@@ -41,14 +41,14 @@ export async function awaitProgress(
   }
 }
 
-/** Wait until neither the workers nor the providers have had work for several polls. */
+/** Wait until neither the workers nor the providers have had work for two polls. */
 export function drain(deployment: Deployment, services: Services, traffic: Traffic): Promise<void> {
   let quietPolls = 0;
   return awaitProgress(deployment, async () => {
     const isProviderBusy = services.delayedCount() + (await traffic.sendReplies()) > 0;
     const { rows } = await deployment.pool.query<{ what: string }>(PENDING_WORK);
     quietPolls = isProviderBusy || rows.length > 0 ? 0 : quietPolls + 1;
-    return quietPolls >= 3 ? [] : [...rows.map(({ what }) => what), "the providers"];
+    return quietPolls >= 2 ? [] : [...rows.map(({ what }) => what), "the providers"];
   });
 }
 

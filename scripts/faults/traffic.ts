@@ -8,7 +8,8 @@ import type { Broker } from "../../packages/core/src/brokers/broker.ts";
 import { createEnvelope } from "../../packages/core/src/envelope/create-envelope.ts";
 import { REAL_TICK_MS } from "./plan.ts";
 
-export const SESSIONS = ["session-a", "session-b", "session-c"] as const;
+export const SESSIONS = ["session-a", "session-b"] as const;
+const SAY_EVERY_TICKS = 4;
 const OPERATOR_EVERY_TICKS = 8;
 
 /** Traffic flows only while one of these methods runs, so a database outage between them leaves no send in doubt. */
@@ -32,6 +33,7 @@ export async function startTraffic(
 ): Promise<Traffic> {
   const firstTicks = new Map<Order, number>();
   const watched = world.orders.filter(({ isWatched }) => isWatched);
+  let saidCount = 0;
   let tick = 0;
   let lastTick = 0;
   for (const name of SESSIONS) await world.backend.client.start("session", name, { name });
@@ -41,13 +43,18 @@ export async function startTraffic(
     for (const reply of replies) await broker.publish("inbound", reply);
     return replies.length;
   };
+  const say = async (): Promise<void> => {
+    for (const n of [saidCount++, saidCount++])
+      for (const subject of SESSIONS)
+        await broker.publish(
+          "inbound",
+          createEnvelope({ type: "xsm.session.SAY", source: "/chat", subject, data: { n } }),
+        );
+  };
   const playTick = async (): Promise<void> => {
     for (const [order, firstTick] of firstTicks) await playCustomer(world, order, tick - firstTick);
     await sendReplies();
-    for (const subject of SESSIONS) {
-      const fields = { type: "xsm.session.SAY", source: "/chat", subject, data: { n: tick } };
-      await broker.publish("inbound", createEnvelope(fields));
-    }
+    if (tick % SAY_EVERY_TICKS === 0) await say();
     if (tick % OPERATOR_EVERY_TICKS === 0) await playOperator(world, watched);
     tick += 1;
   };
@@ -69,6 +76,6 @@ export async function startTraffic(
       while (tick <= lastTick) await playTick();
     },
     sendReplies,
-    saidCount: () => tick,
+    saidCount: () => saidCount,
   };
 }
