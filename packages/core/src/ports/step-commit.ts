@@ -63,6 +63,8 @@ export type Settlement =
       readonly kind: "effect-cut";
       readonly effectId: string;
       readonly status: "pending" | "dead";
+      /** Set when a worker ends an item that it did not start, which it may do only under its lease. */
+      readonly token?: string;
     }
   | {
       /** Moves the instance's pending call with this ref, if it has one, to `WITHDRAWN_QUEUE` and makes it due. */

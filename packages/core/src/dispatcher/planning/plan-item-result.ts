@@ -52,7 +52,12 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
     return deadLetterCallPlan(env, work, runtime, undefined, error);
   if (error instanceof ItemStoppedError) {
     if (effect.errors.length > 0) return failedPlan(env, runtime, effect, effect.errors);
-    const cut: Settlement = { kind: "effect-cut", effectId: effect.id, status: "pending" };
+    const cut: Settlement = {
+      kind: "effect-cut",
+      effectId: effect.id,
+      status: "pending",
+      token: effect.token,
+    };
     const settlements = [cut, itemEnded(effect, "unstarted")];
     return { outcome: "processed", commit: settleOnly(effect, settlements) };
   }

@@ -6,6 +6,8 @@ import {
   type EngineContractOptions,
   joinAs,
 } from "../../testing/fixtures/contract-stores.ts";
+import { CommitConflictError } from "../errors.ts";
+import { settleOnly } from "../step-commit.ts";
 
 /** Every project has this many shards. */
 const SHARDS = 64;
@@ -171,6 +173,34 @@ export function workerStoreContract(options: EngineContractOptions): void {
         { attempts: 1, deaths: 1 },
       ]);
     });
+
+    it.each([
+      { kind: "effect-failed", errors: [] },
+      { kind: "effect-cut", status: "pending" },
+    ] as const)(
+      "that were taken for dead cannot end a service call under its old lease: $kind",
+      async (ending) => {
+        const { stores, under } = bench();
+        const { effects } = await stores.lanes.commit([
+          commitOf("o-1", [], { effects: [effectWrite("a")] }),
+        ]);
+        await under.passTime(CONTRACT_LEASE_MS + 1);
+        const second = await joinAs(under, "second");
+        const end = (leased: typeof effects) =>
+          second.stores.lanes.commit([
+            settleOnly(
+              commitOf("o-1", []),
+              leased.map(({ id, token }) => ({ ...ending, effectId: id, token })),
+            ),
+          ]);
+
+        await expect(end(effects)).rejects.toThrow(CommitConflictError);
+        const repeated = await second.stores.effects.claimEffects(bench().shards, 10);
+        await expect(end(effects)).rejects.toThrow(CommitConflictError);
+        await end(repeated);
+        expect(await under.inspect.effects()).not.toMatchObject([{ status: "pending" }]);
+      },
+    );
 
     it("that die while running one service call alone use up an attempt of that call only, and leave the outcome of the others unknown", async () => {
       const { stores, under } = bench();

@@ -56,6 +56,7 @@ export function startEffectAgain(db: MemoryDatabase, again: Of<"effect-again">):
 export function cutEffect(db: MemoryDatabase, cut: Of<"effect-cut">): boolean {
   const row = db.effects.get(cut.effectId);
   if (row?.status !== cut.status) return false;
+  if (cut.token !== undefined && cut.token !== String(row.token)) return false;
   putEffect(db, { ...row, status: "cancelled", leasedBy: undefined, leasedUntilMs: undefined });
   if (row.items?.total !== undefined) dropWaitingItems(db, row);
   return true;

@@ -73,6 +73,7 @@ function freeEffectsOf(db: MemoryDatabase, workerId: string): void {
         : { attempts: Math.max(0, row.attempts - 1) }),
       ...(isSuspected ? { deaths: row.deaths + 1 } : { errors: withInterruption(db, row) }),
       alone: false,
+      token: row.token + 1,
       leasedBy: undefined,
       leasedUntilMs: undefined,
     });

@@ -56,9 +56,9 @@ const CUT_EFFECTS = checked(
   `
   UPDATE sagascope.effect e
   SET status = 'cancelled', finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL
-  FROM unnest($1::bigint[], $2::text[]) AS s (id, status)
-  WHERE e.id = s.id AND e.status = s.status`,
-  3,
+  FROM unnest($1::bigint[], $2::text[], $3::bigint[]) AS s (id, status, token)
+  WHERE e.id = s.id AND e.status = s.status AND (s.token IS NULL OR e.token = s.token)`,
+  4,
 );
 
 const DROP_WAITING_ITEMS = `
@@ -133,6 +133,7 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
   const values = [
     cut.map((settlement) => settlement.effectId),
     cut.map((settlement) => settlement.status),
+    cut.map((settlement) => settlement.token ?? null),
     cut.length,
   ];
   return [

@@ -75,7 +75,7 @@ const FREE_EFFECTS = `
     SELECT leased_by FROM sagascope.effect WHERE leased_by = ANY ($1::text[]) AND status = 'pending' AND alone
   )
   UPDATE sagascope.effect e
-  SET leased_by = NULL, leased_until = NULL, alone = false,
+  SET leased_by = NULL, leased_until = NULL, alone = false, token = e.token + 1,
       attempts = CASE WHEN e.alone THEN e.attempts ELSE greatest(0, e.attempts - 1) END,
       deaths = e.deaths + CASE WHEN e.alone OR e.leased_by NOT IN (SELECT leased_by FROM alone) THEN 1 ELSE 0 END,
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")}
