@@ -96,7 +96,11 @@ export async function startServices(seed: number, orders: readonly Order[]): Pro
       command: (envelope) => remote.receive({ envelope }),
       async relay(ids, pid) {
         for (const id of ids) received.relay.add(id);
-        await passHold?.({ path: "relay", pid });
+        // The wait is bounded, because a worker that must isolate a suspect first waits for its relay deliveries.
+        await Promise.race([
+          passHold?.({ path: "relay", pid }),
+          delay(2 * HANG_MS, undefined, { ref: false }),
+        ]);
       },
       async feed(ids) {
         for (const id of ids) received.feed.add(id);
