@@ -304,6 +304,7 @@ const GIFT_CARD: Saga = {
   name: "giftCard",
   stages: (
     [
+      { ...PLAIN_STEP, name: "quote", provider: "courier", compensation: "none", isReadOnly: true },
       { ...PLAIN_STEP, name: "reserve", provider: "warehouse", attempts: 2 },
       { ...PLAIN_STEP, name: "charge", provider: "bank" },
       {
@@ -322,6 +323,7 @@ function buildRareOrders(dice: Dice, copies: number): readonly Order[] {
   const scripts: Readonly<Record<string, Order["script"]>> = {
     "late-attempt": { reserve: ["succeedsLate"], charge: ["declines"] },
     "late-cancel": { send: ["succeedsLate"] },
+    "lost-quote": { quote: ["losesAnswer"] },
     "hidden-charge": { charge: ["failsAfterEffect"] },
   };
   return Object.entries(scripts).flatMap(([name, script]) =>
