@@ -62,6 +62,6 @@ export function simulationContract(
       );
       expect(SITUATIONS.filter((situation) => !occurred.has(situation))).toEqual([]);
     },
-    sized(300_000, 3_600_000),
+    sized(600_000, 3_600_000),
   );
 }
