@@ -18,6 +18,11 @@ import type { Posts } from "./services.ts";
 
 const { seed, faults, version, socketFile } = JSON.parse(env.TEST_FAULT_PROJECT ?? "");
 const { sagas } = planFaults(seed, faults);
+/** Only a few, because workers poll each limited service separately. */
+const LIMITED_SERVICES: Readonly<Record<string, readonly string[]>> = {
+  saga0: ["payouts", "compensate_payouts"],
+  giftCard: ["charge"],
+};
 const LIMITS = { concurrency: 2, rate: { limit: 4, perMs: 500 } };
 
 async function post<Path extends keyof Posts>(
@@ -90,10 +95,7 @@ export default defineProject({
   name: PROJECT,
   machines: [
     ...shop.machines.map((machine, at) => {
-      const limited =
-        at % 3 === 0
-          ? Object.keys(machine.logic?.services ?? {}).filter((name) => /^\w+$/.test(name))
-          : [];
+      const limited = LIMITED_SERVICES[sagas[at]?.name ?? ""] ?? [];
       const limits = limited.map((name) => [name, { ...machine.services?.[name], ...LIMITS }]);
       return { ...machine, services: { ...machine.services, ...Object.fromEntries(limits) } };
     }),
