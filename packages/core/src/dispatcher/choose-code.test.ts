@@ -217,6 +217,7 @@ describe("deploying a changed saga definition", () => {
 
   it.each([
     ["compensate", { compensate: async () => undefined }],
+    ["readOnly", { readOnly: true }],
     ["when", { when: () => false }],
     ["retry", { retry: new RetryPolicy({ maxAttempts: 3 }) }],
   ])(

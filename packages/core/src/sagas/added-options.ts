@@ -17,7 +17,8 @@ function optionsOf(chart: Chart): ReadonlySet<string> {
     options.add(`'compensate' of step '${step}'`);
     if (isOnFailure) options.add(`'compensateOnFailure' of step '${step}'`);
   }
-  for (const { name, choiceState, retryState } of steps) {
+  for (const { name, choiceState, retryState, isReadOnly } of steps) {
+    if (isReadOnly) options.add(`'readOnly' of step '${name}'`);
     if (choiceState !== undefined) options.add(`'when' of step '${name}'`);
     if (retryState !== undefined) options.add(`'retry' of step '${name}'`);
   }
