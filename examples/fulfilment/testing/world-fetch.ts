@@ -6,6 +6,7 @@ export function worldFetch(world: World): typeof fetch {
     const path = new URL(String(input)).pathname.slice(1);
     const key = new Headers(init?.headers).get("idempotency-key") ?? "";
     const answer = world.call(path, key, JSON.parse(String(init?.body)));
-    return Response.json(answer.body, { status: answer.status });
+    const headers = answer.status === 503 ? { "retry-after": "1" } : undefined;
+    return Response.json(answer.body, { status: answer.status, headers });
   };
 }

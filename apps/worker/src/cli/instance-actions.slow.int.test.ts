@@ -324,9 +324,9 @@ describe("operating on a saga from the CLI", () => {
 
     expect(await cli(...command.split(" "), ...REAL)).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining("does not wait for these calls"),
+      stdout: expect.not.stringContaining("does not wait"),
     });
-    await cancelled("t-4");
+    expect((await show("t-4")).status).toBe("cancelled");
     expect(ledger).toEqual(["mail", "unbook"]);
   });
 

@@ -1,5 +1,6 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { fieldsText, shortened } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
@@ -69,12 +70,10 @@ export function instanceReportText(report: InstanceReport): string {
   ]);
 }
 
-/**
- * A note that a committed step has only started its calls, which may still fail. A report without `after` is that of a
- * retried call, whose result the command has waited for.
- */
-function pendingCallFields({ dryRun, outcome, after, effects }: InstanceReport): readonly Field[] {
-  if (dryRun || outcome !== "processed" || after === undefined || effects.length === 0) return [];
+/** A note that a committed step has only started its calls, which may still fail. */
+function pendingCallFields({ kind, dryRun, outcome, effects }: InstanceReport): readonly Field[] {
+  if (dryRun || outcome !== "processed" || AWAITED_ACTIONS.includes(kind) || effects.length === 0)
+    return [];
   return [
     ["note", "this command does not wait for these calls; 'sagascope diagnose' shows how they end"],
   ];

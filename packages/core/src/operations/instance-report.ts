@@ -12,7 +12,7 @@ export type InstanceOutcome =
   | "dead_lettered"
   /** The call was aborted before its service responded. */
   | "cancelled"
-  /** The action passed its checks but could not be executed. */
+  /** The action passed its checks but could not be executed, or the retried call failed and the instance moved on. */
   | "failed"
   | "refused";
 

@@ -16,6 +16,8 @@ export type ReplayOutcome =
    */
   | "requested"
   | "dead_lettered"
+  /** The retried call failed again, and its instance has moved on, for example to compensate. */
+  | "failed"
   /** The call was aborted before its service responded, because its state was exited or an operator cancelled it. */
   | "cancelled"
   | "refused";

@@ -92,7 +92,12 @@ export type Settlement =
       readonly commandId: string;
       readonly progress: object;
     }
-  | { readonly kind: "command-concluded"; readonly commandId: string; readonly outcome: string }
+  | {
+      readonly kind: "command-concluded";
+      readonly commandId: string;
+      readonly outcome: string;
+      readonly error?: Pick<ErrorRecord, "name" | "message">;
+    }
   | {
       readonly kind: "letter-resolved";
       readonly letterId: string;

@@ -57,6 +57,7 @@ export function verdictOf(report: Report): Verdict {
         tone: "amber",
         glyph: "alert",
       };
+    case "failed":
     case "dead_lettered":
       return {
         title: pick("Would fail again", "Failed again"),

@@ -49,6 +49,5 @@ export function useResume(letter: Letter, dryRun: boolean): Resume {
 
 /** Converts an instance action's report to the shape of a replay report. */
 function asReport(report: NonNullable<Answer["report"]>, letterId: string): Report {
-  const { outcome, ...rest } = report;
-  return { ...rest, letterId, outcome: outcome === "failed" ? "dead_lettered" : outcome };
+  return { ...report, letterId };
 }

@@ -1,7 +1,4 @@
-import { once } from "node:events";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import { text } from "node:stream/consumers";
+import type { Server } from "node:http";
 import type { Engine } from "@sagascope/core";
 import { createApiToken, type TokenScope } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
@@ -17,7 +14,7 @@ import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../database/database.ts";
 import { liveHub } from "../live/process-hub.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
-import { serveTRPC } from "./serve-trpc.ts";
+import { listenTRPC } from "./testing/listen-trpc.ts";
 
 const till: Till = { isBroken: false };
 let database: WebTestDatabase;
@@ -30,17 +27,7 @@ beforeAll(async () => {
   process.env.DATABASE_URL = database.url;
   process.env.BETTER_AUTH_SECRET = "a secret of a test that is long enough";
   engine = await startTestEngine(database, tillProject(till));
-  server = createServer(async (incoming, outgoing) => {
-    const body = incoming.method === "GET" ? undefined : await text(incoming);
-    const headers = new Headers(incoming.headers as Record<string, string>);
-    const url = new URL(incoming.url ?? "/", base);
-    const answer = await serveTRPC(new Request(url, { method: incoming.method, headers, body }));
-    outgoing.writeHead(answer.status, Object.fromEntries(answer.headers));
-    outgoing.end(await answer.text());
-  });
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  ({ server, base } = await listenTRPC());
 });
 afterAll(async () => {
   server.close();

@@ -74,8 +74,8 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
     },
     listJobs: (limit) => replayJobs.list.query({ limit }),
     findJob,
-    listItems: (id, all, limit) =>
-      replayJobs.items.query({ id, which: all ? "all" : "notThrough", limit }),
+    listItems: (id, all, limit, afterOrdinal) =>
+      replayJobs.items.query({ id, which: all ? "all" : "notThrough", limit, afterOrdinal }),
     searchAudit: ({ text: q, ...filter }, page) =>
       api.audit.rows.query({ filter: { ...filter, q }, ...page }),
   };

@@ -122,8 +122,8 @@ export function databaseClient(
     },
     listJobs: (limit) => listReplayJobs(sql, { limit }),
     findJob: (id) => findReplayJob(sql, id),
-    listItems: (jobId, all, limit) =>
-      listReplayItems(sql, { jobId, which: all ? "all" : "notThrough", limit }),
+    listItems: (jobId, all, limit, afterOrdinal) =>
+      listReplayItems(sql, { jobId, which: all ? "all" : "notThrough", limit, afterOrdinal }),
     async searchAudit(filter, { isExport, ...page }) {
       const rows = await searchAudit(sql, filter, page);
       const detail = { filter, beforeSeq: page.beforeSeq, rows: rows.length };

@@ -61,6 +61,7 @@ export interface ShownLetter
     | "lastSeenAt"
     | "capturedAt"
     | "resolvedAt"
+    | "resolution"
     | "replay"
     | "originalKept"
     | "callId"
@@ -154,7 +155,12 @@ export interface OperatorClient {
   changeJob(id: string, change: JobChange, reason: string | undefined): Promise<ReplayJobView>;
   listJobs(limit: number): Promise<readonly ReplayJobView[]>;
   findJob(id: string): Promise<ReplayJobView | undefined>;
-  listItems(jobId: string, all: boolean, limit: number): Promise<readonly ReplayItemView[]>;
+  listItems(
+    jobId: string,
+    all: boolean,
+    limit: number,
+    afterOrdinal?: number,
+  ): Promise<readonly ReplayItemView[]>;
   planErasure(target: ErasureTarget): Promise<Erasure>;
   runErasure(request: Omit<ErasureRequest, "actor">): Promise<Erasure>;
   findErasure(id: string): Promise<Erasure | undefined>;

@@ -2,6 +2,7 @@ import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text
 import type { LetterSummary } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
 import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import { awaitReply } from "../await-outcome.ts";
 import type { LetterAct, OperatorClient, ShownLetter } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
@@ -84,15 +85,25 @@ async function act(
   invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
   { kind, force, edit }: Pick<LetterAct, "kind" | "force" | "edit">,
 ): Promise<void> {
-  const { options, args, output } = invocation;
+  const { options, args, output, signal } = invocation;
   const request = { kind, letterId: args.ID, ...readConsent(options), force, edit };
-  const report = await withClient(invocation, async (client) => {
-    await getLetter(client, args.ID);
-    return client.act({ ...request, timeoutMs: options.wait });
+  await withClient(invocation, async (client) => {
+    const before = await getLetter(client, args.ID);
+    const deadline = performance.now() + options.wait;
+    const report = await client.act({ ...request, timeoutMs: options.wait });
+    const isSent =
+      !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
+    output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));
+    throwUnlessDone(kind, report);
+    if (report.dryRun || report.outcome !== "requested") return;
+    // A forced replay reopens a resolved dead letter, which counts as an occurrence.
+    const known = before.occurrences + (before.resolvedAt === null ? 0 : 1);
+    await awaitReply(
+      { client, deadline, signal },
+      args.ID,
+      ({ occurrences }) => occurrences > known,
+    );
   });
-  const isSent = !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
-  output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));
-  throwUnlessDone(kind, report);
 }
 
 /** Only parses the JSON. The patch steps are validated when they are applied. */

@@ -2,6 +2,7 @@ import type { InstanceAction } from "@sagascope/core";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { wholeNumberOf } from "../arguments.ts";
 import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import { awaitAction } from "../await-outcome.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { type Command, defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
@@ -134,16 +135,25 @@ async function act(
   invocation: Invocation<typeof OPTIONS, "KEY">,
   asked: InstanceAction,
 ): Promise<void> {
-  const { options, args, output } = invocation;
+  const { options, args, output, signal } = invocation;
   const consent = readConsent(options);
   const { wait: timeoutMs, "if-revision": ifRevision } = options;
   const action = ifRevision === undefined ? asked : { ...asked, ifRevision };
-  const report = await withClient(invocation, async (client) => {
+  await withClient(invocation, async (client) => {
     const { project, machineId, subject } = await findByKey(client, args.KEY);
-    return client.actOnInstance({ project, machineId, subject, action, ...consent, timeoutMs });
+    const deadline = performance.now() + timeoutMs;
+    const report = await client.actOnInstance({
+      project,
+      machineId,
+      subject,
+      action,
+      ...consent,
+      timeoutMs,
+    });
+    output.result(report, instanceReportText(report));
+    throwUnlessDone(asked.kind, report);
+    await awaitAction({ client, deadline, signal }, report);
   });
-  output.result(report, instanceReportText(report));
-  throwUnlessDone(asked.kind, report);
 }
 
 /** The JSON of `--payload` or `--payload-file`. */

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
 import { parseDurationOption, parseInstantOption, wholeNumberOf } from "../arguments.ts";
 import { CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
+import { awaitJobItems } from "../await-outcome.ts";
 import type { OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { type Command, defineCommand, type Invocation } from "../command.ts";
@@ -99,11 +100,15 @@ export const replayJobStart = defineCommand({
       parallel: options.parallel,
       pauseShare: percent === undefined ? undefined : percent / 100,
     };
-    const job = await withClient(invocation, async (client) =>
-      waitForJob(client, invocation, await client.startJob(request), wait ?? 0),
-    );
-    show(invocation, job);
-    if (wait !== undefined) throwUnlessSucceeded(job);
+    await withClient(invocation, async (client) => {
+      const started = await client.startJob(request);
+      const deadline = performance.now() + (wait ?? 0);
+      const job = await waitForJob(client, invocation, started, deadline);
+      show(invocation, job);
+      if (wait === undefined) return;
+      throwUnlessSucceeded(job);
+      await awaitJobItems({ client, deadline, signal: invocation.signal }, job);
+    });
   },
 });
 
@@ -173,14 +178,13 @@ function show({ output }: Invocation, job: ReplayJobView): void {
   output.result(job, jobText(job));
 }
 
-/** Poll the job until it ends or pauses, or `waitMs` passes. Returns its latest state. */
+/** Poll the job until it ends or pauses, or the deadline passes. Returns its latest state. */
 async function waitForJob(
   client: OperatorClient,
   { signal }: Invocation,
   started: ReplayJobView,
-  waitMs: number,
+  deadline: number,
 ): Promise<ReplayJobView> {
-  const deadline = performance.now() + waitMs;
   let job = started;
   while (isInProgress(job) && performance.now() < deadline && !signal.aborted) {
     await sleep(POLL_INTERVAL_MS);

@@ -117,7 +117,7 @@ function failedPlan(
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
       ...(wasPaused(runtime, effect) ? resolved(effect) : []),
-      ...concluded(effect, "processed"),
+      ...concluded(effect, "failed", errors.at(-1)),
     ];
     const commit = buildStepCommit(
       env,
@@ -128,7 +128,7 @@ function failedPlan(
       cause,
       settlements,
       {
-        audit: concludedAudit(effect, "processed"),
+        audit: concludedAudit(effect, "failed"),
         unconfirmed: unconfirmedOf(effect, errors),
       },
     );
@@ -282,10 +282,15 @@ export function resolved(effect: EffectRecord): readonly Settlement[] {
 }
 
 /** The settlement that concludes the operator command that retried this call, if any. */
-export function concluded(effect: EffectRecord, outcome: string): readonly Settlement[] {
-  return effect.commandId === undefined
+export function concluded(
+  { commandId }: EffectRecord,
+  outcome: string,
+  failure?: ErrorRecord,
+): readonly Settlement[] {
+  const error = failure && { error: { name: failure.name, message: failure.message } };
+  return commandId === undefined
     ? []
-    : [{ kind: "command-concluded", commandId: effect.commandId, outcome }];
+    : [{ kind: "command-concluded", commandId, outcome, ...error }];
 }
 
 function resolutionOf({ replay }: EffectRecord): string {

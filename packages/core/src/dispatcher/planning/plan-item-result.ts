@@ -83,7 +83,7 @@ function failedPlan(
   const settlements: readonly Settlement[] = [
     { kind: "effect-failed", effectId, token, errors },
     ...resolved(effect),
-    ...concluded(effect, "processed"),
+    ...concluded(effect, "failed", errors.at(-1)),
     ...(step === undefined ? [] : [stop]),
     itemEnded(effect, "failed"),
   ];
@@ -99,7 +99,7 @@ function failedPlan(
         },
       )
     : [];
-  const audit = concludedAudit(effect, "processed");
+  const audit = concludedAudit(effect, "failed");
   const commit = settleOnly(effect, settlements, { deadLetters, audit });
   return { outcome: "processed", commit, error: errors.at(-1) };
 }

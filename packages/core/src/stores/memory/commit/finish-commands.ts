@@ -32,7 +32,8 @@ export function concludeCommand(
   concluded: Omit<Of<"command-concluded">, "kind">,
 ): void {
   const before = db.commands.get(concluded.commandId)?.result ?? {};
-  const result = { ...before, outcome: concluded.outcome };
+  const { outcome, error } = concluded;
+  const result = { ...before, outcome, ...(error && { error }) };
   update(db, concluded.commandId, { status: "done", result });
 }
 

@@ -1,3 +1,4 @@
+import { storable } from "../../../dead-letters/message-view.ts";
 import type { Settlement } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows } from "../over-rows.ts";
@@ -40,8 +41,8 @@ const NOTE_PROGRESS = checked(
 const CONCLUDE_COMMANDS = `
   UPDATE sagascope.operator_command c
   SET status = 'done', finished_at = clock_timestamp(), claimed_until = NULL,
-      result = (coalesce(c.result::jsonb, '{}') || jsonb_build_object('outcome', s.outcome))::json
-  FROM unnest($1::text[], $2::text[]) AS s (id, outcome)
+      result = (coalesce(c.result::jsonb, '{}') || s.ending::jsonb)::json
+  FROM unnest($1::text[], $2::text[]) AS s (id, ending)
   WHERE c.id = s.id AND c.status = 'running'`;
 
 type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
@@ -81,7 +82,7 @@ export function concludeCommands(
   if (concluded.length === 0) return [];
   const values = [
     concluded.map((settlement) => settlement.commandId),
-    concluded.map((settlement) => settlement.outcome),
+    concluded.map(({ outcome, error }) => JSON.stringify(storable({ outcome, error }))),
   ];
   return [{ operation: "conclude commands", text: CONCLUDE_COMMANDS, values }];
 }
