@@ -1,17 +1,11 @@
 import type { ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
+import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
 import type { LetterSelection } from "@sagascope/core/postgres";
 import { plural } from "../services/plural.ts";
 import { terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
-
-/** Notes for the dead-letter reasons whose replay does something other than retry failed work. */
-const REPLAY_NOTES = {
-  unknown_outcome: "each replay runs the step's compensation",
-  unstorable_result:
-    "these calls succeeded, and each replay calls the service again with the same idempotency key",
-};
 
 export function selectionText(selection: LetterSelection): string {
   const left = countsText(selection.leftOut);
@@ -23,9 +17,11 @@ export function selectionText(selection: LetterSelection): string {
     ...(left === ""
       ? []
       : [["left out", `${left}: from chart states; resume their instances instead`] as const]),
-    ...Object.entries(REPLAY_NOTES).flatMap(([reason, note]) => {
+    ...Object.entries(REASON_TEXTS).flatMap(([reason, { replay }]) => {
       const count = selection.reasons?.[reason];
-      return count === undefined ? [] : [["note", `${count} ${reason}: ${note}`] as const];
+      return count === undefined || replay === null
+        ? []
+        : [["note", `${count} ${reason}: ${replay}`] as const];
     }),
   ]);
 }

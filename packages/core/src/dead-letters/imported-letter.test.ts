@@ -4,7 +4,7 @@ import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.
 import { systemClock } from "../kernel/clock.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
-import { planExternalReplay } from "../operations/plan-external-replay.ts";
+import { planLetterCommand } from "../operations/plan-letter-command.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import { EXPANDED_BYTES_MAX } from "./compressed-body.ts";
 import { importedLetter } from "./imported-letter.ts";
@@ -61,8 +61,9 @@ it("a replay report masks secrets from the message's body, headers or edits that
     warnings: [],
     send,
   });
-  const { report, commit } = await planExternalReplay(
+  const { report, commit } = await planLetterCommand(
     {
+      commands: { findLetter: async () => ({ ...letter, occurrences: 1 }) },
       keys,
       env: { clock: systemClock, capture: createLetterCapture({ machines: [] }, keys) },
       findSource: () => ({
@@ -74,9 +75,10 @@ it("a replay report masks secrets from the message's body, headers or edits that
       id: "c-1",
       kind: "replay",
       dryRun: false,
+      reason: "fixed",
+      target: {},
       parameters: { edit: [{ op: "replace", path: "/body/password", value: "Zq-edit" }] },
     } as never,
-    { ...letter, occurrences: 1 } as never,
   );
   expect(report.refusals).toEqual(["sending was not confirmed: rejected *** and *** and ***"]);
   expect(JSON.stringify([letter, report, commit])).not.toContain("Zq-");

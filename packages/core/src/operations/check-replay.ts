@@ -1,6 +1,6 @@
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
-import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
-import { type Finding, type Findings, finding, summarizeFindings } from "./findings.ts";
+import type { InstanceRecord, LetterRecord } from "../ports/records.ts";
+import { type Finding, finding } from "./findings.ts";
 import { statusText } from "./status-text.ts";
 
 /** The best available form of a dead letter's envelope. */
@@ -11,7 +11,6 @@ export type ReplayOriginal =
   | { readonly kind: "none"; readonly why: string };
 
 interface ReplayCheckInput {
-  readonly command: CommandRecord;
   readonly letter: LetterRecord;
   readonly original: ReplayOriginal;
   readonly target:
@@ -22,9 +21,8 @@ interface ReplayCheckInput {
 }
 
 /** Run every precondition check of a replay before anything is changed. */
-export function checkReplay(env: PlanEnvironment, question: ReplayCheckInput): Findings {
-  const findings = [
-    checkReason(question),
+export function checkReplay(env: PlanEnvironment, question: ReplayCheckInput): readonly Finding[] {
+  return [
     checkOriginal(question),
     checkMachine(env, question),
     ...checkChart(env, question),
@@ -32,12 +30,6 @@ export function checkReplay(env: PlanEnvironment, question: ReplayCheckInput): F
     checkInstance(question),
     checkResolved(question),
   ].filter((finding): finding is Finding => finding !== undefined);
-  return summarizeFindings(findings, question.command.force);
-}
-
-function checkReason({ command }: ReplayCheckInput): Finding | undefined {
-  if (command.dryRun || (command.reason ?? "").trim() !== "") return undefined;
-  return finding("Reason", "refusal", "a reason is required");
 }
 
 function checkOriginal({ letter, original }: ReplayCheckInput): Finding {

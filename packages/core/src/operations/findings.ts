@@ -1,3 +1,4 @@
+import { REASON_TEXTS } from "../dead-letters/reasons.ts";
 import type { LetterRecord } from "../ports/records.ts";
 import type { ReplayCheck } from "./replay-report.ts";
 
@@ -26,7 +27,7 @@ export function repeatedSuccessFindings(
   src: string,
 ): readonly Finding[] {
   if (letter?.reason !== "unstorable_result") return [];
-  const detail = `'${src}' has already succeeded, and is called again with the same idempotency key: to avoid that, skip the call and supply its result`;
+  const detail = `'${src}' has already succeeded, and is called again with the same idempotency key: to avoid that, ${REASON_TEXTS.unstorable_result.advice.action}`;
   return [finding("Repeated call", "warning", detail)];
 }
 

@@ -5,12 +5,11 @@ import { withQueue } from "../dispatcher/planning/queue-call.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { groupKeyOf } from "../ports/item-groups.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
-import { type EffectWrite, settleOnly } from "../ports/step-commit.ts";
+import type { EffectWrite } from "../ports/step-commit.ts";
 import type { ModelCompensation } from "../sagas/saga-model.ts";
-import { type Finding, finding, summarizeFindings } from "./findings.ts";
+import { IN_FLIGHT, type Proposal } from "./conclude.ts";
+import { type Finding, finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
-import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
-import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
 /** A call that may have taken effect, and the compensation of its step. */
 interface CompensationTarget {
@@ -31,37 +30,32 @@ export async function planCompensationReplay(
   command: CommandRecord,
   letter: LetterRecord,
   abandoned: { readonly step: string; readonly revision: number },
-): Promise<ReplayPlan> {
+): Promise<Proposal> {
   const key = { machineId: letter.consumer, subject: letter.subject };
-  const empty = { ...emptyReport(letter, command.dryRun, deps.env.clock.now()), ...key };
   const { calls } = await deps.commands.findWork(key);
   const running = calls.find(({ call }) => call.replays?.workKey === letter.workKey);
-  if (running?.commandId === command.id) {
-    return { report: empty, commit: undefined, isUnderWay: true };
-  }
+  if (running?.commandId === command.id) return IN_FLIGHT;
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
-  const findings = [
-    ...compensationReplayFindings(command, letter, running !== undefined),
-    ...(typeof undoing === "string"
-      ? [finding("Compensation", "refusal", undoing)]
-      : resultFindings(undoing, command)),
-  ];
-  const base = { ...empty, ...summarizeFindings(findings, command.force) };
-  if (base.refusals.length > 0 || typeof undoing === "string") {
-    return { report: base, commit: refusedCommit(command, letter, base) };
-  }
-  const effect = compensationCall(command, letter, undoing);
-  const { kind, src, idempotencyKey } = effect;
-  const report: ReplayReport = {
-    ...base,
-    outcome: "retrying",
-    machineVersion: undoing.runtime.version,
-    effects: [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }],
+  const findings = compensationReplayFindings(letter, running !== undefined);
+  if (typeof undoing === "string")
+    return { findings: [...findings, finding("Compensation", "refusal", undoing)], facts: key };
+  return {
+    findings: [...findings, ...resultFindings(undoing, command)],
+    facts: key,
+    prepare() {
+      const effect = compensationCall(command, letter, undoing);
+      const { kind, src, idempotencyKey } = effect;
+      const effects = [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }];
+      return {
+        prediction: { outcome: "retrying", machineVersion: undoing.runtime.version, effects },
+        perform: (progress) => ({
+          waits: { kind: "command-waits", commandId: command.id, progress },
+          writes: { effects: [effect] },
+          audit: { detail: { idempotencyKey } },
+        }),
+      };
+    },
   };
-  if (command.dryRun) return { report, commit: undefined };
-  const waits = { kind: "command-waits", commandId: command.id, progress: report } as const;
-  const audit = [auditEntry(command, letter, "retrying", { idempotencyKey })];
-  return { report, commit: settleOnly(key, [waits], { effects: [effect], audit }) };
 }
 
 /** @returns the call and its compensation, or the reason why they are unavailable */
@@ -84,17 +78,19 @@ async function loadCompensationTarget(
     ? { ...ofItem, step, ref: `compensate_${step}` }
     : runtime.saga?.calls.get(step)?.compensation;
   if (compensation !== undefined) return { runtime, call, compensation };
-  return `step '${step}' has no compensation in version ${runtime.version}`;
+  return noCompensationText(step);
+}
+
+export function noCompensationText(step: string): string {
+  return `step '${step}' has no compensation: check whether it took effect, correct that in the service if needed, then resolve the dead letter`;
 }
 
 /** The findings that prevent a compensation from being replayed. */
 export function compensationReplayFindings(
-  { dryRun, reason = "" }: CommandRecord,
   letter: LetterRecord,
   isRunning: boolean,
 ): readonly Finding[] {
   return [
-    !dryRun && reason.trim() === "" && finding("Reason", "refusal", "a reason is required"),
     isRunning && finding("Dead letter", "refusal", "another replay is running the compensation"),
     letter.resolvedAt !== undefined &&
       finding(

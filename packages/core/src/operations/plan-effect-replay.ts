@@ -7,21 +7,10 @@ import type {
   InstanceRecord,
   LetterRecord,
 } from "../ports/records.ts";
-import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import {
-  type Finding,
-  finding,
-  pauseFindings,
-  repeatedSuccessFindings,
-  summarizeFindings,
-} from "./findings.ts";
-import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
-import {
-  emptyReport,
-  type ReplayBranch,
-  type ReplayCheck,
-  type ReplayReport,
-} from "./replay-report.ts";
+import type { Settlement } from "../ports/step-commit.ts";
+import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
+import { type Finding, finding, pauseFindings, repeatedSuccessFindings } from "./findings.ts";
+import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
 import { statusText } from "./status-text.ts";
 
 /** A dead-lettered service call, with everything loaded to plan its replay. */
@@ -37,41 +26,21 @@ export interface EffectReplay {
  * attempt count is reset. The result is unknown until the service responds, so a dry run shows both the success and the
  * failure branch of the chart.
  */
-export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): ReplayPlan {
+export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Proposal {
   const { command, letter, effect, instance } = replay;
-  if (effect?.status === "pending" && effect.commandId === command.id) {
-    const report = emptyReport(letter, command.dryRun, env.clock.now());
-    return { report, commit: undefined, isUnderWay: true };
-  }
+  if (effect?.status === "pending" && effect.commandId === command.id) return IN_FLIGHT;
   const checks = checksOf(replay);
-  const refusals = checks.filter(({ ok }) => !ok).map(({ detail }) => detail);
-  const base: ReplayReport = {
-    ...emptyReport(letter, command.dryRun, env.clock.now()),
-    checks,
-    refusals,
-    ...(letter.machineId === undefined ? {} : { machineId: letter.machineId }),
-  };
-  if (refusals.length > 0 || effect === undefined) {
-    return { report: base, commit: refusedCommit(command, letter, base) };
-  }
+  const facts = letter.machineId === undefined ? {} : { machineId: letter.machineId };
+  if (effect === undefined || checks.some(({ ok }) => !ok)) return { findings: checks, facts };
   const lookup =
     instance === undefined
       ? env.machines.current(effect.machineId)
       : env.machines.version(effect.machineId, instance.chartId);
-  if (lookup.kind === "missing") {
-    const report = { ...base, refusals: [lookup.why] };
-    return { report, commit: refusedCommit(command, letter, report) };
-  }
+  if (lookup.kind === "missing")
+    return { findings: [...checks, finding("Version", "refusal", lookup.why)], facts };
   const cancelling = cancellingFindings(lookup.runtime, instance, effect);
-  const repeated = summarizeFindings(
-    [...repeatedSuccessFindings(letter, effect.src), ...pauseFindings(letter), ...cancelling],
-    false,
-  );
-  const report: ReplayReport = {
-    ...base,
-    checks: [...checks, ...repeated.checks],
-    warnings: repeated.warnings,
-    outcome: "retrying",
+  const prediction = {
+    outcome: "retrying" as const,
     machineVersion: lookup.runtime.version,
     ...(instance === undefined
       ? {}
@@ -82,7 +51,23 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Re
         ? []
         : branchesOf(lookup.runtime, effect.ref),
   };
-  if (command.dryRun) return { report, commit: undefined };
+  return {
+    findings: [
+      ...checks,
+      ...repeatedSuccessFindings(letter, effect.src),
+      ...pauseFindings(letter),
+      ...cancelling,
+    ],
+    facts,
+    prepare: () => ({ prediction, perform: (report) => callAgain(replay, effect, report) }),
+  };
+}
+
+function callAgain(
+  { command, letter }: EffectReplay,
+  effect: EffectRecord,
+  report: ReplayReport,
+): Performed {
   const again: Settlement = {
     kind: "effect-again",
     effectId: effect.id,
@@ -94,23 +79,14 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Re
     },
     progress: report,
   };
-  const commit = settleOnly(effect, [again], {
-    audit: [auditEntry(command, letter, "retrying", { idempotencyKey: effect.idempotencyKey })],
-  });
-  return { report, commit };
+  return { waits: again, audit: { detail: { idempotencyKey: effect.idempotencyKey } } };
 }
 
-function checksOf({ command, effect, instance }: EffectReplay): readonly ReplayCheck[] {
-  const check = (name: string, ok: boolean, fine: string, bad: string): ReplayCheck => ({
-    name,
-    ok,
-    detail: ok ? fine : bad,
-  });
+function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {
+  const check = (name: string, ok: boolean, fine: string, bad: string): Finding =>
+    ok ? finding(name, "fine", fine) : finding(name, "refusal", bad);
   const waits = effect?.status === "dead";
   return [
-    ...(command.dryRun
-      ? []
-      : [check("Reason", (command.reason ?? "").trim() !== "", "given", "a reason is required")]),
     check(
       "Service call",
       waits,

@@ -4,13 +4,12 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { findStoredMessage } from "../intake/message-keys.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
-import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { type Finding, finding, summarizeFindings } from "./findings.ts";
+import type { Performed, Proposal } from "./conclude.ts";
+import { type Finding, finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
-import { planAlreadyResolved } from "./plan-destination-replay.ts";
-import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
+import { ALREADY_RESOLVED } from "./plan-destination-replay.ts";
 import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery.ts";
-import { emptyReport, type ReplayReport, type ReportedDelivery } from "./replay-report.ts";
+import type { ReplayReport, ReportedDelivery } from "./replay-report.ts";
 
 type Dependencies = Pick<OperationDependencies, "env" | "keys" | "findSource">;
 
@@ -27,9 +26,9 @@ export async function planExternalReplay(
   command: CommandRecord,
   letter: LetterRecord,
   twinWarnings: readonly string[] = [],
-): Promise<ReplayPlan> {
+): Promise<Proposal> {
   if (letter.resolvedAt !== undefined && command.parameters.jobId !== undefined)
-    return planAlreadyResolved(deps, command, letter);
+    return ALREADY_RESOLVED;
   const describe = (error: unknown, sent?: RawMessage): string => {
     const messages = [findStoredMessage(deps.keys, letter)?.message, sent];
     const known = messages.map((message) => message && messageView(message));
@@ -40,40 +39,31 @@ export async function planExternalReplay(
     (ready): Prepared => ({ kind: "ready", ...ready }),
     (error): Prepared => ({ kind: "refused", why: describe(error) }),
   );
-  const changes = prepared.kind === "ready" ? prepared.changes : undefined;
   const twins = twinWarnings.map((warning) => finding("Same message", "warning", warning));
-  const checked: ReplayReport = storable({
-    ...emptyReport(letter, command.dryRun, deps.env.clock.now()),
-    ...summarizeFindings([...findingsOf(command, letter, prepared), ...twins], command.force),
-    delivery: prepared.kind === "ready" ? deliveryOf(deps, command, prepared) : undefined,
+  const findings = storable([...findingsOf(command, letter, prepared), ...twins]);
+  if (prepared.kind === "refused") return { findings };
+  const { changes, redelivery } = prepared;
+  const facts = storable({
+    delivery: deliveryOf(deps, command, prepared),
     edit: changes && { envelopeId: letter.envelopeId ?? "", changes },
   });
-  if (prepared.kind === "refused" || checked.refusals.length > 0)
-    return { report: checked, commit: refusedCommit(command, letter, checked) };
-  const report: ReplayReport = { ...checked, outcome: "processed" };
-  if (command.dryRun) return { report, commit: undefined };
-  try {
-    await prepared.redelivery.send();
-  } catch (error) {
-    const failed = {
-      ...checked,
-      refusals: [`sending was not confirmed: ${describe(error, prepared.redelivery.message)}`],
+  const perform = async ({ warnings }: ReplayReport): Promise<Performed> => {
+    try {
+      await redelivery.send();
+    } catch (error) {
+      const refusals = [`sending was not confirmed: ${describe(error, redelivery.message)}`];
+      return { failure: { outcome: "refused", refusals } };
+    }
+    const resolution = command.kind === "put-back" ? "put back" : "replayed";
+    const { destination: to, sha256 } = facts.delivery;
+    const edit = facts.edit && { edit: JSON.parse(JSON.stringify(facts.edit)) };
+    return {
+      // The message may fail and be imported again before this commits, and its dead letter must then stay open.
+      resolves: { resolution, occurrences: letter.occurrences },
+      audit: { detail: { to, sha256, forced: command.force, warnings, ...edit } },
     };
-    return { report: failed, commit: refusedCommit(command, letter, failed) };
-  }
-  const resolution = command.kind === "put-back" ? "put back" : "replayed";
-  const settlements: Settlement[] = [
-    { kind: "command-finished", commandId: command.id, status: "done", result: report },
-    // Resolve only if `occurrences` is unchanged: the message may fail and be imported again before this commits, and
-    // its dead letter must then stay open.
-    { kind: "letter-resolved", letterId: letter.id, resolution, occurrences: letter.occurrences },
-  ];
-  const { destination: to = "", sha256 = "" } = report.delivery ?? {};
-  const edit = report.edit && { edit: JSON.parse(JSON.stringify(report.edit)) };
-  const detail = { to, sha256, forced: command.force, warnings: report.warnings, ...edit };
-  const audit = [auditEntry(command, letter, "processed", detail)];
-  const lane = { machineId: letter.consumer, subject: letter.subject };
-  return { report, commit: settleOnly(lane, settlements, { audit }) };
+  };
+  return { findings, facts, prepare: () => ({ prediction: { outcome: "processed" }, perform }) };
 }
 
 function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prepared): Finding[] {

@@ -1,3 +1,4 @@
+import { reasonTextsOf } from "../dead-letters/reasons.ts";
 import { dedupOf } from "../dispatcher/batches/dedup.ts";
 import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
@@ -10,27 +11,19 @@ import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
-import { settleOnly } from "../ports/step-commit.ts";
 import { instanceKeyOf } from "../projects/instance-key.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
+import { conclude, type Proposal, type ReplayPlan } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
+import { finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { planDestinationReplay } from "./plan-destination-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
-import { auditEntry, planEnvelopeReplay, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
+import { planEnvelopeReplay } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
 import { planRequestReplay } from "./plan-request-replay.ts";
-import { emptyReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
-
-/** What resolving a dead letter leaves unfinished, by its reason. */
-const RESOLUTION_WARNINGS: Readonly<Record<string, string>> = {
-  unknown_outcome:
-    "this does not run the step's compensation, but the saga stops showing an unknown outcome: resolve only if the call had no effect, or was undone by other means",
-  dead_letter_state: "this does not resume the instance, so any remaining compensations do not run",
-  paused: "this neither continues nor compensates the saga, which stays stuck at this step",
-};
 
 /**
  * Load the data for a command on a dead letter, and plan it. Nothing is written.
@@ -43,67 +36,44 @@ export async function planLetterCommand(
 ): Promise<ReplayPlan> {
   const letterId = command.target.letterId ?? "";
   const letter = await deps.commands.findLetter(letterId);
-  if (letter === undefined) return refuseUnknown(deps, command, letterId);
-  return command.kind === "resolve"
-    ? planResolution(deps, command, letter)
-    : planReplay(deps, command, letter);
+  if (letter === undefined) {
+    const unknown = { id: letterId, subject: "", consumer: "" };
+    return conclude(deps.env, command, unknown, refuse(`no dead letter with id '${letterId}'`));
+  }
+  const proposal =
+    command.kind === "resolve" ? planResolution(letter) : await planReplay(deps, command, letter);
+  return conclude(deps.env, command, letter, proposal);
 }
 
-function refuseUnknown(
-  deps: OperationDependencies,
-  command: CommandRecord,
-  letterId: string,
-): ReplayPlan {
-  const known = { id: letterId, subject: "", consumer: "" };
-  return refuse(deps, command, known, `no dead letter with id '${letterId}'`);
-}
-
-function refuse(
-  { env }: ReplayDependencies,
-  command: CommandRecord,
-  letter: Parameters<typeof refusedCommit>[1],
-  why: string,
-): ReplayPlan {
-  const report = { ...emptyReport(letter, command.dryRun, env.clock.now()), refusals: [why] };
-  return { report, commit: refusedCommit(command, letter, report) };
+function refuse(why: string): Proposal {
+  return { findings: [finding("Request", "refusal", why)] };
 }
 
 /** Resolve a dead letter without a replay. The operator handled it another way, and the reason records how. */
-function planResolution(
-  { env }: OperationDependencies,
-  command: CommandRecord,
-  letter: LetterRecord,
-): ReplayPlan {
-  const report = {
-    ...emptyReport(letter, command.dryRun, env.clock.now()),
-    outcome: "processed" as const,
-    warnings: [RESOLUTION_WARNINGS[letter.reason] ?? []].flat(),
+function planResolution({ reason }: LetterRecord): Proposal {
+  const { resolving } = reasonTextsOf(reason);
+  return {
+    findings: [],
+    prepare: () => ({
+      prediction: {
+        outcome: "processed",
+        warnings: resolving ? [`this ${resolving.warning}`] : [],
+      },
+      perform: () => ({ resolves: { resolution: "resolved" }, audit: { outcome: "resolved" } }),
+    }),
   };
-  if (command.dryRun) return { report, commit: undefined };
-  const settlements = [
-    {
-      kind: "command-finished" as const,
-      commandId: command.id,
-      status: "done" as const,
-      result: report,
-    },
-    { kind: "letter-resolved" as const, letterId: letter.id, resolution: "resolved" },
-  ];
-  const lane = { machineId: letter.consumer, subject: letter.subject };
-  const audit = [auditEntry(command, letter, "resolved", {})];
-  return { report, commit: settleOnly(lane, settlements, { audit }) };
 }
 
 async function planReplay(
   deps: OperationDependencies,
   command: CommandRecord,
   letter: LetterRecord,
-): Promise<ReplayPlan> {
+): Promise<Proposal> {
   if (command.kind === "put-back" && letter.source !== "external")
-    return refuse(deps, command, letter, "only an imported dead letter can be put back");
+    return refuse("only an imported dead letter can be put back");
   if (letter.source === "effect") {
     if (command.parameters.edit !== undefined) {
-      return refuse(deps, command, letter, "a service call has no envelope of its own to edit");
+      return refuse("a service call has no envelope of its own to edit");
     }
     const request = requestOfLetter(letter);
     if (request !== undefined)
@@ -122,7 +92,7 @@ async function planReplay(
     const why = `dead letters of source '${letter.source}' cannot be edited`;
     return command.parameters.edit === undefined
       ? planDestinationReplay(deps, command, letter)
-      : refuse(deps, command, letter, why);
+      : refuse(why);
   }
   return planStoredReplay(deps, command, letter);
 }
@@ -139,20 +109,20 @@ export async function planStoredReplay(
   deps: ReplayDependencies,
   command: CommandRecord,
   letter: LetterRecord,
-): Promise<ReplayPlan> {
+): Promise<Proposal> {
   const kept = openOriginal(letter, deps.keys);
   const target = targetOf(letter, deps);
   const edited =
     command.parameters.edit === undefined || kept.kind === "none"
       ? undefined
       : editedOriginal(deps.env, command, letter, kept, target);
-  if (edited?.kind === "refused") return refuse(deps, command, letter, edited.why);
+  if (edited?.kind === "refused") return refuse(edited.why);
   const original =
     edited === undefined || kept.kind === "none" ? kept : { ...kept, text: edited.text };
   if (selectsOtherInstance(deps, letter, target, original)) {
     const why =
       "the route's 'keyFrom' does not select this dead letter's instance: publish the event again instead";
-    return refuse(deps, command, letter, why);
+    return refuse(why);
   }
   const edit = edited?.edit;
   const key = {

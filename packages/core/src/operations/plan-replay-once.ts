@@ -8,13 +8,13 @@ import {
 import { warnOfTwin } from "../intake/pair-copies.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
-import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
-import { finding, summarizeFindings } from "./findings.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
+import { auditEntry, IN_FLIGHT, type Prepared, type Proposal } from "./conclude.ts";
+import { finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planExternalReplay } from "./plan-external-replay.ts";
-import { auditEntry, type ReplayPlan } from "./plan-replay.ts";
 import { destinationOf } from "./prepare-redelivery.ts";
-import { emptyReport, type ReplayReport } from "./replay-report.ts";
+import type { ReplayReport } from "./replay-report.ts";
 
 /** The resolution of a dead letter whose message was sent by another dead letter's replay. */
 const COVERED = "covered";
@@ -33,7 +33,7 @@ export async function planReplayOnce(
   deps: OperationDependencies,
   command: CommandRecord,
   given: LetterRecord,
-): Promise<ReplayPlan> {
+): Promise<Proposal> {
   const store = deps.commands.imported;
   const messageKey =
     store && command.kind === "replay" && (await findMessageKey(deps, store, given));
@@ -41,10 +41,7 @@ export async function planReplayOnce(
     const warnings = store && command.kind === "replay" ? await warnOfTwin(store, given) : [];
     return planExternalReplay(deps, command, given, warnings);
   }
-  if (!command.dryRun && !(await reserve(store, command.id, messageKey))) {
-    const report = emptyReport(given, command.dryRun, deps.env.clock.now());
-    return { report, commit: undefined, isUnderWay: true };
-  }
+  if (!command.dryRun && !(await reserve(store, command.id, messageKey))) return IN_FLIGHT;
   // Read the dead letters after reserving the message, because the command that held the reservation before may have
   // resolved this dead letter.
   const related = await store.listByMessageKeys([messageKey]);
@@ -52,12 +49,13 @@ export async function planReplayOnce(
   const others = related.filter((other) => other !== letter && isSameSend(deps, letter, other));
   const sent = others.find(({ resolution }) => resolution === "replayed");
   if (sent !== undefined && isCoveredAlready(deps, command, letter))
-    return planCovered(deps, command, letter, sent);
-  const plan = await planExternalReplay(deps, command, letter);
+    return planCovered(command, letter, sent);
+  const { prepare, ...proposal } = await planExternalReplay(deps, command, letter);
   const open = others.filter(({ resolvedAt }) => resolvedAt === undefined);
-  return plan.report.outcome === "processed" && open.length > 0
-    ? covering(plan, command, letter, open)
-    : plan;
+  return {
+    ...proposal,
+    prepare: prepare && ((checked) => covering(prepare(checked), checked, command, open)),
+  };
 }
 
 async function findMessageKey(
@@ -121,75 +119,63 @@ function isCoveredAlready(
   return isOriginal && letter.occurrences === 1 && letter.resolvedAt === undefined;
 }
 
-function planCovered(
-  { env }: OperationDependencies,
-  command: CommandRecord,
-  letter: LetterRecord,
-  sent: LetterRecord,
-): ReplayPlan {
+function planCovered(command: CommandRecord, letter: LetterRecord, sent: LetterRecord): Proposal {
   const detail = `the replay of dead letter ${sent.id} has already sent this message to every consumer: this one is resolved without sending it again`;
-  const report: ReplayReport = {
-    ...emptyReport(letter, command.dryRun, env.clock.now()),
-    ...summarizeFindings([finding("Same message", "warning", detail)], command.force),
-    outcome: "duplicate",
+  return {
+    findings: [finding("Same message", "warning", detail)],
+    prepare: () => ({
+      prediction: { outcome: "duplicate" },
+      perform: () => ({
+        resolves: { resolution: COVERED, occurrences: letter.occurrences },
+        audit: coveredAudit(command, sent.id),
+      }),
+    }),
   };
-  if (command.dryRun) return { report, commit: undefined };
-  const finished: Settlement = {
-    kind: "command-finished",
-    commandId: command.id,
-    status: "done",
-    result: report,
-  };
-  const commit = settleOnly({ machineId: letter.consumer, subject: letter.subject }, [finished]);
-  return { report, commit: withCovered(commit, command, sent, [letter]) };
 }
 
+/** Let a successful send also resolve the message's other dead letters. */
 function covering(
-  plan: ReplayPlan,
+  { prediction, perform }: Prepared,
+  checked: ReplayReport,
   command: CommandRecord,
-  letter: LetterRecord,
   covered: readonly LetterRecord[],
-): ReplayPlan {
+): Prepared {
+  if (prediction.outcome !== "processed" || covered.length === 0) return { prediction, perform };
   const covers = covered.map(({ id }) => id);
   const detail = `the same message failed in other consumers: it is sent once, which also resolves dead ${covers.length === 1 ? "letter" : "letters"} ${covers.join(", ")}`;
-  const { checks, warnings } = summarizeFindings(
-    [finding("Same message", "warning", detail)],
-    command.force,
-  );
-  const report: ReplayReport = {
-    ...plan.report,
-    checks: [...plan.report.checks, ...checks],
-    warnings: [...plan.report.warnings, ...warnings],
-    covers,
+  const checks = [...checked.checks, { name: "Same message", ok: false, detail }];
+  return {
+    prediction: { ...prediction, checks, warnings: [...checked.warnings, detail], covers },
+    async perform(report) {
+      const performed = await perform(report);
+      return performed.failure
+        ? performed
+        : { ...performed, writes: coveredWrites(command, report.letterId, covered) };
+    },
   };
-  if (plan.commit === undefined) return { report, commit: undefined };
-  const settlements = plan.commit.settlements.map((settlement) =>
-    settlement.kind === "command-finished" ? { ...settlement, result: report } : settlement,
-  );
-  return { report, commit: withCovered({ ...plan.commit, settlements }, command, letter, covered) };
 }
 
-function withCovered(
-  commit: StepCommit,
+function coveredWrites(
   command: CommandRecord,
-  sent: LetterRecord,
+  sentId: string,
   covered: readonly LetterRecord[],
-): StepCommit {
-  const reason = `${command.reason ?? "replayed"} (sent as dead letter ${sent.id})`;
-  const resolved = covered.map(
-    ({ id, occurrences }): Settlement => ({
+): Partial<StepCommit> {
+  const { outcome, reason, detail } = coveredAudit(command, sentId);
+  return {
+    settlements: covered.map(({ id, occurrences }) => ({
       kind: "letter-resolved",
       letterId: id,
       resolution: COVERED,
       occurrences,
-    }),
-  );
-  const audit = covered.map((letter) =>
-    auditEntry({ ...command, reason }, letter, COVERED, { coveredBy: sent.id }),
-  );
+    })),
+    audit: covered.map((letter) => auditEntry({ ...command, reason }, letter, outcome, detail)),
+  };
+}
+
+function coveredAudit({ reason }: CommandRecord, sentId: string) {
   return {
-    ...commit,
-    settlements: [...commit.settlements, ...resolved],
-    audit: [...commit.audit, ...audit],
+    outcome: COVERED,
+    reason: `${reason} (sent as dead letter ${sentId})`,
+    detail: { coveredBy: sentId },
   };
 }

@@ -2,13 +2,13 @@ import type { DecodedEnvelope, Dedup } from "../dispatcher/batches/delivery-work
 import type { Plan } from "../dispatcher/planning/plan.ts";
 import { planDelivery } from "../dispatcher/planning/plan-delivery.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
-import type { JsonObject } from "../kernel/json.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
-import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
 import { checkReplay, type ReplayOriginal } from "./check-replay.ts";
+import type { Performed, Prepared, Proposal } from "./conclude.ts";
 import { describeStep } from "./describe-step.ts";
 import type { LetterEdit } from "./edited-original.ts";
-import { emptyReport, type ReplayOutcome, type ReplayReport } from "./replay-report.ts";
+import type { ReplayOutcome, ReplayReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
 /** An envelope's dead letter, with everything loaded to plan its replay. */
@@ -27,14 +27,6 @@ export interface EnvelopeReplay {
   readonly edit?: LetterEdit;
 }
 
-/** A replay's report and, for a real replay, its commit. */
-export interface ReplayPlan {
-  readonly report: ReplayReport;
-  readonly commit: StepCommit | undefined;
-  /** Set if the command was already executed and is waiting for its service call, so there is no result yet. */
-  readonly isUnderWay?: true;
-}
-
 const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
   processed: "processed",
   duplicate: "duplicate",
@@ -48,21 +40,30 @@ const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
  * Run a dead letter's envelope through the production planner, on the current chart and snapshot. A dry run is the same
  * plan without its commit. There is a single attempt: a replay that fails adds an occurrence to its dead letter.
  */
-export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): ReplayPlan {
-  const { command, letter, original, decoded, target } = replay;
-  const now = env.clock.now();
-  const base = emptyReport(letter, command.dryRun, now);
-  const checks = checkReplay(env, replay);
-  if (
-    checks.refusals.length > 0 ||
-    original.kind === "none" ||
-    !decoded ||
-    target.kind === "none"
-  ) {
-    const report = { ...base, ...checks };
-    return { report, commit: refusedCommit(command, letter, report) };
-  }
-  const text = original.text;
+export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): Proposal {
+  const { original, decoded, target } = replay;
+  const findings = checkReplay(env, replay);
+  if (original.kind === "none" || !decoded || target.kind === "none") return { findings };
+  return {
+    findings,
+    prepare: (checked) =>
+      prepareStep(env, replay, { text: original.text, decoded, target }, checked),
+  };
+}
+
+interface Deliverable {
+  readonly text: string;
+  readonly decoded: DecodedEnvelope;
+  readonly target: Extract<ReplayTarget, { readonly kind: "machine" }>;
+}
+
+function prepareStep(
+  env: PlanEnvironment,
+  replay: EnvelopeReplay,
+  { text, decoded, target }: Deliverable,
+  { checks }: ReplayReport,
+): Prepared {
+  const { command, letter, edit } = replay;
   const plan = planDelivery(
     env,
     {
@@ -87,78 +88,34 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
   // describing it again is expensive.
   const isRoutine =
     !command.dryRun && command.parameters.jobId !== undefined && plan.outcome === "processed";
-  // `Object.assign` because Node 20 is slow at overriding fields after a spread, and a bulk replay does this for every
-  // dead letter.
-  const report: ReplayReport = Object.assign(
-    base,
-    checks,
-    { outcome: OUTCOMES[plan.outcome] },
-    plan.why === undefined ? {} : { refusals: [plan.why] },
-    replay.edit === undefined
-      ? {}
-      : { edit: { envelopeId: replay.edit.envelope.id, changes: replay.edit.changes } },
-    { machineId: target.machine },
-    isRoutine
-      ? { checks: checks.checks.filter(({ ok }) => !ok) }
-      : describeStep(env, target.machine, replay.instance, plan),
-  );
-  if (command.dryRun) return { report, commit: undefined };
-  return { report, commit: realCommit(replay, plan, report) };
-}
-
-/** The fields that identify a dead letter. */
-type LetterIdentity = Pick<LetterRecord, "id" | "consumer" | "subject" | "envelopeId">;
-
-/** The commit for a refused replay. A real replay is settled and audited; a dry run has no commit. */
-export function refusedCommit(
-  command: CommandRecord,
-  letter: LetterIdentity,
-  report: ReplayReport,
-): StepCommit | undefined {
-  if (command.dryRun) return undefined;
-  const settlement: Settlement = {
-    kind: "command-finished",
-    commandId: command.id,
-    status: "refused",
-    result: report,
+  const prediction = {
+    outcome: OUTCOMES[plan.outcome],
+    machineId: target.machine,
+    ...(plan.why === undefined ? {} : { refusals: [plan.why] }),
+    ...(edit && { edit: { envelopeId: edit.envelope.id, changes: edit.changes } }),
+    ...(isRoutine
+      ? { checks: checks.filter(({ ok }) => !ok) }
+      : describeStep(env, target.machine, replay.instance, plan)),
   };
-  return settleOnly({ machineId: letter.consumer, subject: letter.subject }, [settlement], {
-    audit: [auditEntry(command, letter, "refused", { refusals: report.refusals })],
-  });
+  return { prediction, perform: (report) => performStep(replay, plan, report) };
 }
 
-function realCommit(replay: EnvelopeReplay, plan: Plan, report: ReplayReport): StepCommit {
-  const { command, letter } = replay;
-  const resolved = plan.outcome === "processed" || plan.outcome === "duplicate";
-  const lane = { machineId: report.machineId ?? letter.consumer, subject: letter.subject };
-  const settlements: Settlement[] = [
-    {
-      kind: "command-finished",
-      commandId: command.id,
-      status: plan.outcome === "held" ? "refused" : "done",
-      result: report,
-    },
-    ...(resolved
-      ? [
-          {
-            kind: "letter-resolved" as const,
-            letterId: letter.id,
-            resolution: resolutionOf(replay),
-          },
-        ]
-      : []),
-  ];
+function performStep(
+  replay: EnvelopeReplay,
+  { outcome, commit }: Plan,
+  report: ReplayReport,
+): Performed {
+  const isResolved = outcome === "processed" || outcome === "duplicate";
   const detail = {
-    forced: command.force,
+    forced: replay.command.force,
     warnings: report.warnings,
     ...(report.edit === undefined ? {} : { edit: JSON.parse(JSON.stringify(report.edit)) }),
   };
-  const commit = plan.commit ?? settleOnly(lane, []);
+  const events = [...recordOf(replay, report), ...(commit?.events ?? [])];
   return {
-    ...commit,
-    events: [...recordOf(replay, report), ...commit.events],
-    settlements,
-    audit: [auditEntry(command, letter, report.outcome, detail)],
+    resolves: isResolved ? { resolution: resolutionOf(replay) } : undefined,
+    writes: { ...commit, events, settlements: [], audit: [] },
+    audit: { detail },
   };
 }
 
@@ -174,27 +131,4 @@ function recordOf({ edit, letter }: EnvelopeReplay, report: ReplayReport): StepC
 
 function resolutionOf({ edit }: EnvelopeReplay): string {
   return edit === undefined ? "replayed" : "replayed edited";
-}
-
-/** The audit entry for a replay's outcome. */
-export function auditEntry(
-  command: CommandRecord,
-  letter: LetterIdentity,
-  outcome: string,
-  detail: JsonObject,
-): StepCommit["audit"][number] {
-  return {
-    actor: command.actor,
-    action: command.kind,
-    target: `dead letter ${letter.id}`,
-    ...(command.reason === undefined ? {} : { reason: command.reason }),
-    outcome,
-    detail: {
-      commandId: command.id,
-      ...(typeof command.parameters.jobId === "string" ? { jobId: command.parameters.jobId } : {}),
-      subject: letter.subject,
-      ...(letter.envelopeId === undefined ? {} : { envelopeId: letter.envelopeId }),
-      ...detail,
-    },
-  };
 }

@@ -14,13 +14,11 @@ import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
-import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
-import { type Finding, finding, summarizeFindings } from "./findings.ts";
+import type { Performed, Proposal } from "./conclude.ts";
+import { type Finding, finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
-import { compensationReplayFindings } from "./plan-compensation-replay.ts";
-import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
-import { emptyReport, type ReplayReport } from "./replay-report.ts";
+import { compensationReplayFindings, noCompensationText } from "./plan-compensation-replay.ts";
 
 /** A compensating command, ready to publish. */
 interface CompensatingCommand {
@@ -46,7 +44,7 @@ export async function planRequestReplay(
   letter: LetterRecord,
   id: RequestId & RequestLetterKey,
   original: ReplayOriginal,
-): Promise<ReplayPlan> {
+): Promise<Proposal> {
   const { env } = deps;
   const key = { machineId: letter.consumer, subject: letter.subject };
   const undoing = await loadCompensatingCommand(
@@ -56,16 +54,10 @@ export async function planRequestReplay(
     withUsableData(original, letter),
   );
   const findings = [
-    ...compensationReplayFindings(command, letter, false),
+    ...compensationReplayFindings(letter, false),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : describe(undoing),
   ];
-  const base = {
-    ...emptyReport(letter, command.dryRun, env.clock.now()),
-    ...key,
-    ...summarizeFindings(findings, command.force),
-  };
-  if (base.refusals.length > 0 || typeof undoing === "string")
-    return { report: base, commit: refusedCommit(command, letter, base) };
+  if (typeof undoing === "string") return { findings, facts: key };
 
   const { runtime, instance, request, data } = undoing;
   // A compensation without a reply is complete once it is published.
@@ -73,16 +65,14 @@ export async function planRequestReplay(
   const undone =
     request.success === undefined ? await findUndoneStep(deps.lanes, key, undo) : undefined;
   const compensated = compensatedByReplay(runtime, undone);
-  const report: ReplayReport = {
-    ...base,
-    outcome: "requested",
+  const prediction = {
+    outcome: "requested" as const,
     machineVersion: runtime.version,
     publications: [
       { type: request.command, data: env.capture.redact(data, key.machineId).value },
       ...compensated.map(({ type }) => ({ type })),
     ],
   };
-  if (command.dryRun) return { report, commit: undefined };
   const attributes = undoAttributes(id.ofStep, id.undo);
   const outgoing = { type: request.command, data, source: "transition", attributes } as const;
   const cause = {
@@ -90,17 +80,17 @@ export async function planRequestReplay(
     causeDepth: 0,
     correlationId: instance.correlationId,
   };
-  const settlements: readonly Settlement[] = [
-    { kind: "command-finished", commandId: command.id, status: "done", result: report },
-    ...(request.success === undefined
-      ? [{ kind: "letter-resolved" as const, letterId: letter.id, resolution: "compensated" }]
-      : []),
-  ];
-  const events = eventsOf(env, runtime, key.subject, undefined, [outgoing, ...compensated], cause);
-  const audit = [auditEntry(command, letter, report.outcome, attributes)];
-  const awaitsReply = letter.resolvedAt !== undefined && request.success !== undefined;
-  const deadLetters = awaitsReply ? reopened(env, undoing, id, letter) : [];
-  return { report, commit: settleOnly(key, settlements, { events, audit, deadLetters }) };
+  const hasReply = request.success !== undefined;
+  const perform = (): Performed => ({
+    resolves: hasReply ? undefined : { resolution: "compensated" },
+    writes: {
+      events: eventsOf(env, runtime, key.subject, undefined, [outgoing, ...compensated], cause),
+      deadLetters:
+        hasReply && letter.resolvedAt !== undefined ? reopened(env, undoing, id, letter) : [],
+    },
+    audit: { detail: attributes },
+  });
+  return { findings, facts: key, prepare: () => ({ prediction, perform }) };
 }
 
 /** Reopen a resolved dead letter for a forced replay, so that the compensation's reply, or its absence, is recorded. */
@@ -145,8 +135,7 @@ async function loadCompensatingCommand(
   const request = requestsOf(runtime.compiled.chart).find(
     (one) => one.step === step && one.isCompensation,
   );
-  if (request === undefined)
-    return `step '${step}' has no compensation in version ${runtime.version}`;
+  if (request === undefined) return noCompensationText(step);
   // A masked reply cannot be used as a result, because the `***` placeholders would be sent to the service.
   const hasResult = original.kind === "original";
   const lost = original.kind === "redacted" ? original.why : undefined;

@@ -95,7 +95,7 @@ describe("bulk action texts", () => {
 
 it("resolveWarning warns only if the selection may include an unknown outcome, or a failed or paused saga", () => {
   expect(resolveWarning({ reasons: { unknown_outcome: 2, max_attempts: 5 } })).toMatch(
-    /^For 2 dead letters .* does not run the compensation/,
+    /^For 2 dead letters .* does not run the step's compensation/,
   );
   expect(resolveWarning({ reasons: undefined })).toMatch(/^For any dead letter /);
   expect(resolveWarning({ reasons: { dead_letter_state: 1, paused: 3 } })).toMatch(
@@ -107,7 +107,7 @@ it("resolveWarning warns only if the selection may include an unknown outcome, o
 it("reasonWarnings warns that a replay runs the compensation when a saga step's outcome is unknown", () => {
   const reasons = { unknown_outcome: 2 };
   expect(reasonWarnings({ reasons })).toEqual([
-    expect.stringMatching(/^For 2 dead letters .* runs the step’s compensation/),
+    expect.stringMatching(/^For 2 dead letters .* runs the step's compensation, if it has one/),
   ]);
   expect(outcomeLines({ outcomes: { retrying: 2 }, skipped: 0 }, reasons)).toMatchObject([
     { label: "would run a compensation" },

@@ -1,10 +1,11 @@
+import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { DRY_RUN_ITEMS_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
 import { countFinishedItems, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import type { Purpose } from "./bulk-purposes.ts";
-import { RESOLUTION_WARNINGS } from "./letter-format.ts";
+import { resolutionWarning } from "./letter-format.ts";
 
 /** A frozen set of dead letters. */
 export type Selection = RouterOutputs["replayJobs"]["selection"];
@@ -59,34 +60,25 @@ export function relayDeliveryWarning(selection: {
 
 /** Warnings about selected dead letters whose replay is not a plain retry. */
 export function reasonWarnings({ reasons }: Pick<Selection, "reasons">): readonly string[] {
-  const warnings = {
-    unknown_outcome: "a replay runs the step’s compensation, and does not retry the call.",
-    unstorable_result:
-      "the call succeeded, and a replay calls the service again with the same idempotency key.",
-  };
-  return Object.entries(warnings).flatMap(([reason, warning]) => {
-    if (reasons === undefined) return `For any dead letter with the reason ${reason}, ${warning}`;
-    const count = reasons[reason];
-    return count === undefined
-      ? []
-      : `For ${formatPlural(count, "dead letter")} with the reason ${reason}, ${warning}`;
-  });
+  return Object.entries(REASON_TEXTS).flatMap(([reason, { replay }]) =>
+    replay === null ? [] : warnIfSelected(reasons, reason, `${replay}.`),
+  );
 }
 
-const CONSEQUENCES: Readonly<Record<string, string>> = {
-  unknown_outcome: "the step may have taken effect",
-  dead_letter_state: "the instance has failed",
-  paused: "the saga waits for a fix",
-};
+function warnIfSelected(reasons: Selection["reasons"], reason: string, warning: string): string[] {
+  const count = reasons?.[reason];
+  if (reasons !== undefined && count === undefined) return [];
+  const which = count === undefined ? "any dead letter" : formatPlural(count, "dead letter");
+  return [`For ${which} with the reason ${reason}, ${warning}`];
+}
 
 /** A warning if resolving a selection would leave steps uncompensated or sagas stuck. */
 export function resolveWarning({ reasons }: Pick<Selection, "reasons">): string | undefined {
-  const warnings = Object.entries(RESOLUTION_WARNINGS).flatMap(([reason, warning]) => {
-    const count = reasons?.[reason];
-    if (reasons !== undefined && count === undefined) return [];
-    const which = count === undefined ? "any dead letter" : formatPlural(count, "dead letter");
-    return `For ${which} with the reason ${reason}, ${CONSEQUENCES[reason]}. ${warning}`;
-  });
+  const warnings = Object.entries(REASON_TEXTS).flatMap(([reason, { resolving }]) =>
+    resolving === null
+      ? []
+      : warnIfSelected(reasons, reason, `${resolving.risk}. ${resolutionWarning(reason)}`),
+  );
   return warnings.length === 0 ? undefined : warnings.join(" ");
 }
 

@@ -1,25 +1,8 @@
+import { reasonTextsOf } from "@sagascope/core/internal/reasons";
 import { sentence } from "@/lib/sentence.ts";
 
-const REASONS: Readonly<Record<string, string>> = {
-  max_attempts: "all attempts failed",
-  unknown_event: "no route for this event type",
-  corrupt: "the message is malformed or does not fit its schema",
-  instance_done: "the instance had already finished",
-  no_instance: "its instance was never started",
-  idempotency_mismatch: "the id was already used for different content",
-  dead_letter_state: "entered a dead-letter state",
-  imported: "another service dead-lettered it",
-  causation_depth: "the causation chain is too long",
-  unstorable_result: "the call succeeded, but its result cannot be stored",
-  paused: "the step failed, and its saga is paused",
-  unknown_outcome: "the step may have taken effect, and was not compensated",
-  unused_event: "the event was deferred and never used",
-  missing_machine: "the machine is not registered",
-};
-
-/** Falls back to the raw code for a reason that this version does not know. */
 export function deadLetterReasonLabel(reason: string): string {
-  return REASONS[reason] ?? reason;
+  return reasonTextsOf(reason).label;
 }
 
 const RESOLUTIONS: Readonly<Record<string, string>> = {
@@ -78,7 +61,7 @@ export function splitTitle(title: string): {
  * outcome or an unused event) and have no failed attempts to show.
  */
 export function isFailedWork({ reason }: { readonly reason: string }): boolean {
-  return !["unstorable_result", "unknown_outcome", "unused_event"].includes(reason);
+  return reasonTextsOf(reason).isFailure;
 }
 
 /** Whether a dead letter holds a broker's raw message instead of an envelope. */
@@ -87,13 +70,10 @@ export function isBrokerMessage({ source }: { readonly source: string }): boolea
 }
 
 /** What resolving a dead letter leaves unfinished, by its reason. */
-export const RESOLUTION_WARNINGS: Readonly<Record<string, string>> = {
-  unknown_outcome:
-    "Resolving does not run the compensation, but the saga stops showing an unknown outcome. Resolve only if the call had no effect, or was undone by other means.",
-  dead_letter_state:
-    "Resolving does not resume the instance, so any remaining compensations do not run.",
-  paused: "Resolving neither continues nor compensates the saga, which stays stuck at this step.",
-};
+export function resolutionWarning(reason: string): string | undefined {
+  const { resolving } = reasonTextsOf(reason);
+  return resolving === null ? undefined : `Resolving ${resolving.warning}.`;
+}
 
 /** Describes a dead letter's repeat failures. The first occurrence is the original failure, so it is not counted. */
 export function failedAgainLabel(occurrences: number): string {

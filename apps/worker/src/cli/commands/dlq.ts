@@ -1,4 +1,5 @@
 import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
+import { reasonTextsOf } from "@sagascope/core/internal/reasons";
 import type { LetterSummary } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
 import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
@@ -184,47 +185,25 @@ function errorText({
 
 /** Advice on how to handle an open dead letter, for reasons that need more than a plain replay. */
 function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] {
-  const { id, reason, machineId, subject, callId, resolvedAt } = letter;
-  if (resolvedAt !== null) return [];
+  const { advice, replay } = reasonTextsOf(letter.reason);
+  if (letter.resolvedAt !== null || advice === null) return [];
+  const command = nextCommand(letter);
+  return [
+    ...(letter.reason === "unknown_outcome" ? compensationErrorNote(letter) : []),
+    ["note", `${advice.situation}: ${advice.action}`],
+    ...(replay === null ? [] : [["note", replay] as const]),
+    ...(command === undefined ? [] : [["next", `sagascope ${command}`] as const]),
+  ];
+}
+
+function nextCommand({ id, reason, machineId, subject, callId }: ShownLetter): string | undefined {
   const key = shellWord(`${machineId}/${subject}`);
-  switch (reason) {
-    case "unstorable_result": {
-      const call = callId ? ` --call ${shellWord(callId)}` : "";
-      return [
-        [
-          "note",
-          "the call succeeded: supply its result. A replay calls the service again with the same idempotency key",
-        ],
-        ["next", `sagascope instances skip ${key}${call} --output JSON`],
-      ];
-    }
-    case "dead_letter_state":
-      return [
-        ["note", "the instance has entered a dead-letter state: fix the cause, then resume it"],
-        ["next", `sagascope instances resume ${key}`],
-      ];
-    case "paused":
-      return [["note", "the saga waits at this step. Deploy the fix, then replay"]];
-    case "unknown_outcome":
-      return [
-        ...compensationErrorNote(letter),
-        [
-          "note",
-          "a replay runs the step's compensation. If the call had no effect, resolve this instead",
-        ],
-        ["next", `sagascope dlq replay ${id}`],
-      ];
-    case "instance_done":
-    case "unused_event":
-      return [
-        [
-          "note",
-          "an instance that has ended cannot take this event: handle it manually, then resolve this",
-        ],
-      ];
-    default:
-      return [];
-  }
+  const call = callId ? ` --call ${shellWord(callId)}` : "";
+  return {
+    unstorable_result: `instances skip ${key}${call} --output JSON`,
+    dead_letter_state: `instances resume ${key}`,
+    unknown_outcome: `dlq replay ${id}`,
+  }[reason];
 }
 
 /** A failed replay replaces the step's error with the compensation's, which must not be read as the step's outcome. */

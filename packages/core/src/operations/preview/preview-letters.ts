@@ -1,6 +1,7 @@
 import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import type { LoadedWork } from "../../ports/engine-store.ts";
 import type { CommandRecord, InstanceRecord } from "../../ports/records.ts";
+import { conclude } from "../conclude.ts";
 import { openOriginal, planStoredReplay } from "../plan-letter-command.ts";
 import type { ReplayReport } from "../replay-report.ts";
 import type { Preview } from "./prepare-preview.ts";
@@ -172,11 +173,12 @@ async function planOne(
     reason: "preview",
     actor: "preview",
   };
-  const { report, commit } = await planStoredReplay(
+  const proposal = await planStoredReplay(
     { env, keys, routes: project.routes, prepareCharts: env.machines.prepare, lanes: { load } },
     command,
     letter,
   );
+  const { report, commit } = await conclude(env, command, letter, proposal);
   const { machineId = "", instance, receipt } = commit ?? {};
   if (instance !== undefined)
     instances.set(machineId, { ...instance, machineId, subject: letter.subject });

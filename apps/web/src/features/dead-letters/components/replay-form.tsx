@@ -11,7 +11,7 @@ import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
-import { RESOLUTION_WARNINGS } from "../letter-format.ts";
+import { resolutionWarning } from "../letter-format.ts";
 import { replayDisabledReason } from "../replay-disabled-reason.ts";
 import { type CommandAnswer, isForcible, verdictOf } from "../report-format.ts";
 import { useCommand } from "../use-command.ts";
@@ -132,9 +132,9 @@ export function ReplayForm(props: {
           )}
           <ReasonField ref={reasonRef} value={reason} onChange={setReason} />
           {way === "replay" && <Force dryRun={dryRun} />}
-          {way === "resolve" && letter.reason in RESOLUTION_WARNINGS && (
+          {way === "resolve" && resolutionWarning(letter.reason) && (
             <Note kind="warn" className="mt-2.5">
-              {RESOLUTION_WARNINGS[letter.reason]}
+              {resolutionWarning(letter.reason)}
             </Note>
           )}
           <div className="mt-2.5 flex items-center gap-2.5 max-narrow:flex-wrap">

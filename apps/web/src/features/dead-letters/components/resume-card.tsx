@@ -18,7 +18,7 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
-import { RESOLUTION_WARNINGS } from "../letter-format.ts";
+import { resolutionWarning } from "../letter-format.ts";
 import { type CommandAnswer, verdictOf } from "../report-format.ts";
 import { useCommand } from "../use-command.ts";
 import { type Resume, useResume } from "../use-resume.ts";
@@ -206,7 +206,7 @@ function ResumeForm(props: {
           <ReasonField ref={reasonRef} value={reason} onChange={setReason} />
           {way === "resolve" && (
             <Note kind="warn" className="mt-2.5">
-              {RESOLUTION_WARNINGS.dead_letter_state}
+              {resolutionWarning("dead_letter_state")}
             </Note>
           )}
           <div className="mt-2.5 flex items-center gap-2.5">

@@ -1,0 +1,103 @@
+// `@sagascope/core/internal/reasons`: what the engine, the CLI and the console say about each reason. Browser-safe, not published.
+import type { DeadLetterReason } from "./letter.ts";
+
+/** Texts are clauses without a capital or a full stop. Null means that a plain retry needs no explanation. */
+interface ReasonTexts {
+  readonly label: string;
+  /** False if the dead letter reports an outcome, which its error describes, instead of failed attempts. */
+  readonly isFailure: boolean;
+  readonly advice: { readonly situation: string; readonly action: string } | null;
+  /** What a replay does. */
+  readonly replay: string | null;
+  /** Why resolving is risky. `warning` continues "resolving …". */
+  readonly resolving: { readonly risk: string; readonly warning: string } | null;
+}
+
+const RETRIED = { isFailure: true, advice: null, replay: null, resolving: null } as const;
+
+const INSTANCE_ENDED = {
+  situation: "an instance that has ended cannot take this event",
+  action:
+    "handle the event manually, for example by refunding a payment, then resolve this dead letter",
+} as const;
+
+export const REASON_TEXTS = {
+  max_attempts: { ...RETRIED, label: "all attempts failed" },
+  unknown_event: { ...RETRIED, label: "no route for this event type" },
+  corrupt: { ...RETRIED, label: "the message is malformed or does not fit its schema" },
+  no_instance: { ...RETRIED, label: "its instance was never started" },
+  idempotency_mismatch: { ...RETRIED, label: "the id was already used for different content" },
+  causation_depth: { ...RETRIED, label: "the causation chain is too long" },
+  missing_machine: { ...RETRIED, label: "the machine is not registered" },
+  imported: { ...RETRIED, label: "another service dead-lettered it" },
+  instance_done: { ...RETRIED, label: "the instance had already finished", advice: INSTANCE_ENDED },
+  unused_event: {
+    ...RETRIED,
+    label: "the event was deferred and never used",
+    isFailure: false,
+    advice: INSTANCE_ENDED,
+  },
+  unknown_outcome: {
+    label: "the step may have taken effect, and was not compensated",
+    isFailure: false,
+    advice: {
+      situation: "the step may have taken effect",
+      action:
+        "check the downstream service first. If the call had no effect or is already undone, resolve this dead letter. If the step has no compensation, correct its effect in the service if needed, then resolve",
+    },
+    replay: "a replay runs the step's compensation, if it has one, and does not retry the call",
+    resolving: {
+      risk: "the step may have taken effect",
+      warning:
+        "does not run the step's compensation, if it has one, but the saga stops showing an unknown outcome: resolve only if the call had no effect, or you have dealt with its effect",
+    },
+  },
+  unstorable_result: {
+    label: "the call succeeded, but its result cannot be stored",
+    isFailure: false,
+    advice: {
+      situation: "the call succeeded, and the instance waits for its result",
+      action: "skip the call and supply its result",
+    },
+    replay:
+      "a replay calls the service again with the same idempotency key, so its effect is repeated unless the service deduplicates",
+    resolving: {
+      risk: "the call succeeded",
+      warning: "does not supply the result, so the instance stays stuck at this call",
+    },
+  },
+  dead_letter_state: {
+    label: "entered a dead-letter state",
+    isFailure: true,
+    advice: {
+      situation: "the instance has entered a dead-letter state",
+      action: "fix the cause, then resume it",
+    },
+    replay: null,
+    resolving: {
+      risk: "the instance has failed",
+      warning: "does not resume the instance, so any remaining compensations do not run",
+    },
+  },
+  paused: {
+    label: "the step failed, and its saga is paused",
+    isFailure: true,
+    advice: {
+      situation: "the saga waits at this step, and has compensated nothing",
+      action:
+        "deploy the fix, then replay: the step runs again with the same idempotency key. To compensate instead, cancel the saga, then replay",
+    },
+    replay: null,
+    resolving: {
+      risk: "the saga waits for a fix",
+      warning: "neither continues nor compensates the saga, which stays stuck at this step",
+    },
+  },
+} as const satisfies Record<DeadLetterReason, ReasonTexts>;
+
+/** A reason that only a newer release knows is labelled with its code. */
+export function reasonTextsOf(reason: string): ReasonTexts {
+  return Object.hasOwn(REASON_TEXTS, reason)
+    ? REASON_TEXTS[reason as DeadLetterReason]
+    : { ...RETRIED, label: reason };
+}
