@@ -174,6 +174,13 @@ describe("after upgrading a database written by an older Sagascope version (form
       ]);
   });
 
+  it("restarting a saga whose 503 the release took for a refusal reuses the charge's key", async () => {
+    await cli("instances", "restart", "order/gateway", ...FOR_REAL);
+    await resultOf("order", "gateway");
+    expect(callsOf("gateway")).toContain("charge order/gateway/charge/2");
+    expect(callsOf("gateway")).not.toContain("reserve order/gateway/reserve/1");
+  });
+
   it("an approval starts the job that it was given for", async () => {
     const { pool } = database;
     const actor = { ...actorAs("admin"), id: "ada" };
