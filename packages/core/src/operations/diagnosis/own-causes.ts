@@ -1,3 +1,4 @@
+import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { isOutcomeReport } from "../../dead-letters/saga-errors.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { awaitedLimits } from "./awaited-limits.ts";
@@ -51,17 +52,14 @@ export function ownCauses(
   ];
 }
 
-/** Dead-letter reasons that do not mean the work failed. Their error text describes what happened instead. */
-const SELF_EXPLAINING: readonly unknown[] = ["unstorable_result", "unused_event"];
-
 /** Describe a dead letter as a cause, with a clause for the diagnosis. */
 export function letterCause(letter: LetterFacts): OwnCause {
   const { id, source, eventType, attempts, error } = letter;
   const cause = { status: "blocked", root: `letter ${id}`, letterId: id } as const;
-  if (SELF_EXPLAINING.includes(letter.reason)) return { ...cause, clause: error };
   const what = source === "effect" ? eventType.replace(/^(invoke|action)\./, "") : eventType;
   if (letter.reason === "unknown_outcome")
     return { ...cause, clause: unknownOutcomeClause(what, letter) };
+  if (!reasonTextsOf(letter.reason ?? "").isFailure) return { ...cause, clause: error };
   const clause =
     source === "state"
       ? stateClause(letter)
