@@ -178,7 +178,7 @@ describe("failed sagas", () => {
       `fulfil failed at step ship (fetch failed for ${subject}: carrier answered 503)`;
     expect(await summaryOf("order-1")).toBe(`${failed("order-1")}. Compensated: charge.`);
     expect(await summaryOf("order-12")).toBe(
-      `${failed("order-12")}. Compensated: charge. May have taken effect, and not compensated: ship.`,
+      `${failed("order-12")}. Compensated: charge. May have taken effect, and not compensated: ship. It has an open dead letter: step 'ship' may have taken effect and has no compensation: fetch failed for order-12. Check the step in its service, then resolve the dead letter.`,
     );
     expect(await summaryOf("closed")).toBe(
       `${failed("closed")}, and the compensation of charge failed (the account is closed). Not compensated: charge. Resume it to finish compensating.`,
