@@ -94,6 +94,20 @@ describe("a saga's ledger", () => {
     });
   });
 
+  it("lets the result of a cancelled saga name a skipped compensation", async () => {
+    const saga = await start(
+      sagaBuilder("order")
+        .step("charge", { invoke: succeed, compensate: lose, compensateRetry: slowRetry })
+        .waitFor("approval", { event: "YES" })
+        .machine(),
+    );
+    await saga.act({ kind: "compensate" });
+    await saga.act({ kind: "skip" });
+    await expect(saga.client.result("order", "o-1")).rejects.toThrow(
+      "but an operator skipped the compensation of 'charge'",
+    );
+  });
+
   it("keeps the charge that a rewind left behind", async () => {
     const saga = await start(
       sagaBuilder("order")

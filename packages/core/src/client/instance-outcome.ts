@@ -3,6 +3,7 @@ import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/
 import type { JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import type { InstanceState } from "./client.ts";
@@ -25,14 +26,18 @@ export function stateOf({ status, phase, snapshot }: Instance): InstanceState {
 }
 
 /** The error of an instance that has ended without a result, or is blocked; undefined otherwise. */
-export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultError | undefined {
+export function failureOf(
+  key: InstanceKey,
+  reading: InstanceReading,
+  ledger: readonly LedgerEntry[] = [],
+): NoResultError | undefined {
   const { instance, blocker } = reading;
   const states = instance?.states ?? [];
   const facts = { states, ...(blocker === undefined ? {} : { deadLetterId: blocker.id }) };
   if (instance?.status === "cancelled") {
     const how = isTerminated(instance, isSaga(instance.snapshot))
       ? " by an operator, without compensation"
-      : " with compensation";
+      : ` with compensation${skippedText(ledger)}`;
     const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
@@ -111,6 +116,15 @@ export function isSaga(snapshot: Instance["snapshot"]): boolean {
 function sagaFailureOf({ snapshot }: Instance): JsonObject | null {
   if (!isSaga(snapshot)) return null;
   return (snapshot as { readonly context: { readonly error: JsonObject | null } }).context.error;
+}
+
+function skippedText(ledger: readonly LedgerEntry[]): string {
+  const steps = new Set(
+    ledger.filter(({ declared }) => declared === "undone").map(({ step }) => step),
+  );
+  return steps.size === 0
+    ? ""
+    : `, but an operator skipped the compensation of ${quoted([...steps])}`;
 }
 
 function sagaErrorOf(instance: Instance): string {

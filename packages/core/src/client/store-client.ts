@@ -107,7 +107,11 @@ export function createStoreClient(
       requireTimeout(timeoutMs);
       const key = await keyOf(machine, subject);
       const reading = await settling.wait(key, timeoutMs, signal);
-      const failure = failureOf(key, reading);
+      // Only the message of a cancellation claims compensation, so only it needs the ledger.
+      const isCancelledSaga =
+        reading.instance?.status === "cancelled" && isSaga(reading.instance.snapshot);
+      const saga = isCancelledSaga ? await store.readLedger(key) : undefined;
+      const failure = failureOf(key, reading, saga?.ledger);
       if (failure !== undefined) throw failure;
       if (reading.instance?.status === "done") return stateOf(reading.instance).output as never;
       throw timeoutOf(key, reading, await store.findPending(key));
