@@ -1,4 +1,3 @@
-import { serviceOfGroup } from "@sagascope/core/internal/sagas";
 import { formatDuration } from "./format-duration.ts";
 
 /** The event sent by `client.cancel` and by the "Cancel and compensate" action. */
@@ -33,8 +32,7 @@ function afterWords(event: string): string {
 
 /** A readable service name. The single call that represents all items of a `forEach` is stored as `forEach_pay`. */
 export function serviceWords(src: string): string {
-  const service = serviceOfGroup(src);
-  return service ? `${service} for each item` : src;
+  return src.replace(/^forEach_(.+)$/, "$1 for each item");
 }
 
 /** `a`, `a or b`, `a, b or c`. */

@@ -1,9 +1,7 @@
-import type { Chart } from "../../../charts/chart.ts";
 import { errorChainText } from "../../../dead-letters/error-chain.ts";
-import { requestOfLetter } from "../../../dispatcher/planning/request-letter.ts";
-import { abandonedCallOf } from "../../../dispatcher/planning/unknown-outcome-letter.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { hasNoCompensation } from "../../../operations/diagnosis/letter-step.ts";
 import { declaredWakeTime } from "../../../operations/diagnosis/saga-waits.ts";
 import type {
   CallFacts,
@@ -14,8 +12,7 @@ import type {
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
-import { groupRefOf } from "../../../ports/item-groups.ts";
-import { findStep, sagaModelOf } from "../../../sagas/saga-model.ts";
+import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
@@ -133,14 +130,6 @@ export async function readSubjectFacts(
       error: lastError(errors, redaction.of(delivery.machineId)),
     })),
   };
-}
-
-/** Whether a work key is that of an unknown outcome, of a step without a compensation. */
-function hasNoCompensation(chart: Chart | undefined, workKey: string): boolean {
-  const ref = (abandonedCallOf({ workKey }) ?? requestOfLetter({ workKey }))?.step;
-  const saga = chart && sagaModelOf(chart);
-  if (saga === undefined || ref === undefined) return false;
-  return findStep(saga, groupRefOf(ref))?.compensation === undefined;
 }
 
 /**

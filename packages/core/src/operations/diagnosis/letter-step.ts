@@ -1,0 +1,13 @@
+import type { Chart } from "../../charts/chart.ts";
+import { requestOfLetter } from "../../dispatcher/planning/request-letter.ts";
+import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
+import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
+
+/** Whether a work key is that of an unknown outcome, of a step without a compensation. */
+export function hasNoCompensation(chart: Chart | undefined, workKey: string): boolean {
+  const ref = (abandonedCallOf({ workKey }) ?? requestOfLetter({ workKey }))?.step;
+  const saga = chart && sagaModelOf(chart);
+  if (saga === undefined || ref === undefined) return false;
+  return findStep(saga, groupRefOf(ref))?.compensation === undefined;
+}
