@@ -15,6 +15,9 @@ const TABLES = [
   "operator_command",
   "worker",
   "lane_shard",
+  "feed",
+  "feed_cursor",
+  "feed_position",
 ];
 
 function writeRows(folder: string, name: string, rows: readonly object[]): void {
