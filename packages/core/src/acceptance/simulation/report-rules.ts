@@ -9,6 +9,8 @@ import { stepsOf } from "./scenario.ts";
 export function* ledgerMatchesTheBooks(one: Case): Iterable<string> {
   for (const entry of one.entries) {
     const { id, request, isUndone, step } = entry;
+    // After a restart, the ledger omits a request of the earlier run that it knows to be undone.
+    if (step.isRequest && isUnknowable(entry)) continue;
     if (request && !isUndone && !step.isReadOnly && rowOf(one, entry) === undefined)
       yield `${id} is not in the ledger`;
   }
