@@ -182,6 +182,8 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
       throw error;
     }
     suspicion.survived(page.records.length);
+    // Only a leader's writes clear the count, so an attempt that merely outlasted its lease would count as a crash.
+    if (!isLeader) await cursors.clearTries?.(partition, attempt.after);
     return isLeader;
   };
 

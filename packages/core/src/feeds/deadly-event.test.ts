@@ -113,3 +113,24 @@ describe("a feed leader crash that no event caused", () => {
     expect(await scene.inspect.letters()).toEqual([]);
   });
 });
+
+it("a feed continues once the leaders that lost their leases on an event turn out to have been slow", async () => {
+  const fields = { onPoison: "block" as const, leaseMs: LEASE_MS };
+  const scene = feedScene(fields);
+  scene.publish(3);
+  const resumes: (() => void)[] = [];
+  const cycles: Promise<unknown>[] = [];
+  for (const workerId of ["slow-1", "slow-2", "slow-3"]) {
+    const onBatch = () => new Promise<void>((resume) => resumes.push(resume));
+    cycles.push(feedScene({ ...fields, beside: scene, workerId, onBatch }).cycle.runOnce());
+    while (resumes.length < cycles.length) await new Promise(setImmediate);
+    scene.clock.advance(LEASE_MS + 1);
+  }
+  await expect(scene.cycle.runOnce()).rejects.toThrow("crashes workers");
+  await scene.cycle.release();
+
+  for (const resume of resumes) resume();
+  await Promise.all(cycles);
+
+  expect(await leadUntilDone(scene, [], fields)).toMatchObject({ deaths: 0, taken: [1, 2, 3] });
+});

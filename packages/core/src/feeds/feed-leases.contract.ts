@@ -116,6 +116,21 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect((await acquire("third"))?.suspectTries).toBe(0);
     });
 
+    it("resets suspectTries when a former leader survived its attempt at the same position", async () => {
+      const { under, cursors } = bench();
+      const fence = await acquire("first");
+      if (fence === undefined) throw new Error("no worker acquired the lease");
+      await cursors.noteTry(all, { after: 0n, tries: 2, fence });
+      for (const [after, tries] of [
+        [7n, 2],
+        [0n, 0],
+      ] as const) {
+        await cursors.clearTries?.(all, after);
+        await under.passTime(LEASE_MS + 1);
+        expect((await acquire("second"))?.suspectTries).toBe(tries);
+      }
+    });
+
     it("is denied to a worker configured with a different partition count, and cannot be requested for an unknown feed", async () => {
       expect(await acquire("old", partitionOf("all", { partitions: 2 }))).toBeUndefined();
       await expect(acquire("first", partitionOf("nobody"))).rejects.toThrow(UnknownFeedError);

@@ -130,6 +130,12 @@ function memoryFeedCursors(db: MemoryDatabase, project: string): FeedCursorStore
         return "noted";
       }),
 
+    clearTries: async (partition, after) =>
+      db.transaction(() => {
+        const row = cursorOf(db, project, partition);
+        if (row?.suspectedAt === after) putCursor(db, { ...row, tries: 0 });
+      }),
+
     noteFailure: async (partition, { after, error, counts, fence }) =>
       db.transaction(() => {
         const row = cursorOf(db, project, partition);

@@ -37,6 +37,9 @@ const NOTE_TRY = `
   WHERE ${THIS_CURSOR} AND c.token = $5
   RETURNING 1`;
 
+const CLEAR_TRIES = `
+  UPDATE sagascope.feed_cursor c SET tries = 0 FROM sagascope.feed f WHERE ${THIS_CURSOR} AND c.suspected_at = $4`;
+
 const CLOSE_LETTERS = `
   UPDATE sagascope.dead_letter SET resolved_at = clock_timestamp(), resolution = 'skipped'
   WHERE work_key = ANY ($1::text[]) AND project = $2 AND consumer = $3`;
@@ -78,6 +81,10 @@ export function postgresFeedCursors(pool: SqlPool, project: string): FeedCursorS
       const values = [...keyOf(partition), after.toString(), fence.token, tries];
       const rows = await pool.query("record feed attempt", NOTE_TRY, values);
       return rows.length === 1 ? "noted" : "fenced";
+    },
+
+    async clearTries(partition, after) {
+      await pool.query("clear feed attempts", CLEAR_TRIES, [...keyOf(partition), after.toString()]);
     },
 
     async noteFailure(partition, { after, error, counts, fence }) {
