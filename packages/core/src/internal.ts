@@ -29,7 +29,6 @@ export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
 export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
 export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
-export { requestsOf } from "./charts/saga-requests.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
 export { answerJson } from "./client/http-answer.ts";
@@ -104,6 +103,7 @@ export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts
 export { startAlertWatch } from "./runtime/alert-watch.ts";
 export { type DueWorkResult, runDueWork } from "./runtime/run-due-work.ts";
 export { wrongSealKey } from "./runtime/seal-guard.ts";
+export { requestsOf } from "./sagas/chart-requests.ts";
 export { compileSchema } from "./schemas/compile-schema.ts";
 export { partOf } from "./schemas/resolve-schema.ts";
 export {

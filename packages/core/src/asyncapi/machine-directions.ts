@@ -1,8 +1,8 @@
 import type { Chart } from "../charts/chart.ts";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { publicationsOf } from "../charts/publications.ts";
-import { requestsOf } from "../charts/saga-requests.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
+import { requestsOf } from "../sagas/chart-requests.ts";
 import type { AsyncapiOptions, InboundRoute } from "./asyncapi-options.ts";
 import { type DeclaredSchemas, declaredSchemas } from "./declared-schemas.ts";
 import {

@@ -1,7 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import type { PublicationSpec } from "../charts/publications.ts";
-import { type ChartRequest, replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { type ChartRequest, replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
 import { stepEventType } from "../sagas/saga-names.ts";
 import type { InboundRoute } from "./asyncapi-options.ts";

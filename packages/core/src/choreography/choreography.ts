@@ -1,8 +1,8 @@
 import type { Chart } from "../charts/chart.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { publicationsOf } from "../charts/publications.ts";
-import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
+import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { findCycles } from "./find-cycles.ts";
 import { handles, type Response, responseTo } from "./responses.ts";
 

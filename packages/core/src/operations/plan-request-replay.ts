@@ -1,4 +1,3 @@
-import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import type { Assign, Assigner } from "../charts/witness.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { findUndoneStep } from "../dispatcher/batches/undone-step.ts";
@@ -14,6 +13,7 @@ import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
+import { type ChartRequest, requestsOf } from "../sagas/chart-requests.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Proposal } from "./conclude.ts";
 import { type Finding, finding } from "./findings.ts";

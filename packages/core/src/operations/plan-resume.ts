@@ -1,9 +1,9 @@
-import type { ChartRequest } from "../charts/saga-requests.ts";
 import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { failedCompensationOf } from "../dispatcher/planning/failed-compensation.ts";
 import { type ActiveWork, activeWorkOf } from "../instances/active-work.ts";
 import type { PlannedTimer } from "../instances/step-result.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
+import type { ChartRequest } from "../sagas/chart-requests.ts";
 import {
   type ActionContext,
   activeFinding,

@@ -1,7 +1,7 @@
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import { replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
+import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
 import type { MachineDefinition, ProjectDefinition, Route, TopicDefinition } from "./project.ts";

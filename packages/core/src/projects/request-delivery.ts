@@ -1,6 +1,6 @@
 import { parseChart } from "../charts/parse-chart.ts";
-import { type ChartRequest, replyTypesOf, requestsOf } from "../charts/saga-requests.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
+import { type ChartRequest, replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { hasRequestLogic } from "../sagas/saga-model.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";

@@ -2,8 +2,8 @@ import { assign } from "xstate";
 import type { Chart, ChartState, ChartTransition } from "../charts/chart.ts";
 import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
 import type { LogicArgs } from "../charts/logic.ts";
-import { requestsOf } from "../charts/saga-requests.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { requestsOf } from "./chart-requests.ts";
 import type { SagaModel } from "./saga-model.ts";
 
 const variants = new WeakMap<CompiledMachine, CompiledMachine>();

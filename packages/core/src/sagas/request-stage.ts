@@ -1,4 +1,4 @@
-import { commandField, type RequestTypes } from "../charts/saga-requests.ts";
+import { commandField, type RequestTypes } from "./chart-requests.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import {

@@ -1,7 +1,6 @@
 import type { Chart, ChartTransition } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { MachineLogic } from "../charts/logic.ts";
-import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import {
   findTarget,
   type IndexedState,
@@ -10,6 +9,7 @@ import {
 } from "../charts/state-index.ts";
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import { isJsonObject } from "../kernel/json.ts";
+import { type ChartRequest, requestsOf } from "./chart-requests.ts";
 import { SAGA_STATES, serviceOfGroup } from "./saga-names.ts";
 
 /** What a saga's author declared. It is read from the chart, so it is known for every stored version, without its code. */

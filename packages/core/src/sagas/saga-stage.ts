@@ -1,4 +1,4 @@
-import { replyTypesOf } from "../charts/saga-requests.ts";
+import { replyTypesOf } from "./chart-requests.ts";
 import { type Conditions, choiceState } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";

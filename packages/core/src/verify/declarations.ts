@@ -1,9 +1,9 @@
 import { chartGraph } from "../charts/graph.ts";
-import { requestsOf } from "../charts/saga-requests.ts";
 import { machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { InvalidProjectError } from "../projects/errors.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
+import { requestsOf } from "../sagas/chart-requests.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
 
 /** The engine's names for a call: its invoke id (`ref`) and its service (`src`). */

@@ -1,7 +1,7 @@
-import { type ChartRequest, requestsOf } from "../charts/saga-requests.ts";
 import { undoAttributes } from "../dispatcher/planning/request-id.ts";
 import { stepCallsOf } from "../dispatcher/planning/saga-calls.ts";
 import type { StepResult } from "../instances/step-result.ts";
+import { type ChartRequest, requestsOf } from "../sagas/chart-requests.ts";
 import { completedBy } from "../sagas/saga-graph.ts";
 import { COMPENSATION_PREFIX } from "../sagas/saga-names.ts";
 import { applyCall, type Ledger } from "./ledger.ts";

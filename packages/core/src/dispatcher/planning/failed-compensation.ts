@@ -1,5 +1,5 @@
-import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";

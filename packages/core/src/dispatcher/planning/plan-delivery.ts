@@ -1,4 +1,3 @@
-import { requestsOf } from "../../charts/saga-requests.ts";
 import { roundedDataOf } from "../../envelope/data-text.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
@@ -17,6 +16,7 @@ import { parseExact } from "../../kernel/json-text.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { MISSING_KEY } from "../../projects/instance-key.ts";
+import { requestsOf } from "../../sagas/chart-requests.ts";
 import { isTerminated } from "../../sagas/saga-state.ts";
 import {
   type DeliverySettlements,

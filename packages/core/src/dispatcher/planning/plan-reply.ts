@@ -1,4 +1,3 @@
-import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import { wireOf } from "../../dead-letters/build-letter.ts";
 import type { DeadLetterReason } from "../../dead-letters/letter.ts";
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
@@ -8,6 +7,7 @@ import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { laneOfDelivery } from "../batches/delivery-work.ts";
 import { type Handling, refusedPlan } from "../failures/failure-plans.ts";

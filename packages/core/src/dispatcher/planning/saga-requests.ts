@@ -1,6 +1,6 @@
-import { type ChartRequest, requestsOf } from "../../charts/saga-requests.ts";
 import type { Publication, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import type { UnknownOutcome } from "./report-unknown-outcome.ts";

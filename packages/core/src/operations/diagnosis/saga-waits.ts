@@ -1,6 +1,6 @@
 import type { Chart } from "../../charts/chart.ts";
-import { type ChartRequest, replyTypesOf, requestsOf } from "../../charts/saga-requests.ts";
 import type { JsonObject } from "../../kernel/json.ts";
+import { type ChartRequest, replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { letterCause, type OwnCause } from "./own-causes.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";

@@ -1,6 +1,6 @@
+import type { Chart } from "../charts/chart.ts";
+import { indexStates } from "../charts/state-index.ts";
 import { isJsonObject } from "../kernel/json.ts";
-import type { Chart } from "./chart.ts";
-import { indexStates } from "./state-index.ts";
 
 /** A command that a saga sends to another service, and the event types of its replies. */
 export interface RequestTypes {
