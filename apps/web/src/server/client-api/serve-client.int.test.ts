@@ -1,4 +1,4 @@
-import { type Client, createClient, defineProject, fromXState } from "@sagascope/core";
+import { type Client, createClient, defineProject, fromXState, sagaBuilder } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
@@ -55,6 +55,14 @@ const receipt = createMachine({
   output: ({ context }) => context,
 });
 
+const payment = sagaBuilder<{ password: string }>("payment")
+  .step("reserve", { invoke: async () => null, compensate: async () => null })
+  .step("charge", {
+    invoke: ({ context }) =>
+      Promise.reject(new Error(`${context.input.password} was not accepted`)),
+  })
+  .machine();
+
 let database: WebTestDatabase;
 let stop: () => Promise<void>;
 let client: Client;
@@ -82,7 +90,7 @@ beforeAll(async () => {
   vi.stubGlobal("fetch", serve);
   ({ stop } = await startTestEngine(
     database,
-    defineProject({ name: "hotel", machines: [fromXState(booking), fromXState(receipt)] }),
+    defineProject({ name: "hotel", machines: [fromXState(booking), fromXState(receipt), payment] }),
   ));
   ({ token } = await createApiToken(fromPg(database.pool), {
     name: "app",
@@ -104,6 +112,15 @@ const post = (path: string, body: string) =>
     body,
     headers: { authorization: `Bearer ${token}` },
   });
+
+it("the HTTP client reads a saga's ledger, with secrets masked in its errors", async () => {
+  await client.start(payment, "p-1", { password: "correct-horse" });
+  await expect(client.result(payment, "p-1")).rejects.toThrow("was not accepted");
+  expect((await client.get(payment, "p-1"))?.ledger).toMatchObject([
+    { step: "reserve", state: "undone", key: "payment/p-1/reserve/1" },
+    { step: "charge", state: "assumed", error: { message: "*** was not accepted" } },
+  ]);
+});
 
 it("the HTTP client starts an instance, reads it, sends it an event and awaits its result, with secrets masked", async () => {
   const subject = "заказ/50%25 #1";
