@@ -37,10 +37,9 @@ export async function planCompensationReplay(
   if (running?.commandId === command.id) return IN_FLIGHT;
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
-  if (typeof undoing === "string")
-    return { findings: [...findings, finding("Compensation", "refusal", undoing)], facts: key };
+  if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
   return {
-    findings: [...findings, ...resultFindings(undoing, command)],
+    findings: [...findings, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
     facts: key,
     prepare() {
       const effect = compensationCall(command, letter, undoing);
@@ -58,27 +57,28 @@ export async function planCompensationReplay(
   };
 }
 
-/** @returns the call and its compensation, or the reason why they are unavailable */
+/** @returns the call and its compensation, or the findings that say why they are unavailable */
 async function loadCompensationTarget(
   { env, commands, prepareCharts }: OperationDependencies,
   { consumer: machineId, subject, revision: reported }: LetterRecord,
   { step, revision }: { readonly step: string; readonly revision: number },
-): Promise<CompensationTarget | string> {
+): Promise<CompensationTarget | readonly Finding[]> {
+  const refusal = (why: string): Finding => finding("Compensation", "refusal", why);
   const findCall = async (upTo = revision): Promise<EarlierCall | undefined> =>
     (await commands.findCalls({ machineId, subject }, [step], upTo))[0];
   // A worker of 0.3 puts the number of the call's key in the work key, which can be lower than the call's revision.
   const call = (await findCall()) ?? (await findCall(reported));
-  if (call?.chartId === undefined) return "the instance no longer exists";
+  if (call?.chartId === undefined) return [refusal("the instance no longer exists")];
   await prepareCharts([call.chartId]);
   const lookup = env.machines.version(machineId, call.chartId);
-  if (lookup.kind === "missing") return lookup.why;
+  if (lookup.kind === "missing") return [refusal(lookup.why)];
   const { runtime } = lookup;
   const ofItem = isItem(call) ? stepOfItem(runtime, step)?.compensation : undefined;
   const compensation = ofItem
     ? { ...ofItem, step, ref: `compensate_${step}` }
     : runtime.saga?.calls.get(step)?.compensation;
   if (compensation !== undefined) return { runtime, call, compensation };
-  return noCompensationText(step);
+  return [refusal(noCompensationText(step)), keyFinding(call)];
 }
 
 export function noCompensationText(step: string): string {
@@ -102,9 +102,12 @@ export function compensationReplayFindings(
 }
 
 /** The idempotency key has a finding of its own, so that a bulk job can group the warnings of many dead letters. */
-function resultFindings(target: CompensationTarget, { dryRun }: CommandRecord): readonly Finding[] {
-  const key = `the step was called with idempotency key '${target.call.idempotencyKey}'`;
-  return [finding("Original call", "fine", key), resultOf(target, dryRun)];
+function keyFinding({ idempotencyKey }: EarlierCall): Finding {
+  return finding(
+    "Original call",
+    "fine",
+    `the step was called with idempotency key '${idempotencyKey}'`,
+  );
 }
 
 function resultOf(

@@ -175,6 +175,16 @@ describe.each(["database", "console"] as const)("a command that waits on the %s"
     expect(await apply(...argv)).toMatchObject(failure("ended as failed: total is undefined"));
   });
 
+  it("fails to replay an irreversible step, whose key the dry run and the ledger show", async () => {
+    bank.charge = crash;
+    const id = await startUntilLetter("gift");
+    const key = `gift/${subject}/send/1`;
+    const printed = async (...argv: string[]) => (await runHere(variables[where], argv)).stdout;
+    expect((await apply("dlq", "replay", id)).code).not.toBe(0);
+    expect(await printed("dlq", "replay", id, "--json")).toContain(key);
+    expect(await printed("instances", "show", subject)).toMatch(RegExp(`send +unknown +1 +${key}`));
+  });
+
   it("fails until a reply confirms a compensating command", async () => {
     const id = await startUntilLetter("transfer");
     expect(await apply("dlq", "replay", id, "--wait", "2s")).toMatchObject({ code: 1 });

@@ -113,7 +113,8 @@ function isEditable({ source, envelope, resolvedAt }: Letter): boolean {
 function DryRunSub({ answer }: { readonly answer: CommandAnswer | undefined }) {
   const report = answer?.report;
   if (!report) return null;
-  const on = report.machineId ? ` on ${report.machineId} v${report.machineVersion ?? "?"}` : "";
+  const version = report.machineVersion ? ` v${report.machineVersion}` : "";
+  const on = report.machineId ? ` on ${report.machineId}${version}` : "";
   return (
     <>
       <Time at={new Date(report.at)} />
