@@ -247,7 +247,10 @@ describe("a saga step that fails permanently", () => {
     await bench.advance(MINUTE_MS);
 
     expect(await bench.replay()).toMatchObject({
-      warnings: [expect.stringContaining("succeeded late with a result that cannot be stored")],
+      warnings: [
+        expect.stringContaining("has been compensated once"),
+        expect.stringContaining("succeeded late with a result that cannot be stored"),
+      ],
     });
     expect([new Set(keys).size, await bench.reported()]).toEqual([2, []]);
   });

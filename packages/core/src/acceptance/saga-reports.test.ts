@@ -184,8 +184,9 @@ describe("a cancellation", () => {
 describe.each(["step", "item"])(
   "an attempt of a retried %s that succeeds after its retry",
   (kind) => {
-    const holdSeat = async (failAfterMs: number) => {
+    const holdSeat = async (failAfterMs: number, refusals = 0) => {
       const held = new Set<string>();
+      let releases = 0;
       const bench = await run((saga, slow) => {
         const step = {
           retry,
@@ -194,7 +195,8 @@ describe.each(["step", "item"])(
             if (call.attempt === 1) await slow();
             held.add(call.idempotencyKey);
           },
-          compensate: async ({ stepIdempotencyKey = "" }) => held.delete(stepIdempotencyKey),
+          compensate: async ({ stepIdempotencyKey = "" }) =>
+            ++releases <= refusals ? refuse() : held.delete(stepIdempotencyKey),
         };
         saga.step("first", undoable);
         if (kind === "step") saga.step("hold", step);
@@ -203,16 +205,38 @@ describe.each(["step", "item"])(
       }, 0);
       // Advance in small steps: the engine mistakes the abandoned attempt's sleep for that of a running call.
       for (let tick = 0; tick < 200; tick += 1) await bench.advance(50);
-      return { bench, held };
+      return { bench, held, released: () => releases - refusals };
     };
 
-    it("is an unknown outcome if the compensation came first, and a replay compensates again", async () => {
+    it("is an unknown outcome if the compensation came first, and only a forced replay compensates again", async () => {
       const { bench, held } = await holdSeat(1);
       expect(await bench.reported()).toEqual([
         expect.stringContaining("may have taken effect again"),
       ]);
-      await bench.replay();
+      expect(await bench.replay()).toMatchObject({
+        refusals: [expect.stringContaining("has been compensated once")],
+      });
+      await bench.replay({ force: true });
       expect([held.size, await bench.reported()]).toEqual([0, []]);
+    });
+
+    it("cannot be replayed while a resume would compensate it too", async () => {
+      const { bench, held, released } = await holdSeat(1, 1);
+      const letterId =
+        (await bench.openLetters()).find(({ reason }) => reason === "unknown_outcome")?.id ?? "";
+      const id = bench.request({
+        kind: "replay",
+        letterId,
+        dryRun: false,
+        force: true,
+        reason: "test",
+      });
+      await bench.runUntilQuiet();
+      expect(bench.database.commands.get(id)?.result).toMatchObject({
+        refusals: [expect.stringContaining("resume the saga first")],
+      });
+      await bench.act({ kind: "resume" });
+      expect([held.size, released()]).toEqual([0, 1]);
     });
 
     it("is not reported if the compensation comes later", async () => {
@@ -336,3 +360,40 @@ describe("the event <step>.compensated", () => {
     ]);
   });
 });
+
+it.each<[string, Declare, string[]]>([
+  ["step", (saga) => saga.step("pay", { invoke: ok, compensate: refuse }), ["declared"]],
+  [
+    "forEach",
+    (saga) =>
+      saga.forEach("pay", {
+        items,
+        invoke: ok,
+        compensate: ({ item }) => (item === 1 ? refuse() : ok()),
+      }),
+    ["declared", "undone"],
+  ],
+])(
+  "skipping the failed compensation of a %s runs the remaining compensations",
+  async (_, declare, states) => {
+    const bench = await run((saga, slow) => {
+      saga.step("charge", undoable);
+      declare(saga, slow);
+      return saga.step("ship", { invoke: refuse });
+    });
+    expect(await bench.act({ kind: "skip", call: "compensate_charge" })).toMatchObject({
+      outcome: "refused",
+    });
+    expect(await bench.act({ kind: "skip" })).toMatchObject({
+      outcome: "processed",
+      warnings: [expect.stringContaining("stays in effect")],
+    });
+    const state = await bench.client.get("order", "o-1");
+    expect(state?.ledger?.map((entry) => entry.state)).toEqual(["undone", ...states, "refused"]);
+    expect([state?.value, countCompensated(bench), await bench.reported()]).toEqual([
+      "failed",
+      0,
+      [],
+    ]);
+  },
+);

@@ -8,6 +8,7 @@ import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.
 import type { EffectWrite } from "../ports/step-commit.ts";
 import type { ModelCompensation } from "../sagas/saga-model.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
+import { doubleCompensationFindings } from "./double-compensation.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 
@@ -38,8 +39,14 @@ export async function planCompensationReplay(
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
+  const twice = await doubleCompensationFindings(
+    deps,
+    undoing.runtime,
+    letter,
+    undoing.call.idempotencyKey,
+  );
   return {
-    findings: [...findings, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
+    findings: [...findings, ...twice, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
     facts: key,
     prepare() {
       const effect = compensationCall(command, letter, undoing);

@@ -6,6 +6,7 @@ import { atEngineTime } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
+import { hasFailedToCompensate } from "../sagas/saga-state.ts";
 import { type ActionContext, type InstancePlan, refusedPlan } from "./action-context.ts";
 import { OperationRefusedError } from "./errors.ts";
 import { loadRestartFacts, planRestart } from "./failures/plan-restart.ts";
@@ -69,8 +70,13 @@ async function planAction(
   switch (action.kind) {
     case "send":
       return now(() => planSend({ ...situation, action }));
-    case "skip":
-      return now(() => planSkip({ ...situation, action }));
+    case "skip": {
+      const { instance, lookup } = situation;
+      const hasFailed =
+        lookup.kind === "found" && lookup.runtime.saga && hasFailedToCompensate(instance);
+      const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
+      return now(() => planSkip({ ...situation, action }, step));
+    }
     case "cancel":
       return planCancel({ ...situation, action });
     case "compensate": {

@@ -16,6 +16,7 @@ import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/recor
 import { type ChartRequest, requestsOf } from "../sagas/chart-requests.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Proposal } from "./conclude.ts";
+import { doubleCompensationFindings } from "./double-compensation.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { compensationReplayFindings, noCompensationText } from "./plan-compensation-replay.ts";
@@ -60,6 +61,7 @@ export async function planRequestReplay(
   if (typeof undoing === "string") return { findings, facts: key };
 
   const { runtime, instance, request, data } = undoing;
+  findings.push(...(await doubleCompensationFindings(deps, runtime, letter, id.ofStep)));
   // A compensation without a reply is complete once it is published.
   const undo = { key: id.ofStep, workKey: letter.workKey };
   const undone =

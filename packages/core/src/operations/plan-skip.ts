@@ -1,10 +1,11 @@
+import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { isItem, itemEnded, itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import { withoutCompensated } from "../dispatcher/planning/saga-events.ts";
 import { serviceDone } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import type { InstanceWork, OpenCall } from "../ports/records.ts";
+import type { EffectRecord, InstanceWork, OpenCall } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import {
   type ActionContext,
@@ -24,13 +25,20 @@ import { describeStep } from "./describe-step.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SkipAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
+import { type EarlierStep, isUndone } from "./plan-rewind.ts";
 
 /**
  * Supply the result of the service call that an instance is waiting for, so that the chart continues as if the service
  * had responded. The call is cancelled; a late result is stored on its row and does not affect the instance.
+ *
+ * @param beforeFailure - for a saga whose compensation has failed, the revision that waited for that compensation
  */
-export function planSkip(situation: ActionContext<SkipAction>): InstancePlan {
-  const { env, command, action, instance, lookup, work } = situation;
+export function planSkip(
+  situation: ActionContext<SkipAction>,
+  beforeFailure?: EarlierStep,
+): InstancePlan {
+  if (beforeFailure !== undefined) return planFailedSkip(situation, beforeFailure);
+  const { command, action, instance, lookup, work } = situation;
   const { call, why } = chooseCall(work, action.call);
   const report = reportOf(situation, [
     ...commonFindings(situation),
@@ -41,25 +49,91 @@ export function planSkip(situation: ActionContext<SkipAction>): InstancePlan {
   if (report.refusals.length > 0 || lookup.kind === "missing" || call === undefined) {
     return refusedPlan(command, report);
   }
-  const { runtime } = lookup;
   const output = action.output ?? null;
   if (isItem(call)) return planItemSkip(situation, report, call, output);
+  const cut = cutCalls([call], work.letters, "skipped");
+  return planResult(situation, report, {
+    runtime: lookup.runtime,
+    snapshot: instance.snapshot,
+    call,
+    cut,
+  });
+}
+
+/** Pass over a compensation that has failed, so that the saga runs the remaining ones. */
+function planFailedSkip(
+  situation: ActionContext<SkipAction>,
+  { revision, lookup, calls: [call] }: EarlierStep,
+): InstancePlan {
+  const { command, action, work } = situation;
+  const report = reportOf(situation, [
+    ...commonFindings(situation),
+    versionFinding(lookup),
+    failedCallFinding(call, action.call),
+  ]);
+  if (report.refusals.length > 0 || lookup.kind === "missing" || !revision || !call)
+    return refusedPlan(command, report);
+  const letters = work.letters
+    .filter((one) => isUndone(one, revision.revision))
+    .map(({ id }) => id);
+  const settlements = letters.map((letterId) => ({
+    kind: "letter-resolved" as const,
+    letterId,
+    resolution: "skipped",
+  }));
+  const cut = { letters, settlements };
+  return planResult(situation, report, {
+    runtime: lookup.runtime,
+    snapshot: revision.snapshot,
+    call,
+    cut,
+  });
+}
+
+function failedCallFinding(call: EffectRecord | undefined, ref = call?.ref): Finding {
+  const refusal = (why: string): Finding => finding("Service call", "refusal", why);
+  if (call === undefined)
+    return refusal(
+      "no service call has failed: to skip a compensating command, resume the saga and send it the success reply",
+    );
+  if (ref !== call.ref)
+    return refusal(`the compensation that failed is '${call.ref}', not '${ref}'`);
+  return finding("Service call", "warning", `whatever '${ref}' has failed to undo stays in effect`);
+}
+
+/** A call to skip, the snapshot that waits for it, and the writes that end it. */
+interface Skipped {
+  readonly runtime: MachineRuntime;
+  readonly snapshot: JsonValue;
+  readonly call: EffectRecord;
+  readonly cut: ReturnType<typeof cutCalls>;
+}
+
+function planResult(
+  situation: ActionContext<SkipAction>,
+  report: InstanceReport,
+  { runtime, snapshot, call, cut }: Skipped,
+): InstancePlan {
+  const { env, command, action, instance, work } = situation;
+  const output = action.output ?? null;
   try {
     const event = serviceDone(call.ref, output);
-    const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
+    const stepped = stepInstance(runtime.compiled, snapshot, event);
     const step = withoutCompensated(runtime, stepped, call.ref);
     const { machineId, subject } = instance;
     const story = describeStep(env, machineId, instance, { outcome: "processed", step });
     const { causeEventId, causeDepth } = call;
     const cause = { ...causeOf(situation, `done.invoke.${call.ref}`), causeEventId, causeDepth };
-    const cut = cutCalls([call], work.letters, "skipped");
     const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements);
     const others = endedBy(step, work);
     const done = {
       ...report,
       ...story,
       outcome: "processed" as const,
-      warnings: step.transitions.length > 0 ? [] : ["the chart has no transition for this result"],
+      warnings:
+        step.transitions.length > 0
+          ? report.warnings
+          : ["the chart has no transition for this result"],
       ended: { ...others, calls: [{ src: call.src, ref: call.ref }, ...others.calls] },
       resolves: cut.letters,
     };

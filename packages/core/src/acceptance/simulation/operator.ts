@@ -92,12 +92,14 @@ export function needsAction(order: Order, { source, reason }: Letter): boolean {
 async function handleLetter(world: World, order: Order, letter: Letter): Promise<unknown> {
   const { id: letterId, reason } = letter;
   const name = stepOfLetter(letter);
-  const request = (kind: "replay" | "resolve") =>
-    world.backend.request({ ...COMMAND, kind, target: { letterId } });
+  const request = (kind: "replay" | "resolve", force = false) =>
+    world.backend.request({ ...COMMAND, kind, force, target: { letterId } });
   if (reason === "paused") return request("replay");
   if (reason === "unknown_outcome") {
     const step = stepsOf(order.saga).find((one) => one.name === name);
-    if (step?.compensation !== "none" && order.operator !== "dismisses") return request("replay");
+    // A step that has been compensated once needs force.
+    if (step?.compensation !== "none" && order.operator !== "dismisses")
+      return request("replay", true);
     world.declarations.push({ order, step: name, declared: "resolved" });
     return request("resolve");
   }
@@ -111,14 +113,16 @@ async function handleLetter(world: World, order: Order, letter: Letter): Promise
   return resume(world, order, letterId);
 }
 
-/** Resume a failed compensation. An operator who dismisses problems skips the first one, while its provider hangs. */
+/** Resume a failed compensation. An operator who dismisses problems skips the first one: at once, or while its provider hangs. */
 async function resume(world: World, order: Order, letterId: string): Promise<void> {
   const { providers, declarations } = world;
   const failed = providers.requests.findLast((one) => one.order === order && one.isCompensation);
   const hasSkipped = declarations.some((one) => one.order === order && one.declared === "undone");
   const skipped = order.operator === "dismisses" && !hasSkipped ? failed?.step : undefined;
-  if (skipped !== undefined) providers.hangNextRequest(order);
-  await act(world, order, { kind: "resume", letterId });
+  if (skipped === undefined || world.orders.indexOf(order) % 2 === 0) {
+    if (skipped !== undefined) providers.hangNextRequest(order);
+    await act(world, order, { kind: "resume", letterId });
+  }
   if (skipped === undefined) return;
   declarations.push({ order, step: skipped.name, declared: "undone" });
   await act(world, order, { kind: "skip", call: `compensate_${skipped.name}` });
