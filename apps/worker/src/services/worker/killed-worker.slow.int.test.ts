@@ -8,8 +8,8 @@ const HAPPY_CALLS = ["reserve", "charge", "ship"];
 const COMPENSATED_CALLS = [...HAPPY_CALLS, "refund", "release"];
 
 let scene: CrashScene;
-let completedRecords: unknown;
-let compensatedRecords: unknown;
+let completedRecords: object;
+let compensatedRecords: object;
 
 beforeAll(async () => {
   scene = await openCrashScene();
@@ -65,7 +65,15 @@ async function expectUndisturbed(subjects: readonly string[]) {
   for (const subject of subjects) {
     const isCompensated = subject.endsWith("unshippable");
     const story = await storyOf(scene.database.pool, "fulfil", subject);
-    expect(story, subject).toEqual(isCompensated ? compensatedRecords : completedRecords);
+    // If the kill interrupted `ship`, the failure of its repeat does not show that nothing was shipped.
+    const interrupted = await scene.rows(
+      "SELECT id FROM sagascope.effect WHERE subject = $1 AND deaths > 0 AND status = 'failed'",
+      [subject],
+    );
+    expect(story, subject).toEqual({
+      ...(isCompensated ? compensatedRecords : completedRecords),
+      letters: interrupted.map(() => expect.objectContaining({ reason: "unknown_outcome" })),
+    });
     const calls = scene.services.callsOf(subject);
     const expected = isCompensated ? COMPENSATED_CALLS : HAPPY_CALLS;
     // Each saga had at most one call in flight at the kill, so only that call may be repeated, directly after its first
@@ -90,6 +98,7 @@ describe("a worker killed in mid-saga", () => {
     ["during the first call", "first", { service: "reserve" }],
     ["during a later call", "later", { service: "charge" }],
     ["just after a call was answered", "answered", { service: "charge", answered: true }],
+    ["during a call without a compensation", "last", { service: "ship" }],
     ["while it compensates a saga", "undoing", { service: "refund" }],
     ["just after a compensation was answered", "undone", { service: "release", answered: true }],
   ] as const)(

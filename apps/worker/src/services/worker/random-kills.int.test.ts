@@ -57,7 +57,7 @@ async function endedOf(name: string): Promise<number> {
 }
 
 /**
- * Drop the fields that kills may legitimately change: attempt counts, `WorkerDied` errors and dead letters. Everything
+ * Drop the fields that kills may legitimately change: attempt counts, the errors of crashes and dead letters. Everything
  * else must match.
  */
 const withoutAttempts = ({ calls, letters: _letters, ...story }: SubjectStory) => ({
@@ -65,7 +65,7 @@ const withoutAttempts = ({ calls, letters: _letters, ...story }: SubjectStory) =
   calls: calls.map(({ attempts: _attempts, errors, ...call }) => ({
     ...call,
     errors: ((errors ?? []) as readonly string[][])
-      .filter(([name]) => name !== "WorkerDied")
+      .filter(([name]) => name !== "WorkerDied" && name !== "CallInterrupted")
       .map(([name, message]) => [name, message]),
   })),
 });
@@ -115,7 +115,8 @@ const DONE = `
          (SELECT count(*) FROM sagascope.dead_letter)::int AS dead_lettered`;
 
 const INTERRUPTED_FAILURES = `
-  SELECT subject, 'unknown_outcome' AS reason FROM sagascope.effect WHERE deaths > 0 AND status <> 'done'`;
+  SELECT subject, 'unknown_outcome' AS reason FROM sagascope.effect
+  WHERE (deaths > 0 OR errors::jsonb @> '[{"name": "CallInterrupted"}]') AND status <> 'done'`;
 
 describe("workers that are killed at random moments and replaced", () => {
   it(
