@@ -176,6 +176,19 @@ module.exports = {
       to: { path: "^apps/web/src/features/[^/]+/[^/]+/" },
     },
     {
+      name: "web-components-know-no-feature",
+      severity: "error",
+      comment: "features share components, so a component depends on none of them",
+      from: { path: "^apps/web/src/components/", pathNot: TESTS },
+      to: { path: "^apps/web/src/(app|features)/" },
+    },
+    {
+      name: "web-trpc-knows-no-component",
+      severity: "error",
+      from: { path: "^apps/web/src/trpc/", pathNot: `${TESTS}|${WEB_TESTING}` },
+      to: { path: "^apps/web/src/(app|features|components)/" },
+    },
+    {
       name: "web-ui-knows-no-domain",
       severity: "error",
       from: { path: "^apps/web/src/(ui|lib)/", pathNot: TESTS },
@@ -189,7 +202,7 @@ module.exports = {
       comment:
         "charts/, choreography/, reasons, sagas/internal, json-text, odd-keys and display-status are the parts of core that run in a browser",
       from: {
-        path: "^apps/web/src/(features|trpc|ui)/",
+        path: "^apps/web/src/(features|components|trpc|ui)/",
         pathNot: `^apps/web/src/trpc/server\\.tsx?$|${TESTS}|${WEB_TESTING}`,
       },
       to: {

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { QueryView } from "./query-view.tsx";
-import { useHasPermission, useMe } from "./use-me.ts";
+import { QueryView } from "../trpc/query-view.tsx";
+import { useHasPermission, useMe } from "../trpc/use-me.ts";
 
 /**
  * Renders its children if the user has `permission` (default: administer), and otherwise explains whom to ask. The
