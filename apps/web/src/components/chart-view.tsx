@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { QueryView } from "../trpc/query-view.tsx";
-import type { DrawnChart, useCharts } from "../trpc/use-charts.ts";
+import { QueryView } from "@/trpc/query-view.tsx";
+import type { DrawnChart, useCharts } from "@/trpc/use-charts.ts";
 
 export function ChartView(props: {
   readonly query: ReturnType<ReturnType<typeof useCharts>>;

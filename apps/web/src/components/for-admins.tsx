@@ -1,9 +1,9 @@
 "use client";
 
 import type { ReactNode } from "react";
+import { QueryView } from "@/trpc/query-view.tsx";
+import { useHasPermission, useMe } from "@/trpc/use-me.ts";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { QueryView } from "../trpc/query-view.tsx";
-import { useHasPermission, useMe } from "../trpc/use-me.ts";
 
 /**
  * Renders its children if the user has `permission` (default: administer), and otherwise explains whom to ask. The

@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { useTRPC } from "../trpc/react.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
 
 /**
  * Checkboxes for restarting a failed saga: the user chooses which steps that have no compensation may run a second

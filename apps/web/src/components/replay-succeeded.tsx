@@ -2,12 +2,12 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { useMe } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
-import { MutationErrorNote } from "../trpc/mutation-error-note.tsx";
-import { messageOf } from "../trpc/query-view.tsx";
-import { type RouterOutputs, useTRPC } from "../trpc/react.tsx";
-import { useMe } from "../trpc/use-me.ts";
 
 interface Props {
   readonly job: Pick<

@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { AdminAction, ForAdmins } from "@/trpc/for-admins.tsx";
+import { AdminAction, ForAdmins } from "@/components/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";

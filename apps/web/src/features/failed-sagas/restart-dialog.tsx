@@ -1,8 +1,8 @@
 import { useState } from "react";
+import { RepeatSteps } from "@/components/repeat-steps.tsx";
 import { failedWhere } from "@/lib/failure-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
-import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
 import { useInstanceDryRun } from "@/trpc/use-instance-dry-run.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";

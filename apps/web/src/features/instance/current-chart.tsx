@@ -1,7 +1,7 @@
 "use client";
 
 import { type ReactNode, useMemo } from "react";
-import { ChartView } from "@/trpc/chart-view.tsx";
+import { ChartView } from "@/components/chart-view.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type Steps, useSteps } from "@/trpc/story/use-steps.ts";
 import { useCharts } from "@/trpc/use-charts.ts";

@@ -1,9 +1,9 @@
 "use client";
 
 import { type ReactNode, useMemo, useState } from "react";
+import { ChartView } from "@/components/chart-view.tsx";
 import { chartIdAt } from "@/lib/chart-id-at.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
-import { ChartView } from "@/trpc/chart-view.tsx";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type Steps, useSteps } from "@/trpc/story/use-steps.ts";
 import { useCharts } from "@/trpc/use-charts.ts";

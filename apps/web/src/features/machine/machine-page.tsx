@@ -2,10 +2,10 @@
 
 import { useRouter } from "next/navigation";
 import { type ReactNode, useMemo, useRef } from "react";
+import { ChartView } from "@/components/chart-view.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
-import { ChartView } from "@/trpc/chart-view.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";

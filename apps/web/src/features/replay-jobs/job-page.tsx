@@ -1,12 +1,12 @@
 "use client";
 
+import { ReplaySucceeded } from "@/components/replay-succeeded.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { ReplaySucceeded } from "@/trpc/replay-succeeded.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { useHasPermission, useMe } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";

@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { ForAdmins } from "@/components/for-admins.tsx";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
-import { ForAdmins } from "@/trpc/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { Card } from "@/ui/card.tsx";

@@ -1,9 +1,9 @@
 "use client";
 
 import type { ReactNode } from "react";
+import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { DiagnosisBanner } from "@/trpc/diagnosis-banner.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { ButtonLink } from "@/ui/button.tsx";

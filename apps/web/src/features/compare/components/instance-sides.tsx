@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
+import { ChartView } from "@/components/chart-view.tsx";
 import { paths } from "@/lib/paths.ts";
-import { ChartView } from "@/trpc/chart-view.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import type { ComparedInstance, InstanceSide } from "../compare-slots.ts";

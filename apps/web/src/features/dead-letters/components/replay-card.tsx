@@ -1,7 +1,7 @@
 import { useRef, useState } from "react";
+import { MissingPermission } from "@/components/missing-permission.tsx";
 import { cx } from "@/lib/cx.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
-import { MissingPermission } from "@/trpc/missing-permission.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";

@@ -1,10 +1,10 @@
 import { useMutation } from "@tanstack/react-query";
 import { useRef, useState } from "react";
+import { MissingPermission } from "@/components/missing-permission.tsx";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
-import { MissingPermission } from "@/trpc/missing-permission.tsx";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";

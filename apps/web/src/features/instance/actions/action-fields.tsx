@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, type SelectHTMLAttributes, useId, useState } from "react";
+import { RepeatSteps } from "@/components/repeat-steps.tsx";
 import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
-import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callNameOf, hasUnstorableResult, type Moment } from "../instance.ts";

@@ -1,5 +1,5 @@
+import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
 import { paths } from "@/lib/paths.ts";
-import { DiagnosisBanner } from "@/trpc/diagnosis-banner.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { ButtonLink } from "@/ui/button.tsx";

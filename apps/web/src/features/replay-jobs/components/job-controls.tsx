@@ -1,8 +1,8 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
+import { MissingPermission } from "@/components/missing-permission.tsx";
 import { formatCount } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
-import { MissingPermission } from "@/trpc/missing-permission.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";

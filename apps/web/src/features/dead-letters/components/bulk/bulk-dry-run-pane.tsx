@@ -1,11 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
+import { ReplaySucceeded } from "@/components/replay-succeeded.tsx";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { countFinishedItems } from "@/lib/replay-outcomes.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { ReplaySucceeded } from "@/trpc/replay-succeeded.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { DryRunWarnings } from "@/ui/dry-run-warnings.tsx";
