@@ -1,6 +1,9 @@
 /** The currencies that the shop accepts. */
 export const CURRENCIES = ["EUR", "GBP", "USD"] as const;
 
+/** A person reviews orders from this total on, in cents. */
+export const REVIEW_FROM_TOTAL = 50_000;
+
 /**
  * An order, as carried by every event about a new order. Amounts are in the currency's smallest unit (cents). It is a
  * type alias, not an interface, so that TypeScript accepts it as JSON.

@@ -2,12 +2,17 @@ import { type Broker, defineProject, type Project, type Route, toBroker } from "
 import { fulfil } from "./machines/fulfil.ts";
 import { order } from "./machines/order.ts";
 import { payment } from "./machines/payment.ts";
+import { purchase } from "./machines/purchase.ts";
 import { warehouse } from "./machines/warehouse.ts";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 
 /** Each route delivers one event type on one topic to a machine. */
 const routes: readonly Route[] = [
   { topic: "commands", type: "xsm.fulfil.START", machine: "fulfil" },
+
+  { topic: "commands", type: "shop.purchase.start", machine: "purchase" },
+  { topic: "commands", type: "shop.purchase.approve", machine: "purchase", starts: false },
+  { topic: "commands", type: "shop.purchase.reject", machine: "purchase", starts: false },
 
   { topic: "commands", type: "shop.order.place", machine: "order" },
   { topic: "commands", type: "shop.order.cancel", machine: "order" },
@@ -65,7 +70,7 @@ export function shopOn(broker: Broker | undefined): Project {
         properties: { reason: { type: "string", description: "as the card service puts it" } },
       },
     },
-    machines: [fulfil, order, payment, warehouse],
+    machines: [fulfil, order, payment, purchase, warehouse],
     ...(broker === undefined
       ? {}
       : {

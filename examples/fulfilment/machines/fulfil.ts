@@ -44,7 +44,7 @@ export const fulfil: MachineDefinition = {
   },
   services: {
     // Any failed step makes the saga compensate. These retries keep a brief outage from failing the order.
-    chargeCard: { timeoutMs: 15_000, attemptsMax: 3, backoffMs: 500 },
+    chargeCard: { timeoutMs: 90_000, attemptsMax: 3, backoffMs: 500 },
     refundCard: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
     releaseStock: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
   },

@@ -1,3 +1,5 @@
+import { NonRetryableError } from "@sagascope/core";
+
 const WORLD_URL = process.env.WORLD_URL ?? "http://127.0.0.1:4290";
 
 /** The fields of a service call that are needed to call an external service. */
@@ -19,9 +21,8 @@ export class ServiceUnavailableError extends Error {
 }
 
 /** The external service refused the request. A retry will not help. */
-export class ServiceRefusedError extends Error {
+export class ServiceRefusedError extends NonRetryableError {
   override readonly name = "ServiceRefusedError";
-  readonly outcomeUnknown = false;
 }
 
 /**

@@ -37,3 +37,9 @@ export async function refundCard(call: OutsideCall, payment: Payment) {
   const reply = await callWorld("card/refunds", call, payment);
   return { refundId: textIn(acceptedBody(reply), "refundId") };
 }
+
+/** Ask for a payment's fraud risk, which changes nothing at the provider. */
+export async function screenCard(call: OutsideCall, payment: Payment): Promise<{ risk: string }> {
+  const reply = await callWorld("card/screenings", call, payment);
+  return { risk: textIn(acceptedBody(reply), "risk") };
+}

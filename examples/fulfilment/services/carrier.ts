@@ -13,3 +13,16 @@ export async function bookShipment(call: OutsideCall, destination: Destination) 
   const reply = await callWorld("carrier/shipments", call, destination);
   return { shipmentId: textIn(acceptedBody(reply), "shipmentId") };
 }
+
+/** Cancel this order's collection. Also succeeds if none was booked. */
+export async function cancelShipment(call: OutsideCall): Promise<void> {
+  acceptedBody(await callWorld("carrier/cancellations", call, {}));
+}
+
+export async function quoteShipment(
+  call: OutsideCall,
+  destination: Destination,
+): Promise<{ tariff: string }> {
+  const reply = await callWorld("carrier/quotes", call, destination);
+  return { tariff: textIn(acceptedBody(reply), "tariff") };
+}

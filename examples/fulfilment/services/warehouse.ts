@@ -15,9 +15,9 @@ export async function reserveStock(call: OutsideCall, goods: Goods) {
   return { reservationId: textIn(acceptedBody(reply), "reservationId") };
 }
 
-/** Return this order's reserved or packed items to stock. */
-export async function releaseStock(call: OutsideCall) {
-  const reply = await callWorld("warehouse/releases", call, {});
+/** Return this order's reserved or packed items to stock: all of them, or only `goods`. */
+export async function releaseStock(call: OutsideCall, goods?: Goods) {
+  const reply = await callWorld("warehouse/releases", call, goods ?? {});
   return { releaseId: textIn(acceptedBody(reply), "releaseId") };
 }
 

@@ -1,8 +1,9 @@
-import type { OrderDetails } from "../order-details.ts";
+import { type OrderDetails, REVIEW_FROM_TOTAL } from "../order-details.ts";
 import { seededRandom } from "../seeded-random.ts";
 import {
   DECLINED_CARD,
   ISSUER_DOWN_CARD,
+  LOST_ANSWER_CARD,
   NO_REFUND_CARD,
   SOLD_OUT_SKU,
   UNSERVED_POSTCODE,
@@ -31,6 +32,7 @@ export interface TimedEvent {
 const PLACE = "shop.order.place";
 const CANCEL = "shop.order.cancel";
 const START = "xsm.fulfil.START";
+const PURCHASE = "shop.purchase.start";
 
 /** The delay before a late cancellation: long enough for the order to finish when no faults are injected. */
 const LATE_MS = 15_000;
@@ -62,7 +64,7 @@ type Story = (order: OrderDetails, at: At) => readonly TimedEvent[];
 const EVENTS: Readonly<Record<Scenario, Story>> = {
   "order-happy": (order, at) => [at("place", PLACE, order)],
   "order-declined": (order, at) => [at("place", PLACE, paidWith(order, DECLINED_CARD))],
-  "order-sold-out": (order, at) => [at("place", PLACE, withSoldOutLine(order))],
+  "order-sold-out": (order, at) => [at("place", PLACE, withLine(order, SOLD_OUT_SKU, 12_900))],
   "order-cancelled": (order, at) => [
     at("place", PLACE, order),
     at("cancel", CANCEL, { reason: "ordered by mistake" }, 700),
@@ -71,6 +73,14 @@ const EVENTS: Readonly<Record<Scenario, Story>> = {
   "saga-happy": (order, at) => [at("start", START, order)],
   "saga-compensated": (order, at) => [at("start", START, sentNowhere(order))],
   "saga-stuck": (order, at) => [at("start", START, sentNowhere(paidWith(order, NO_REFUND_CARD)))],
+  "purchase-happy": (order, at) => [at("start", PURCHASE, order)],
+  "purchase-reviewed": (order, at) => [
+    at("start", PURCHASE, withLine(order, "samovar-brass", REVIEW_FROM_TOTAL)),
+    at("approve", "shop.purchase.approve", { by: "risk team" }, 10_000),
+  ],
+  "purchase-retried": (order, at) => [at("start", PURCHASE, paidWith(order, ISSUER_DOWN_CARD))],
+  "purchase-compensated": (order, at) => [at("start", PURCHASE, sentNowhere(order))],
+  "purchase-unknown": (order, at) => [at("start", PURCHASE, paidWith(order, LOST_ANSWER_CARD))],
   "unknown-type": (order, at) => [at("place", "shop.order.plcae", order)],
   "unknown-currency": (order, at) => [at("place", PLACE, { ...order, currency: "DOUBLOONS" })],
   "reused-id": (order, at) => [
@@ -87,8 +97,8 @@ function paidWith(order: OrderDetails, number: string): OrderDetails {
   return { ...order, card: { ...order.card, number } };
 }
 
-function withSoldOutLine(order: OrderDetails): OrderDetails {
-  const line = { sku: SOLD_OUT_SKU, quantity: 1, price: 12_900 };
+function withLine(order: OrderDetails, sku: string, price: number): OrderDetails {
+  const line = { sku, quantity: 1, price };
   return { ...order, lines: [...order.lines, line], total: order.total + line.price };
 }
 

@@ -2,7 +2,7 @@ import { seededRandom } from "../seeded-random.ts";
 
 /**
  * The order scenarios and their frequencies in percent. Some orders use the choreography (`order`, `payment`,
- * `warehouse`), and the others use the saga `fulfil`.
+ * `warehouse`), and the others use the saga `fulfil` or `purchase`.
  */
 export const SCENARIO_PERCENT = {
   // Scenarios for the choreography of `order`, `payment` and `warehouse`.
@@ -12,9 +12,15 @@ export const SCENARIO_PERCENT = {
   "order-cancelled": 3, // the customer cancels shortly after ordering
   "order-stuck": 2, // the card issuer is unavailable for a minute: a dead letter that can be replayed
   // Scenarios for the saga `fulfil`.
-  "saga-happy": 34,
-  "saga-compensated": 7, // the carrier refuses the address: refunded, stock released
+  "saga-happy": 13,
+  "saga-compensated": 3, // the carrier refuses the address: refunded, stock released
   "saga-stuck": 1, // the carrier refuses and the refund fails too: needs an operator
+  // Scenarios for the saga `purchase`.
+  "purchase-happy": 16,
+  "purchase-reviewed": 2, // a large order waits for its approval
+  "purchase-retried": 3, // the card issuer is unavailable for a minute: retried, then completed
+  "purchase-compensated": 3, // the carrier refuses the address: everything is undone
+  "purchase-unknown": 1, // the card is charged, but the answer is lost: needs an operator
   // Scenarios with envelopes that cannot be handled.
   "unknown-type": 1, // a type without a route
   "unknown-currency": 1, // data that the machine's own code rejects
@@ -31,6 +37,9 @@ const OPENING: Readonly<Record<number, Scenario>> = {
   40: "order-happy",
   41: "saga-happy",
   42: "order-stuck",
+  43: "purchase-retried",
+  44: "purchase-compensated",
+  45: "purchase-unknown",
 };
 
 /** Choose the scenario of order `number`. */

@@ -4,6 +4,7 @@ import {
   DECLINED_CARD,
   ISSUER_DOWN_CARD,
   ISSUER_DOWN_MS,
+  LOST_ANSWER_CARD,
   NO_REFUND_CARD,
   SOLD_OUT_SKU,
   UNSERVED_POSTCODE,
@@ -32,14 +33,25 @@ export interface Operation {
 /** The simulated companies' operations, by URL path. */
 export const OPERATIONS: ReadonlyMap<string, Operation> = new Map<string, Operation>([
   ["card/captures", { company: "card", carryOut: capture }],
+  [
+    "card/screenings",
+    { company: "card", carryOut: () => ({ status: 200, body: { risk: "low" } }) },
+  ],
   ["card/refunds", { company: "card", carryOut: refund }],
   ["warehouse/reservations", { company: "warehouse", carryOut: takeGoods("reservationId", "W") }],
   ["warehouse/releases", { company: "warehouse", carryOut: done("releaseId", "B") }],
   ["warehouse/parcels", { company: "warehouse", carryOut: takeGoods("parcelId", "P") }],
   ["carrier/labels", { company: "carrier", carryOut: done("labelId", "L") }],
   ["carrier/shipments", { company: "carrier", carryOut: ship }],
+  ["carrier/quotes", { company: "carrier", carryOut: done("tariff", "T") }],
+  ["carrier/cancellations", { company: "carrier", carryOut: done("cancellationId", "X") }],
   ["mail/messages", { company: "mail", carryOut: done("messageId", "M") }],
 ]);
+
+/** Whether a gateway loses the answer to this request, after the company has carried it out. */
+export function isAnswerLost(path: string, body: Request["body"]): boolean {
+  return path === "card/captures" && fieldOf(body.card, "number") === LOST_ANSWER_CARD;
+}
 
 function capture({ body, conditions, random, sinceFirstMs }: Request): Answer {
   const card = fieldOf(body.card, "number");

@@ -7,7 +7,7 @@ import {
   usualConditions,
   type WorldConditions,
 } from "./conditions.ts";
-import { type Answer, OPERATIONS } from "./operations.ts";
+import { type Answer, isAnswerLost, OPERATIONS } from "./operations.ts";
 import { isInOutage } from "./outages.ts";
 
 /** A response and its simulated latency. */
@@ -57,8 +57,9 @@ export function createWorld(seed: number, calm: boolean, nowMs: () => number): W
           ? unavailable(company)
           : (call.answer ?? operation.carryOut({ body, conditions: now, random, sinceFirstMs }));
       if (answer.status < 500) call.answer = answer;
-      call.lastStatus = answer.status;
-      return { ...answer, afterMs: fault === "hangs" ? now.hangMs : latencyMs };
+      const sent = isAnswerLost(path, body) ? refused(504, "gateway timeout") : answer;
+      call.lastStatus = sent.status;
+      return { ...sent, afterMs: fault === "hangs" ? now.hangMs : latencyMs };
     },
     conditions: () => conditions,
     change(change) {

@@ -1,0 +1,57 @@
+import { createMemoryEngine } from "@sagascope/core/memory";
+import { describe, expect, it, vi } from "vitest";
+import { purchase } from "./machines/purchase.ts";
+import { type OrderDetails, REVIEW_FROM_TOTAL } from "./order-details.ts";
+import project from "./sagascope.config.ts";
+import { seededRandom } from "./seeded-random.ts";
+import { worldFetch } from "./testing/world-fetch.ts";
+import { drawOrder } from "./traffic/draw-order.ts";
+import { ISSUER_DOWN_CARD, LOST_ANSWER_CARD, UNSERVED_POSTCODE } from "./world/special-values.ts";
+import { createWorld } from "./world/world.ts";
+
+const ORDER = drawOrder(seededRandom("a good order"));
+const paidWith = (number: string) => ({ card: { ...ORDER.card, number } });
+
+/** Start a purchase, and let two minutes pass. */
+async function buy(details: Partial<OrderDetails>) {
+  const engine = createMemoryEngine(project);
+  const world = createWorld(1, true, () => engine.clock.now().getTime());
+  vi.stubGlobal("fetch", worldFetch(world));
+  await engine.client.start(purchase, "order-1", { ...ORDER, ...details });
+  await engine.advance(120_000);
+  const calls = (path: string) => world.calls().filter(({ operation }) => operation === path);
+  return { engine, calls, result: () => engine.client.result(purchase, "order-1") };
+}
+
+describe("the purchase saga", () => {
+  it("charges a large order only after its review", async () => {
+    const { engine, calls, result } = await buy({ total: REVIEW_FROM_TOTAL });
+    expect(calls("card/captures")).toEqual([]);
+    await engine.client.send(purchase, "order-1", { type: "shop.purchase.approve", by: "risk" });
+    expect((await result()).ship.shipmentId).toMatch(/^S-/);
+    expect(calls("warehouse/reservations")).toHaveLength(ORDER.lines.length);
+  });
+
+  it("retries through the issuer's outage, and charges once", async () => {
+    const { calls, result } = await buy(paidWith(ISSUER_DOWN_CARD));
+    expect((await result()).charge.captureId).toMatch(/^C-/);
+    expect(calls("card/captures")).toMatchObject([{ requests: 5, carriedOut: 1 }]);
+  });
+
+  it("undoes everything without a retry if the carrier refuses", async () => {
+    const address = { ...ORDER.address, postcode: UNSERVED_POSTCODE };
+    const { engine, calls, result } = await buy({ address });
+    await expect(result()).rejects.toThrow("is not served");
+    expect(calls("carrier/shipments")).toMatchObject([{ requests: 1 }]);
+    expect(calls("card/refunds")).toMatchObject([{ carriedOut: 1 }]);
+    expect(calls("warehouse/releases")).toHaveLength(ORDER.lines.length);
+    expect(await engine.openLetters()).toEqual([]);
+  });
+
+  it("reports a charge whose answers were lost as an unknown outcome", async () => {
+    const { engine, calls } = await buy(paidWith(LOST_ANSWER_CARD));
+    expect(calls("card/captures")).toMatchObject([{ carriedOut: 1 }]);
+    expect(calls("card/refunds")).toEqual([]);
+    expect(await engine.openLetters()).toMatchObject([{ reason: "unknown_outcome" }]);
+  });
+});
