@@ -4,11 +4,13 @@ import { expect, type Page } from "@playwright/test";
 export type Place =
   | "Overview"
   | "Instances"
-  | "Conversations"
-  | "Choreography"
+  | "Failures"
+  | "Machines"
   | "Dead letters"
   | "AsyncAPI"
-  | "Audit";
+  | "Jobs"
+  | "Runtime"
+  | "Settings";
 
 /** The frame around every page: the navigation rail, search palette, keyboard shortcuts and banners. */
 export function shell(page: Page) {
@@ -18,6 +20,12 @@ export function shell(page: Page) {
   const place = (name: Place) => rail.getByRole("link", { name });
   return {
     place,
+    tab: (name: string) =>
+      page.getByRole("navigation", { name: "Section" }).getByRole("link", { name }),
+    /** The current tab, or the last breadcrumb of a page without tabs. */
+    currentPage: page.getByRole("banner").locator("[aria-current=page]"),
+    menuButton: page.getByRole("button", { name: "Menu", exact: true }),
+    menu: page.getByRole("dialog", { name: "Menu" }),
     /** Wait until the page handles keyboard shortcuts and has loaded its data. */
     untilReady: () => expect(page.getByRole("complementary")).toContainText("shop"),
     currentPlace: rail.locator("[aria-current=page]"),

@@ -12,7 +12,8 @@ test.describe("the choreography map", () => {
     await instance.open("order", "order-470");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
 
-    await shell.place("Choreography").click();
+    await shell.place("Machines").click();
+    await shell.tab("Choreography").click();
     await expect(choreography.title).toHaveText("Choreography");
     for (const name of ["order", "payment", "warehouse", "fulfil"]) {
       await expect(choreography.place("machine", name)).toBeVisible();

@@ -56,7 +56,10 @@ test("an operator follows the Overview page to the sagas that failed during an o
   await expect(instances.rows).toHaveCount(ORDERS.length + 1, { timeout: 30_000 });
   for (const order of ORDERS)
     expect(await carriedOut(order)).toEqual([...failedRun, reserve, charge, "carrier/shipments"]);
-  await page.getByRole("link", { name: "Failed sagas" }).click();
+  await page
+    .getByRole("navigation", { name: "Main" })
+    .getByRole("link", { name: "Failures" })
+    .click();
   await expect(page.getByRole("region", { name: "Failed sagas" })).toContainText(
     /No failed sagas|Latest:/,
   );

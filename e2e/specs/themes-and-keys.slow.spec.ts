@@ -43,6 +43,21 @@ test.describe("themes and keyboard shortcuts", () => {
     await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // any subject matches, because the newest one depends on the other specs
   });
 
+  test("on a phone, the navigation is a menu that closes when a page is chosen", async ({
+    page,
+    shell,
+  }) => {
+    await page.goto("/");
+    await shell.untilReady();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(shell.place("Runtime")).toBeHidden();
+    await shell.menuButton.click();
+    await shell.place("Runtime").click();
+    await expect(shell.menu).toBeHidden();
+    await shell.tab("Alerts").click();
+    await expect(shell.currentPage).toHaveText("Alerts");
+  });
+
   test("a stored theme applies from the first frame, even if the page's scripts do not load", async ({
     page,
   }) => {
@@ -65,5 +80,5 @@ test.describe("themes and keyboard shortcuts", () => {
 
 async function goBy(page: Page, shell: Shell, keys: string, place: string): Promise<void> {
   for (const key of keys.split(" ")) await page.keyboard.press(key);
-  await expect(shell.currentPlace).toContainText(place);
+  await expect(shell.currentPage).toContainText(place);
 }

@@ -15,7 +15,7 @@ import { useLiveState } from "@/trpc/live-provider.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { navEntries } from "./nav.ts";
+import { navSections } from "./nav.ts";
 
 const REFRESH_MS = 1_000; // the sidebar's counts need not update faster
 
@@ -39,7 +39,7 @@ export function ConsoleFrame(props: {
   return (
     <AppShell
       project={{ name: projectName(counts?.projects) }}
-      nav={navEntries(counts ?? {})}
+      nav={navSections(counts ?? {})}
       user={props.user}
       onSignOut={signOut}
       live={error && state !== "paused" ? "unavailable" : state}

@@ -1,41 +1,67 @@
-import type { NavEntry } from "@/features/shell/nav-entry.ts";
+import type { NavSection } from "@/features/shell/nav-entry.ts";
 import { paths } from "@/lib/paths.ts";
+import type { RouterOutputs } from "@/trpc/react.tsx";
 
-export function navEntries(counts: {
-  readonly instancesActive?: number;
-  readonly lettersOpen?: number;
-  readonly hasOnlySources?: boolean;
-}): readonly NavEntry[] {
-  const machineEntries: readonly NavEntry[] = [
-    { href: paths.machines(), label: "Machines", glyph: "machine", key: "h" },
+/** The one table behind the sidebar, the section tabs, the `g` shortcuts and the palette's "Go to" list. */
+export function navSections(
+  counts: Partial<RouterOutputs["shell"]["counts"]>,
+): readonly NavSection[] {
+  const sections: readonly NavSection[] = [
     {
-      href: paths.instances(),
+      label: "Overview",
+      pages: [{ href: paths.overview(), label: "Overview", glyph: "overview", key: "o" }],
+    },
+    {
       label: "Instances",
-      glyph: "instances",
-      key: "i",
+      needsMachines: true,
       count: counts.instancesActive,
+      otherPaths: ["/subjects"],
+      pages: [
+        { href: paths.instances(), label: "Instances", glyph: "instances", key: "i" },
+        { href: paths.conversations(), label: "Conversations", glyph: "conversation", key: "c" },
+      ],
     },
-    { href: paths.failedSagas(), label: "Failed sagas", glyph: "st-failed", key: "f" },
-    { href: paths.conversations(), label: "Conversations", glyph: "conversation", key: "c" },
-    { href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" },
-  ];
-  return [
-    { href: paths.overview(), label: "Overview", glyph: "overview", key: "o" },
-    ...(counts.hasOnlySources ? [] : machineEntries),
     {
-      href: paths.deadLetters(),
-      label: "Dead letters",
-      glyph: "st-dead",
-      key: "d",
-      count: counts.lettersOpen,
-      tone: (counts.lettersOpen ?? 0) > 0 ? "bad" : "plain",
+      label: "Failures",
+      needsMachines: true,
+      pages: [{ href: paths.failedSagas(), label: "Failed sagas", glyph: "st-failed", key: "f" }],
     },
-    { href: paths.replayJobs(), label: "Replay jobs", glyph: "replay", key: "r" },
-    { href: paths.asyncapi(), label: "AsyncAPI", glyph: "asyncapi", key: "a" },
-    { href: paths.pipes(), label: "Queues and workers", glyph: "pipes", key: "p" },
-    { href: paths.alerts(), label: "Alerts", glyph: "alert", key: "l" },
-    { href: paths.audit(), label: "Audit", glyph: "audit", group: "more" },
-    { href: paths.settings(), label: "Settings", glyph: "settings", group: "more" },
-    { href: paths.docs(), label: "Documentation", glyph: "note", group: "more" },
+    {
+      label: "Dead letters",
+      count: counts.lettersOpen,
+      tone: "bad",
+      pages: [{ href: paths.deadLetters(), label: "Dead letters", glyph: "st-dead", key: "d" }],
+    },
+    {
+      label: "Jobs",
+      pages: [{ href: paths.replayJobs(), label: "Jobs", glyph: "replay", key: "r" }],
+    },
+    {
+      label: "Machines",
+      needsMachines: true,
+      pages: [
+        { href: paths.machines(), label: "Machines", glyph: "machine", key: "h" },
+        { href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" },
+      ],
+    },
+    {
+      label: "AsyncAPI",
+      pages: [{ href: paths.asyncapi(), label: "AsyncAPI", glyph: "asyncapi", key: "a" }],
+    },
+    {
+      label: "Runtime",
+      pages: [
+        { href: paths.pipes(), label: "Queues and workers", glyph: "pipes", key: "p" },
+        { href: paths.alerts(), label: "Alerts", glyph: "alert", key: "l" },
+      ],
+    },
+    {
+      label: "Settings",
+      pages: [
+        { href: paths.settings(), label: "Settings", glyph: "settings" },
+        { href: paths.audit(), label: "Audit", glyph: "audit" },
+      ],
+    },
   ];
+  return sections.filter(({ needsMachines }) => !(needsMachines && counts.hasOnlySources));
 }

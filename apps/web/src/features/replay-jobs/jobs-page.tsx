@@ -48,7 +48,7 @@ export function JobsPage() {
   const lastId = rows.length === PAGE_ROWS ? rows.at(-1)?.id : undefined;
   return (
     <>
-      <PageTitle title="Replay jobs" sub="Bulk operations with a dry run, canary and rate limit." />
+      <PageTitle title="Jobs" sub="Bulk operations with a dry run, canary and rate limit." />
       <ApprovalRequests />
       <Card label="Replay jobs" className="flex min-h-0 flex-1 flex-col overflow-hidden">
         <QueryView

@@ -1,14 +1,19 @@
 "use client";
 
-import { useRouter } from "next/navigation";
-import { type ReactNode, useMemo, useState } from "react";
+import { usePathname, useRouter } from "next/navigation";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useKeys } from "../../lib/keys/use-keys.ts";
+import { paths } from "../../lib/paths.ts";
 import { useTheme } from "../../lib/use-theme.ts";
+import { IconButton } from "../../ui/button.tsx";
+import { Modal } from "../../ui/dialog.tsx";
 import { KeysDialog } from "./keys-dialog.tsx";
 import type { NavEntry } from "./nav-entry.ts";
 import { Palette, type PaletteProps } from "./palette/palette.tsx";
 import { Rail, type RailProps } from "./rail.tsx";
 import { type LiveState, ShellContext } from "./shell-context.ts";
+
+const DOCUMENTATION: NavEntry = { href: paths.docs(), label: "Documentation", glyph: "note" };
 
 /** The shell loads no data itself; the route's layout passes it all in. */
 export interface AppShellProps extends Omit<RailProps, "onKeys"> {
@@ -31,10 +36,24 @@ export function AppShell(props: AppShellProps) {
   const { live, onToggleLive, waiting, palette, banner, children, ...rail } = props;
   const [open, setOpen] = useState<"palette" | "keys">();
   const close = () => setOpen(undefined);
-  useShellKeys(props.nav, setOpen);
+  const [isMenuOpen, setMenuOpen] = useState(false);
+  const closeMenu = () => setMenuOpen(false);
+  const pathname = usePathname();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: going to another page closes the menu
+  useEffect(() => setMenuOpen(false), [pathname]);
+  const { nav } = rail;
+  const places = useMemo(() => [...nav.flatMap(({ pages }) => pages), DOCUMENTATION], [nav]);
+  useShellKeys(places, setOpen);
   const shell = useMemo(
-    () => ({ live, onToggleLive, waiting, openPalette: () => setOpen("palette") }),
-    [live, onToggleLive, waiting],
+    () => ({
+      live,
+      onToggleLive,
+      waiting,
+      nav,
+      openMenu: () => setMenuOpen(true),
+      openPalette: () => setOpen("palette"),
+    }),
+    [live, onToggleLive, waiting, nav],
   );
   return (
     <ShellContext value={shell}>
@@ -44,8 +63,12 @@ export function AppShell(props: AppShellProps) {
       >
         Skip to the content
       </a>
-      <div className="relative grid h-dvh grid-cols-[52px_minmax(0,1fr)] overflow-hidden wide:grid-cols-[196px_minmax(0,1fr)]">
-        <Rail {...rail} onKeys={() => setOpen("keys")} />
+      <div className="relative grid h-dvh grid-cols-1 overflow-hidden narrow:grid-cols-[52px_minmax(0,1fr)] wide:grid-cols-[196px_minmax(0,1fr)]">
+        <Rail
+          {...rail}
+          className="border-r border-line max-narrow:hidden"
+          onKeys={() => setOpen("keys")}
+        />
         <div className="flex min-h-0 min-w-0 flex-col overflow-auto">
           {banner && (
             <div className="flex flex-none flex-col gap-2 px-5 pt-3 empty:hidden">{banner}</div>
@@ -53,7 +76,24 @@ export function AppShell(props: AppShellProps) {
           {children}
         </div>
       </div>
-      <Palette {...palette} open={open === "palette"} onClose={close} places={props.nav} />
+      {isMenuOpen && (
+        <Modal open onClose={closeMenu} label="Menu" className="m-2 w-72">
+          <IconButton
+            glyph="x"
+            label="Close"
+            size="md"
+            className="absolute top-2 right-2"
+            onClick={closeMenu}
+          />
+          <Rail
+            {...rail}
+            className="flex-auto"
+            onKeys={() => setOpen("keys")}
+            onNavigate={closeMenu}
+          />
+        </Modal>
+      )}
+      <Palette {...palette} open={open === "palette"} onClose={close} places={places} />
       <KeysDialog open={open === "keys"} onClose={close} />
     </ShellContext>
   );

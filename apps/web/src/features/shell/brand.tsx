@@ -12,7 +12,7 @@ export function Brand() {
         />
         <circle cx="10" cy="10" r="2.1" fill="var(--on-solid)" />
       </svg>
-      <span className="max-wide:sr-only">Sagascope</span>
+      <span className="narrow:max-wide:sr-only">Sagascope</span>
     </div>
   );
 }

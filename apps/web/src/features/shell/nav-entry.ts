@@ -1,17 +1,34 @@
 import type { GlyphName } from "../../ui/glyph-shapes.tsx";
 
-/** A navigation link. Only pages that exist are passed in, so there are no dead links. */
+/** A page that the navigation leads to. */
 export interface NavEntry {
   readonly href: string;
   readonly label: string;
   readonly glyph: GlyphName;
   /** The key that opens this page when pressed after `g`. */
   readonly key?: string;
+}
+
+/** An entry of the sidebar. It opens its first page and has that page's icon. Several pages are shown as tabs. */
+export interface NavSection {
+  readonly label: string;
+  readonly pages: readonly [NavEntry, ...NavEntry[]];
+  /** Paths that belong to the section without being under one of its pages. */
+  readonly otherPaths?: readonly string[];
+  /** Whether the section is hidden in a project that has only dead-letter sources. */
+  readonly needsMachines?: boolean;
   readonly count?: number;
-  /** `bad` shows the count in red, meaning that the page needs attention. */
-  readonly tone?: "plain" | "bad";
-  /** Entries in the group `more` appear below a separator. */
-  readonly group?: "main" | "more";
+  /** `bad` shows a count above zero in red, meaning that the section needs attention. */
+  readonly tone?: "bad";
+}
+
+export function findSection(
+  sections: readonly NavSection[],
+  pathname: string,
+): NavSection | undefined {
+  return sections.find(({ pages, otherPaths = [] }) =>
+    [...pages, ...otherPaths.map((href) => ({ href }))].some((page) => isCurrent(page, pathname)),
+  );
 }
 
 /** Whether a path is the entry's own or one of its subpaths. */

@@ -6,43 +6,41 @@ import { formatCount } from "../../lib/format-number.ts";
 import { Glyph } from "../../ui/glyph.tsx";
 import { Link } from "../../ui/link.tsx";
 import { Brand } from "./brand.tsx";
-import { isCurrent, type NavEntry, type ShellUser } from "./nav-entry.ts";
+import { findSection, type NavSection, type ShellUser } from "./nav-entry.ts";
 import { ThemeSwitch } from "./theme-switch.tsx";
 import { UserMenu } from "./user-menu.tsx";
 
 export interface RailProps {
   readonly project: { readonly name: string; readonly environment?: string };
-  readonly nav: readonly NavEntry[];
+  readonly nav: readonly NavSection[];
   readonly user: ShellUser;
   readonly onKeys: () => void;
   readonly onSignOut?: () => void;
 }
 
-/** The left sidebar: logo, project, navigation, theme and user menu. Collapses to icons below 1280 px. */
-export function Rail({ project, nav, user, onKeys, onSignOut }: RailProps) {
-  const main = nav.filter((entry) => entry.group !== "more");
-  const more = nav.filter((entry) => entry.group === "more");
+/** The sidebar: logo, project, navigation, theme and user menu. It shows only icons between 720 and 1280 px. */
+export function Rail(
+  props: RailProps & { readonly className: string; readonly onNavigate?: () => void },
+) {
+  const { project, nav, user, onKeys, onSignOut, onNavigate } = props;
+  const current = findSection(nav, usePathname());
   return (
-    <aside className="flex min-h-0 flex-col border-r border-line bg-bg px-2.5 pt-2.5 pb-2">
+    <aside className={cx("flex min-h-0 flex-col bg-bg px-2.5 pt-2.5 pb-2", props.className)}>
       <Brand />
       <ProjectName {...project} />
       <nav aria-label="Main" className="flex flex-col gap-px overflow-y-auto">
-        {main.map((entry) => (
-          <NavLink key={entry.href} entry={entry} />
-        ))}
-        {more.length > 0 && <div className="m-2 h-px flex-none bg-line" role="presentation" />}
-        {more.map((entry) => (
-          <NavLink key={entry.href} entry={entry} />
+        {nav.map((section) => (
+          <NavLink
+            key={section.label}
+            section={section}
+            current={section === current}
+            onClick={onNavigate}
+          />
         ))}
       </nav>
       <div className="mt-auto pt-2">
         <ThemeSwitch />
-        <UserMenu
-          user={user}
-          auditHref={nav.find((entry) => entry.glyph === "audit")?.href}
-          onKeys={onKeys}
-          onSignOut={onSignOut}
-        />
+        <UserMenu user={user} onKeys={onKeys} onSignOut={onSignOut} />
       </div>
     </aside>
   );
@@ -52,10 +50,10 @@ function ProjectName({ name, environment }: RailProps["project"]) {
   return (
     <div
       title={[name, environment].filter(Boolean).join(" ")}
-      className="mt-2.5 mb-3 flex h-8.5 flex-none items-center gap-2 rounded-2 border border-line-strong bg-surface px-2 shadow-1 max-wide:justify-center max-wide:px-0"
+      className="mt-2.5 mb-3 flex h-8.5 flex-none items-center gap-2 rounded-2 border border-line-strong bg-surface px-2 shadow-1 narrow:max-wide:justify-center narrow:max-wide:px-0"
     >
       <span className="size-2 flex-none rounded-[2px] bg-ink-2" />
-      <span className="min-w-0 flex-1 truncate max-wide:sr-only">
+      <span className="min-w-0 flex-1 truncate narrow:max-wide:sr-only">
         <b className="font-strong">{name}</b>
         {environment && <small className="ml-1 text-11 text-ink-3">{environment}</small>}
       </span>
@@ -63,21 +61,27 @@ function ProjectName({ name, environment }: RailProps["project"]) {
   );
 }
 
-function NavLink({ entry }: { readonly entry: NavEntry }) {
-  const current = isCurrent(entry, usePathname());
+function NavLink(props: {
+  readonly section: NavSection;
+  readonly current: boolean;
+  readonly onClick: (() => void) | undefined;
+}) {
+  const { current, onClick } = props;
+  const { label, pages, count, tone } = props.section;
   return (
     <Link
-      href={entry.href}
-      title={entry.label}
+      href={pages[0].href}
+      title={pages.map((page) => page.label).join(", ")}
+      onClick={onClick}
       aria-current={current ? "page" : undefined}
       className={cx(
-        "relative flex h-7.5 flex-none items-center gap-[9px] rounded-2 px-2 hover:bg-surface-3",
+        "relative flex h-7.5 flex-none items-center gap-[9px] rounded-2 px-2 hover:bg-surface-3 max-narrow:h-10",
         current ? "bg-surface-3 font-strong text-ink" : "font-book text-ink-2",
       )}
     >
-      <Glyph name={entry.glyph} />
-      <span className="truncate max-wide:sr-only">{entry.label}</span>
-      {entry.count !== undefined && <NavCount count={entry.count} bad={entry.tone === "bad"} />}
+      <Glyph name={pages[0].glyph} />
+      <span className="truncate narrow:max-wide:sr-only">{label}</span>
+      {count !== undefined && <NavCount count={count} bad={tone === "bad" && count > 0} />}
     </Link>
   );
 }
@@ -87,14 +91,14 @@ function NavCount({ count, bad }: { readonly count: number; readonly bad: boolea
     <>
       <span
         className={cx(
-          "ml-auto text-11 max-wide:sr-only",
+          "ml-auto text-11 narrow:max-wide:sr-only",
           bad ? "font-strong text-red" : "text-ink-3",
         )}
       >
         {formatCount(count)}
       </span>
-      {bad && count > 0 && (
-        <i className="absolute top-1 right-1 size-1.5 rounded-full bg-red wide:hidden" />
+      {bad && (
+        <i className="absolute top-1 right-1 size-1.5 rounded-full bg-red max-narrow:hidden wide:hidden" />
       )}
     </>
   );

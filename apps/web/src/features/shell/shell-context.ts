@@ -1,6 +1,7 @@
 "use client";
 
 import { createContext, useContext } from "react";
+import type { NavSection } from "./nav-entry.ts";
 
 /**
  * The status of live updates: `connecting` until the stream opens, `paused` by the user, `stale` if the stream broke,
@@ -13,6 +14,8 @@ export interface Shell {
   readonly onToggleLive?: () => void;
   /** The kinds of data that changed while updates were paused, as display text. */
   readonly waiting?: readonly string[];
+  readonly nav: readonly NavSection[];
+  readonly openMenu: () => void;
   readonly openPalette: () => void;
 }
 

@@ -23,10 +23,10 @@ export function ThemeSwitch() {
         options={OPTIONS}
         onChange={(value) => value !== "" && setTheme(value)}
         fill
-        className="max-wide:hidden"
+        className="narrow:max-wide:hidden"
       />
       <IconButton
-        className="wide:hidden"
+        className="max-narrow:hidden wide:hidden"
         label={`Theme: ${choice ?? "system"}`}
         glyph={GLYPHS[choice ?? "system"]}
         size="md"

@@ -7,15 +7,14 @@ import { initialsOf, type ShellUser } from "./nav-entry.ts";
 
 export function UserMenu(props: {
   readonly user: ShellUser;
-  readonly auditHref?: string;
   readonly onKeys: () => void;
   readonly onSignOut?: () => void;
 }) {
-  const { user, auditHref, onKeys, onSignOut } = props;
+  const { user, onKeys, onSignOut } = props;
   return (
     <Menu
       side="up"
-      buttonClassName="mt-1.5 flex h-10 w-full items-center gap-[9px] rounded-2 px-1.5 text-left hover:bg-surface-3 aria-expanded:bg-surface-3 max-wide:px-1"
+      buttonClassName="mt-1.5 flex h-10 w-full items-center gap-[9px] rounded-2 px-1.5 text-left hover:bg-surface-3 aria-expanded:bg-surface-3 narrow:max-wide:px-1"
       button={<UserButton user={user} />}
     >
       <div className="-mx-[5px] mb-[5px] border-b border-line px-3.5 pt-[5px] pb-2 leading-[18px]">
@@ -27,11 +26,12 @@ export function UserMenu(props: {
       <MenuItem glyph="user" href="/settings/account">
         Account
       </MenuItem>
-      {auditHref && (
-        <MenuItem glyph="audit" href={paths.audit({ actor: user.email })}>
-          My activity
-        </MenuItem>
-      )}
+      <MenuItem glyph="audit" href={paths.audit({ actor: user.email })}>
+        My activity
+      </MenuItem>
+      <MenuItem glyph="note" href={paths.docs()}>
+        Documentation
+      </MenuItem>
       <MenuItem glyph="keyboard" keys="?" onSelect={onKeys}>
         {" "}
         Keyboard shortcuts{" "}
@@ -57,11 +57,11 @@ function UserButton({ user }: { readonly user: ShellUser }) {
       >
         {initialsOf(user.name)}
       </span>
-      <span className="min-w-0 flex-1 leading-[15px] max-wide:sr-only">
+      <span className="min-w-0 flex-1 leading-[15px] narrow:max-wide:sr-only">
         <b className="block truncate text-12 leading-[15px] font-strong">{user.name}</b>
         <small className="text-11 leading-[15px] text-ink-3">{user.role}</small>
       </span>
-      <Glyph name="updown" size="sm" className="max-wide:hidden" />
+      <Glyph name="updown" size="sm" className="narrow:max-wide:hidden" />
     </>
   );
 }

@@ -11,7 +11,7 @@ export default async function ReplayJob({ params }: PageProps<"/replay-jobs/[id]
   return (
     <Page
       layout="fit"
-      crumbs={[{ label: "Replay jobs", href: paths.replayJobs() }, { label: elideMiddle(id) }]}
+      crumbs={[{ label: "Jobs", href: paths.replayJobs() }, { label: elideMiddle(id) }]}
     >
       <JobPage id={id} />
     </Page>

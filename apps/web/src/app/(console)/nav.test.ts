@@ -1,0 +1,52 @@
+import { expect, it } from "vitest";
+import { findSection } from "@/features/shell/nav-entry.ts";
+import { navSections } from "./nav.ts";
+
+const sections = navSections({});
+
+it("has at most nine entries, two of which open Dead letters and AsyncAPI", () => {
+  expect(sections.length).toBeLessThanOrEqual(9);
+  expect(sections.map(({ pages }) => pages[0].href)).toEqual(
+    expect.arrayContaining(["/dead-letters", "/asyncapi"]),
+  );
+});
+
+it("keeps the released shortcuts, and gives no key to two pages", () => {
+  const keys = sections.flatMap(({ pages }) =>
+    pages.flatMap(({ key, href }) => (key ? [[key, href] as const] : [])),
+  );
+  expect(new Map(keys).size).toBe(keys.length);
+  expect(Object.fromEntries(keys)).toMatchObject({
+    o: "/",
+    h: "/machines",
+    i: "/instances",
+    f: "/failed-sagas",
+    c: "/conversations",
+    m: "/choreography",
+    d: "/dead-letters",
+    r: "/replay-jobs",
+    a: "/asyncapi",
+    p: "/pipes",
+    l: "/alerts",
+  });
+});
+
+it.each([
+  ["/subjects/order-42", "Instances"],
+  ["/conversations/abc", "Instances"],
+  ["/audit", "Settings"],
+  ["/search", undefined],
+])("places %s in the section %s", (pathname, label) => {
+  expect(findSection(sections, pathname)?.label).toBe(label);
+});
+
+it("hides the sections about machines in a project that has only dead-letter sources", () => {
+  expect(navSections({ hasOnlySources: true }).map(({ label }) => label)).toEqual([
+    "Overview",
+    "Dead letters",
+    "Jobs",
+    "AsyncAPI",
+    "Runtime",
+    "Settings",
+  ]);
+});
