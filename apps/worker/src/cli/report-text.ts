@@ -1,5 +1,7 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import { type CheckCode, checkCodeOf } from "@sagascope/core/internal/reasons";
+import { groupLabel } from "@sagascope/core/internal/sagas";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { fieldsText, shortened } from "./table-text.ts";
 
@@ -8,7 +10,8 @@ type Field = readonly [name: string, value: string];
 /** Format the report of a replay or its dry run. */
 export function reportText(kind: string, report: ReplayReport): string {
   const isCompensation =
-    report.outcome === "retrying" && report.checks.some(({ name }) => name === "Compensation");
+    report.outcome === "retrying" &&
+    report.checks.some((check) => checkCodeOf(check) === "compensation");
   const outcome = isCompensation ? "runs the step's compensation" : outcomeText(report);
   return fieldsText([...commonFields(kind, report, outcome), ...deliveryFields(report)]);
 }
@@ -90,11 +93,11 @@ function valueText(value: unknown): string {
 /**
  * Checks that are printed even if they passed, because they describe calls that the rest of the report does not show.
  */
-const FOLLOW_UP_CHECKS: readonly string[] = [
-  "Running call",
-  "Original call",
-  "Compensation",
-  "Pause",
+const FOLLOW_UP_CHECKS: readonly CheckCode[] = [
+  "running_call",
+  "original_call",
+  "compensation",
+  "pause",
 ];
 
 function commonFields(
@@ -111,7 +114,7 @@ function commonFields(
     ...(after === undefined
       ? []
       : [["states", `${states(before?.states)} → ${states(after.states)}`] as const]),
-    ...report.effects.map(({ src }) => ["calls", src] as const),
+    ...report.effects.map(({ src }) => ["calls", groupLabel(src)] as const),
     ...report.publications.map(({ type }) => ["publishes", type] as const),
     ...distinctBranches(report).map(
       (branch) =>
@@ -121,7 +124,7 @@ function commonFields(
         ] as const,
     ),
     ...report.checks
-      .filter(({ name, ok }) => ok && FOLLOW_UP_CHECKS.includes(name))
+      .filter((check) => check.ok && FOLLOW_UP_CHECKS.some((code) => code === checkCodeOf(check)))
       .map(({ name, detail }) => [name.toLowerCase(), detail] as const),
     ...report.warnings.map((warning) => ["warning", warning] as const),
     ...report.refusals.map((refusal) => ["refused", refusal] as const),

@@ -95,7 +95,7 @@ describe.each([
     const report = await ask({ dryRun: true });
 
     expect(report).toMatchObject({ dryRun: true, outcome: "processed", refusals: [] });
-    expect(report.checks).toMatchObject([{ name: "Destination", ok: true }]);
+    expect(report.checks).toMatchObject([{ code: "destination", name: "Destination", ok: true }]);
     expect(report.checks[0]?.detail).toContain(name);
     expect(far.taken).toEqual([]);
     expect(await engine.openLetters()).toHaveLength(1);

@@ -101,3 +101,5 @@ export function reasonTextsOf(reason: string): ReasonTexts {
     ? REASON_TEXTS[reason as DeadLetterReason]
     : { ...RETRIED, label: reason };
 }
+
+export { type CheckCode, checkCodeOf } from "./check-codes.ts";

@@ -1,3 +1,4 @@
+import { type CheckName, checkCodeOf } from "../dead-letters/check-codes.ts";
 import { REASON_TEXTS } from "../dead-letters/reasons.ts";
 import type { LetterRecord } from "../ports/records.ts";
 import type { ReplayCheck } from "./replay-report.ts";
@@ -14,8 +15,8 @@ export interface Findings {
   readonly warnings: readonly string[];
 }
 
-export function finding(name: string, weight: Finding["weight"], detail: string): Finding {
-  return { name, weight, detail, ok: weight === "fine" };
+export function finding(name: CheckName, weight: Finding["weight"], detail: string): Finding {
+  return { code: checkCodeOf({ name }), name, weight, detail, ok: weight === "fine" };
 }
 
 /**
@@ -48,7 +49,8 @@ export function summarizeFindings(findings: readonly Finding[], force: boolean):
     weight === "refusal" || (weight === "forcible" && !force);
   const warned = ({ weight }: Finding) => weight === "warning" || (weight === "forcible" && force);
   return {
-    checks: findings.map(({ name, ok, detail, weight }) => ({
+    checks: findings.map(({ code, name, ok, detail, weight }) => ({
+      code,
       name,
       ok,
       detail,

@@ -1,3 +1,4 @@
+import type { CheckName } from "../dead-letters/check-codes.ts";
 import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
@@ -83,7 +84,7 @@ function callAgain(
 }
 
 function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {
-  const check = (name: string, ok: boolean, fine: string, bad: string): Finding =>
+  const check = (name: CheckName, ok: boolean, fine: string, bad: string): Finding =>
     ok ? finding(name, "fine", fine) : finding(name, "refusal", bad);
   const waits = effect?.status === "dead";
   return [

@@ -86,7 +86,10 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     ...(isIdle
       ? [finding("Consumers", "warning", "no consumer is active: the message will wait")]
       : []),
-    ...warnings.map((warning, at) => finding(`Warning ${at + 1}`, "warning", warning)),
+    ...warnings.map((warning, at) => ({
+      ...finding("Destination", "warning", warning),
+      name: `Warning ${at + 1}`,
+    })),
     ...status,
   ];
 }

@@ -143,7 +143,10 @@ function covering(
   if (prediction.outcome !== "processed" || covered.length === 0) return { prediction, perform };
   const covers = covered.map(({ id }) => id);
   const detail = `the same message failed in other consumers: it is sent once, which also resolves dead ${covers.length === 1 ? "letter" : "letters"} ${covers.join(", ")}`;
-  const checks = [...checked.checks, { name: "Same message", ok: false, detail }];
+  const checks = [
+    ...checked.checks,
+    { code: "same_message", name: "Same message", ok: false, detail },
+  ];
   return {
     prediction: { ...prediction, checks, warnings: [...checked.warnings, detail], covers },
     async perform(report) {

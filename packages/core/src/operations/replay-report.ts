@@ -24,6 +24,9 @@ export type ReplayOutcome =
 
 /** A precondition that was checked before anything was changed. */
 export interface ReplayCheck {
+  /** A stable identifier, such as `running_call`. Absent from reports that earlier releases wrote. */
+  readonly code?: string;
+  /** For display; match on `code`. */
   readonly name: string;
   readonly ok: boolean;
   readonly detail: string;

@@ -12,6 +12,12 @@ export {
   sagaCourses,
   sagaStateName,
 } from "./saga-graph.ts";
+export { groupLabel, type Labels, labelsOf } from "./saga-labels.ts";
 export { type SagaModel, sagaModelOf } from "./saga-model.ts";
 export { serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
-export { hasAcceptedCancellation, hasRolledBack, isStepState } from "./saga-state.ts";
+export {
+  hasAcceptedCancellation,
+  hasFailedToCompensate,
+  hasRolledBack,
+  isStepState,
+} from "./saga-state.ts";

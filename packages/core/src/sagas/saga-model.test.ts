@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
+import { labelsOf } from "./saga-labels.ts";
 import { isIrreversible, sagaModelOf } from "./saga-model.ts";
 
 const retry = new RetryPolicy({ maxAttempts: 2 });
@@ -27,6 +29,26 @@ const chart = sagaBuilder("order", { startEvent: "START" })
   })
   .forEach("pay", { items: () => [1], invoke: call, compensate: call })
   .build();
+
+it("has a label without generated names for every state, call and event of a saga", () => {
+  const parsed = parseChart(chart);
+  const labels = labelsOf(parsed);
+  const { states, transitions } = chartGraph(parsed);
+  const texts = [
+    ...states.map(({ path }) => labels.state(path)),
+    ...states.flatMap(({ invokes }) => invokes.map(({ src }) => labels.call(src))),
+    ...transitions
+      .filter(({ event }) => !event.startsWith("done.state"))
+      .map(({ event }) => labels.event(event)),
+  ];
+  expect(texts.filter((text) => /_|[a-z][A-Z]|(steps|compensating)\./.test(text))).toEqual([]);
+  expect(texts).toEqual(
+    expect.arrayContaining(["retry hotel", "undo pay for each item", "refund"]),
+  );
+  expect(labels.message("the saga's 'compensate_pay' is in 'steps.reserve.waiting'")).toBe(
+    "the saga's 'undo pay' is in 'reserve'",
+  );
+});
 
 describe("the model of a saga", () => {
   const model = sagaModelOf(parseChart(chart));

@@ -1,14 +1,14 @@
 import { parseChart } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
+import type { Report } from "@/components/command/report-format.ts";
 import { buildPreview } from "./action-preview.ts";
-import type { ActionReport } from "./actions/report-format.ts";
 import { makeMoment } from "./testing/make-instance.ts";
 
 const moved = {
   outcome: "processed",
   transitions: [{ event: "done.invoke.reserve", from: "reserve", to: ["charge"] }],
   after: { states: ["charge"], status: "active" },
-} as unknown as ActionReport;
+} as unknown as Report;
 
 describe("buildPreview", () => {
   it("previews an operator action's transitions on the instance's current chart", () => {

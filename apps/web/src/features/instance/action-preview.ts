@@ -1,6 +1,6 @@
 import type { Chart } from "@sagascope/core/charts";
 import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
-import type { ActionReport } from "./actions/report-format.ts";
+import type { Report } from "@/components/command/report-format.ts";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import type { Moment } from "./instance.ts";
 
@@ -13,7 +13,7 @@ export interface ActionPreview {
    * shows the result.
    */
   readonly plan:
-    | { readonly transitions: ActionReport["transitions"]; readonly states: readonly string[] }
+    | { readonly transitions: Report["transitions"]; readonly states: readonly string[] }
     | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface ActionPreview {
  */
 export function buildPreview(
   moment: Moment,
-  report: ActionReport,
+  report: Report,
   targetChart: Chart | undefined,
 ): ActionPreview | undefined {
   const { after, transitions, outcome } = report;

@@ -1,4 +1,5 @@
-import { parseExact } from "@sagascope/core/internal/json-text";
+import { EMPTY_FORM, readForm } from "@/components/command/action-form.ts";
+import type { BulkActionKind } from "@/components/command/actions.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 import type { ChosenInstance } from "./compare-choice.ts";
 import type { InstanceFilter } from "./instance-filter.ts";
@@ -6,7 +7,7 @@ import type { InstanceFilter } from "./instance-filter.ts";
 type Preview = RouterInputs["instanceJobs"]["preview"];
 
 export interface BulkForm {
-  readonly kind: Preview["action"]["kind"];
+  readonly kind: BulkActionKind;
   readonly event: string;
   readonly payload: string;
   readonly version: string;
@@ -31,33 +32,13 @@ export function targetOf(
 }
 
 /** Convert the form to an action. Returns an error message if the form is invalid. */
-export function actionOf({
-  kind,
-  event,
-  payload,
-  version,
-  states,
-}: BulkForm): Preview["action"] | string {
-  if (kind === "resume" || kind === "compensate" || kind === "cancel" || kind === "restart")
-    return { kind };
-  if (kind === "migrate") {
-    const pairs = states
-      .split(",")
-      .filter((pair) => pair.trim() !== "")
-      .map((pair) => pair.split("=").map((side) => side.trim()));
-    if (pairs.some((pair) => pair.length !== 2 || pair.includes("")))
-      return "Write the state mapping as old=new, separated by commas.";
-    return {
-      kind,
-      version: version || undefined,
-      states: pairs.length === 0 ? undefined : Object.fromEntries(pairs),
-    };
-  }
-  if (event.trim() === "") return "Enter an event.";
-  if (payload.trim() === "") return { kind, event: event.trim() };
-  try {
-    return { kind, event: event.trim(), payload: parseExact(payload) };
-  } catch {
-    return "The payload is not valid JSON.";
-  }
+export function actionOf({ kind, states, ...fields }: BulkForm): Preview["action"] | string {
+  const pairs = states
+    .split(",")
+    .filter((pair) => pair.trim() !== "")
+    .map((pair) => pair.split("=").map((side) => side.trim()));
+  if (kind === "migrate" && pairs.some((pair) => pair.length !== 2 || pair.includes("")))
+    return "Write the state mapping as old=new, separated by commas.";
+  const read = readForm(kind, { ...EMPTY_FORM, ...fields, states: Object.fromEntries(pairs) });
+  return read.kind === "order" ? (read.order as Preview["action"]) : read.why;
 }

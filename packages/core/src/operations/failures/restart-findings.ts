@@ -1,4 +1,5 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
+import type { CheckName } from "../../dead-letters/check-codes.ts";
 import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
@@ -25,7 +26,7 @@ export interface Parent {
 
 type Restart = ActionContext<RestartAction>;
 
-const refuse = (name: string, why: string): Finding => finding(name, "refusal", why);
+const refuse = (name: CheckName, why: string): Finding => finding(name, "refusal", why);
 
 /** Check whether running a saga again could repeat an effect, or contradict a decision made since it failed. */
 export function restartFindings(

@@ -1,16 +1,13 @@
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { useEffect, useState } from "react";
-import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
+import { useEffect, useEffectEvent, useState } from "react";
+import { CommandPanel, CommandResult } from "@/components/command/command-panel.tsx";
+import { RunView } from "@/components/command/run-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { hasEnded } from "@/trpc/use-command-status.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
-import { Note } from "@/ui/note.tsx";
-import { ReasonField } from "@/ui/reason-field.tsx";
-import { editableOf, headerRemoval, parseData, patchOf } from "../edit-patch.ts";
-import { verdictOf } from "../report-format.ts";
-import { useEditedRun } from "../use-edited-run.ts";
-import { EditedDryRun } from "./edited-dry-run.tsx";
+import { type Edit, editableOf, headerRemoval, parseData, patchOf } from "../edit-patch.ts";
+import { useLetterCommand } from "../use-letter-command.ts";
+import { EditChanges } from "./edit-changes.tsx";
 import { HeaderChoice } from "./header-choice.tsx";
 import { LetterSchema } from "./schema-help.tsx";
 
@@ -34,30 +31,27 @@ export function EditDialog(props: {
   const before = data ?? null;
   const [text, setText] = useState(() => stringifyTagged(before, 2));
   const [removed, setRemoved] = useState<readonly string[]>([]);
-  const [reason, setReason] = useState("");
-  const dry = useEditedRun(letter.id, true);
-  const real = useEditedRun(letter.id, false);
   const edited = parseData(text);
   const patch =
     edited.kind === "data"
       ? [...patchOf(before, edited.value, path), ...removed.map(headerRemoval)]
       : [];
   const patchText = patch.length === 0 ? "" : JSON.stringify(patch);
-  const { run } = dry;
+  const missing =
+    edited.kind === "problem"
+      ? "This is not valid JSON."
+      : "Nothing is changed: replay it as it is instead.";
+  const command = useLetterCommand(
+    letter,
+    patch.length === 0 ? missing : { kind: "edit", id: letter.id, edit: patch as Edit },
+    "Waiting for the dry run.",
+  );
+  const dryRun = useEffectEvent(() => command.dryRun());
   useEffect(() => {
     if (patchText === "") return;
-    const timer = setTimeout(() => run(JSON.parse(patchText)), DEBOUNCE_MS);
+    const timer = setTimeout(dryRun, DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [patchText, run]);
-  const isChecked = patchText !== "" && dry.editText === patchText && !dry.isPending;
-  const obstacle = editDisabledReason({
-    problem: edited.kind === "problem" ? edited.problem : undefined,
-    hasChange: patch.length > 0,
-    outcome: isChecked ? dry.answer?.report?.outcome : undefined,
-    reason,
-    isInFlight: real.isPending || (real.answer !== undefined && !hasEnded(real.answer)),
-  });
-  const isDone = real.answer?.status === "done";
+  }, [patchText]);
   return (
     <Dialog
       open
@@ -97,35 +91,30 @@ export function EditDialog(props: {
             )}
           </div>
         </div>
-        <div className="border-line bg-surface-2 max-narrow:border-t narrow:border-l">
-          <EditedDryRun
-            patch={patch}
-            before={letter.envelope}
-            answer={isChecked ? dry.answer : undefined}
-            isRunning={patchText !== "" && !isChecked}
-            error={dry.error}
-          />
-        </div>
+        <section
+          aria-label="Check of the edit"
+          className="border-line bg-surface-2 max-narrow:border-t narrow:border-l"
+        >
+          <EditChanges patch={patch} before={letter.envelope} />
+          {command.isFresh && <RunView command={command} run="dry" />}
+        </section>
       </div>
-      <footer className="flex-none border-t border-line px-5 py-3">
-        <Outcome run={real} />
-        {!isDone && <ReasonField value={reason} onChange={setReason} />}
-        <div className="mt-2.5 flex flex-wrap items-center justify-end gap-2.5">
-          <span className="min-w-0 flex-1 text-12 text-ink-3 max-narrow:basis-full">
-            {isDone ? "" : obstacle}
-          </span>
-          <Button onClick={onClose}>{isDone ? "Close" : "Cancel"}</Button>
-          {!isDone && (
-            <Button
-              kind="danger"
-              glyph="replay"
-              disabled={obstacle !== undefined}
-              onClick={() => real.run(patch, reason)}
-            >
-              Replay 1 edited dead letter
-            </Button>
-          )}
-        </div>
+      <footer
+        {...command.outcomeProps}
+        className="flex flex-none flex-col gap-2.5 border-t border-line px-5 py-3"
+      >
+        <CommandResult command={command} />
+        {command.real.answer?.status === "done" ? (
+          <Button className="self-end" onClick={onClose}>
+            Close
+          </Button>
+        ) : (
+          <CommandPanel
+            command={command}
+            confirmation={{ verb: "Replay 1 edited dead letter", glyph: "replay" }}
+            buttons={<Button onClick={onClose}>Cancel</Button>}
+          />
+        )}
       </footer>
     </Dialog>
   );
@@ -161,45 +150,4 @@ function JsonField(props: {
       </p>
     </>
   );
-}
-
-function Outcome({ run }: { readonly run: ReturnType<typeof useEditedRun> }) {
-  const { answer, error, isPending } = run;
-  if (error !== null && error !== undefined) {
-    return <MutationErrorNote className="mb-2.5" title="The request was rejected." error={error} />;
-  }
-  if (answer?.report) {
-    const { title, detail, tone } = verdictOf(answer.report);
-    return (
-      <Note
-        kind={tone === "green" ? "good" : tone === "red" ? "bad" : "info"}
-        className="mb-2.5"
-        title={`${title}.`}
-      >
-        {detail}
-      </Note>
-    );
-  }
-  return isPending || answer ? (
-    <Note kind="info" className="mb-2.5" title="In progress.">
-      It runs as soon as a worker is available.
-    </Note>
-  ) : null;
-}
-
-/** Why the confirm button is disabled, or undefined if it is enabled. */
-export function editDisabledReason(form: {
-  readonly problem: string | undefined;
-  readonly hasChange: boolean;
-  readonly outcome: string | undefined;
-  readonly reason: string;
-  readonly isInFlight: boolean;
-}): string | undefined {
-  const { problem, hasChange, outcome, reason, isInFlight } = form;
-  if (isInFlight) return "In progress.";
-  if (problem !== undefined) return "This is not valid JSON.";
-  if (!hasChange) return "Nothing is changed: replay it as it is instead.";
-  if (outcome === undefined) return "Waiting for validation.";
-  if (outcome === "refused") return "Validation failed.";
-  return reason.trim() === "" ? "Enter a reason." : undefined;
 }

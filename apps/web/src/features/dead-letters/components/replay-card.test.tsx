@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { TRPCClientError } from "@trpc/client";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import type { CommandAnswer, Report } from "@/components/command/report-format.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
-import type { CommandAnswer, Report } from "../report-format.ts";
 import { ReplayCard } from "./replay-card.tsx";
 
 const LETTER = {
@@ -240,6 +240,19 @@ describe("ReplayCard", () => {
     expect(failed.closest("[role=alert]")?.textContent).toContain("The console did not answer.");
     expect(screen.queryByText("The request was rejected.")).toBeNull();
     expect(reason()).toHaveProperty("value", "mail v4 is out");
+  });
+
+  it("does not report a refused resolution as resolved", async () => {
+    const refused = report({ dryRun: false, outcome: "refused", refusals: ["it has changed"] });
+    draw({
+      "deadLetters.dryRun": wouldBeProcessed,
+      "deadLetters.resolve": () => answer({ kind: "resolve", status: "refused", report: refused }),
+    });
+    fireEvent.click(screen.getByText("Resolve without a replay"));
+    fireEvent.change(reason(), { target: { value: "handled by phone" } });
+    fireEvent.click(screen.getByText("Resolve 1 dead letter"));
+    await screen.findByText("Refused.");
+    expect(screen.queryByText("Resolved without a replay.")).toBeNull();
   });
 
   it("shows the server's message when it rejects the replay", async () => {

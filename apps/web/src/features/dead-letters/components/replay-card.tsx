@@ -1,112 +1,134 @@
-import { useRef, useState } from "react";
+import { type Ref, useState } from "react";
+import { CommandPanel, CommandResult } from "@/components/command/command-panel.tsx";
+import type { Order } from "@/components/command/order.ts";
+import { type CommandAnswer, isForcible } from "@/components/command/report-format.ts";
 import { MissingPermission } from "@/components/missing-permission.tsx";
-import { cx } from "@/lib/cx.ts";
-import { useKeys } from "@/lib/keys/use-keys.ts";
-import { messageOf } from "@/trpc/query-view.tsx";
-import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import { Card, CardHeader } from "@/ui/card.tsx";
-import { ErrorState } from "@/ui/error-state.tsx";
-import { LoadingState } from "@/ui/loading-state.tsx";
+import { Checkbox } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
-import { VerdictBanner } from "@/ui/verdict-banner.tsx";
-import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
-import { type CommandAnswer, verdictOf } from "../report-format.ts";
-import { type DryRun, useDryRun } from "../use-dry-run.ts";
+import { resolutionWarning } from "../letter-format.ts";
+import {
+  confirmationOf,
+  IMPORTED_ACTIONS,
+  LETTER_ACTIONS,
+  type LetterAction,
+} from "../replay-actions.ts";
+import { useLetterCommand } from "../use-letter-command.ts";
+import { CommandCard, type LetterCardProps } from "./command-card.tsx";
 import { EditDialog } from "./edit-dialog.tsx";
-import { ReplayForm } from "./replay-form.tsx";
-import { Resolved } from "./replay-notes.tsx";
-import { ReportView } from "./report-view.tsx";
 
-type Letter = RouterOutputs["deadLetters"]["get"];
-
-/**
- * In the one-column layout, the card comes first and fits the screen, so that the dry run's verdict and the reason
- * field are both in view.
- */
-const FIRST_WHEN_STACKED = "max-drawer:order-first max-drawer:max-h-[max(28rem,100dvh-15rem)]";
-
-/** The replay form, always shown below its dry run. */
-export function ReplayCard(props: {
-  readonly letter: Letter;
-  /** The user's permissions; undefined while they load. */
-  readonly permissions: readonly string[] | undefined;
-  readonly roleName: string | undefined;
-}) {
-  const { letter, permissions, roleName } = props;
+/** Replays, resolves or puts back a dead letter. */
+export function ReplayCard({ letter, permissions, roleName }: LetterCardProps) {
   const may = (permission: string) => permissions?.includes(permission) ?? false;
-  const isOpen = letter.resolvedAt === null;
-  const [wasOpen] = useState(isOpen); // remembered so that the card does not move when its replay succeeds
-  const dryRun = useDryRun(letter.id, isOpen && may("dryRun"));
-  const reason = useRef<HTMLTextAreaElement>(null);
+  const [action, setAction] = useState<LetterAction>("replay");
+  const [force, setForce] = useState(false);
   const [isEditing, setIsEditing] = useState(false);
-  const run = () => dryRun.run(dryRun.force);
-  // Whether the dry run was requested before the dead letter was resolved, so that its prediction no longer applies.
-  const isOutdated =
-    letter.resolvedAt !== null &&
-    dryRun.answer !== undefined &&
-    dryRun.answer.requestedAt <= letter.resolvedAt;
-  useKeys(
-    may("dryRun")
-      ? [
-          { keys: "d", label: "dry run", group: "Dead letter", run },
-          { keys: "r", label: "replay…", group: "Dead letter", run: () => reason.current?.focus() },
-        ]
-      : [],
+  const replay = { kind: "replay", id: letter.id, force } satisfies Order;
+  const command = useLetterCommand(
+    letter,
+    action === "replay" ? replay : { kind: action, id: letter.id },
+  );
+  const report = command.dry.answer?.report;
+  const { order, answer } = command.real;
+  const hasFailedAgain =
+    order?.kind === "replay" &&
+    answer !== undefined &&
+    closesLetter(answer) &&
+    letter.replay?.state === "failed-again" &&
+    letter.replay.sentAt >= answer.requestedAt;
+  const isOpen = letter.resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
+  const warning = action === "resolve" && resolutionWarning(letter.reason);
+  const renderForm = (reasonRef: Ref<HTMLTextAreaElement>) => (
+    <>
+      {hasFailedAgain ? (
+        <Note kind="bad" title="Sent, and failed again.">
+          {letter.replay?.detail} <Time at={letter.lastSeenAt} className="text-ink-3" />
+        </Note>
+      ) : (
+        <CommandResult command={command} resolvedTitle="Resolved without a replay." />
+      )}
+      {isOpen && may("resolve") && (
+        <Segmented
+          label="Action"
+          value={action}
+          options={letter.source === "external" ? IMPORTED_ACTIONS : LETTER_ACTIONS}
+          onChange={setAction}
+          fill
+        />
+      )}
+      {isOpen && (
+        <CommandPanel
+          command={command}
+          confirmation={confirmationOf(action, letter)}
+          reasonRef={reasonRef}
+        >
+          {action === "replay" && (force || (report && isForcible(report))) && (
+            <Checkbox
+              label="Force: replay despite the failed check. The dry run above shows the result."
+              checked={force}
+              onChange={({ target }) => {
+                setForce(target.checked);
+                command.dryRun({ ...replay, force: target.checked });
+              }}
+            />
+          )}
+          {warning && <Note kind="warn">{warning}</Note>}
+        </CommandPanel>
+      )}
+    </>
   );
   return (
-    <Card
-      label="Replay"
-      className={cx("flex min-h-0 flex-col overflow-hidden", wasOpen && FIRST_WHEN_STACKED)}
-    >
-      <CardHeader title="Dry run" sub={!isOutdated && <DryRunSub answer={dryRun.answer} />}>
-        {may("dryRun") && (
-          <Button size="sm" glyph="flask" onClick={run} disabled={dryRun.isRunning}>
-            {dryRun.answer ? "Run again" : "Run"}
-          </Button>
-        )}
-      </CardHeader>
-      <div className="min-h-0 flex-1 overflow-y-auto">
-        {permissions !== undefined && !may("dryRun") ? (
-          <MissingPermission className="m-3.5" roleName={roleName} action={deniedActions(may)} />
-        ) : isOutdated ? (
-          <Resolved letter={letter} />
-        ) : (
-          <DryRunBody dryRun={dryRun} letter={letter} onRetry={run} />
-        )}
-      </div>
-      {isEditable(letter) && may("replayEdited") && (
-        <div className="flex-none border-t border-line px-3.5 py-2">
-          <Button size="sm" kind="ghost" onClick={() => setIsEditing(true)}>
-            Edit and replay…
-          </Button>
-        </div>
-      )}
+    <>
+      <CommandCard
+        letter={letter}
+        command={command}
+        verb="replay"
+        predicted={may("dryRun") ? replay : undefined}
+        sub={<DryRunSub answer={command.dry.answer} />}
+        denial={
+          permissions &&
+          !may("dryRun") && (
+            <MissingPermission className="m-3.5" roleName={roleName} action={deniedActions(may)} />
+          )
+        }
+        alternative={
+          isEditable(letter) &&
+          may("replayEdited") && (
+            <Button size="sm" kind="ghost" onClick={() => setIsEditing(true)}>
+              Edit and replay…
+            </Button>
+          )
+        }
+        renderForm={may("replay") ? renderForm : undefined}
+      />
       {isEditing && (
         <EditDialog
           letter={letter}
-          alwaysRemoved={dryRun.answer?.report?.delivery?.removedHeaders ?? []}
+          alwaysRemoved={report?.delivery?.removedHeaders ?? []}
           onClose={() => setIsEditing(false)}
         />
       )}
-      {may("replay") && (
-        <ReplayForm
-          letter={letter}
-          dryRun={dryRun}
-          mayResolve={may("resolve")}
-          reasonRef={reason}
-        />
-      )}
-    </Card>
+    </>
   );
+}
+
+const CLOSING = new Set(["processed", "duplicate"]);
+
+/**
+ * Whether a command resolved its dead letter. The command's result shows this slightly before the dead letter's own
+ * query does.
+ */
+function closesLetter(answer: CommandAnswer | undefined): boolean {
+  return answer?.status === "done" && CLOSING.has(answer.report?.outcome ?? "");
 }
 
 /**
  * Whether the dead letter can be replayed with edited data: it must be open and hold an envelope or an imported
  * message.
  */
-function isEditable({ source, envelope, resolvedAt }: Letter): boolean {
+function isEditable({ source, envelope, resolvedAt }: LetterCardProps["letter"]): boolean {
   return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
 }
 
@@ -121,46 +143,6 @@ function DryRunSub({ answer }: { readonly answer: CommandAnswer | undefined }) {
       {on}
     </>
   );
-}
-
-function DryRunBody(props: {
-  readonly dryRun: DryRun;
-  readonly letter: Letter;
-  readonly onRetry: () => void;
-}) {
-  const { dryRun, letter, onRetry } = props;
-  const { answer, isRunning, error } = dryRun;
-  if (error !== null && answer === undefined) {
-    return (
-      <ErrorState
-        title="The dry run could not be started"
-        consequence={`${messageOf(error)}. Nothing was changed.`}
-        onRetry={onRetry}
-      />
-    );
-  }
-  if (answer?.report) {
-    return (
-      <>
-        <VerdictBanner verdict={verdictOf(answer.report)} />
-        <ReportView report={answer.report} waiting={letter.waiting} />
-      </>
-    );
-  }
-  if (answer) return <Waiting answer={answer} />;
-  if (isRunning) return <LoadingState label="Running the dry run" rows={6} />;
-  return <Resolved letter={letter} />;
-}
-
-function Waiting({ answer }: { readonly answer: CommandAnswer }) {
-  if (answer.status === "failed") {
-    return (
-      <Note kind="bad" className="m-3.5" title="The dry run failed.">
-        The worker returned no report. Nothing was changed.
-      </Note>
-    );
-  }
-  return <WaitingForWorker command={answer} />;
 }
 
 /** The actions of the card that a role without the `dryRun` permission cannot take. */

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { readActionKind } from "@/components/command/actions.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -8,7 +9,7 @@ import { Dialog } from "@/ui/dialog.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { ActionDialog } from "./action-dialog.tsx";
-import { defaultActionKind, readActionKind } from "./action-kinds.ts";
+import { defaultActionKind } from "./action-kinds.ts";
 
 const PARAM = "act";
 

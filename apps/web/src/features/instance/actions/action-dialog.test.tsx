@@ -1,13 +1,14 @@
+import { sagaBuilder } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { act, cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import type { ActionKind } from "@/components/command/actions.ts";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { buildMoment } from "../build-moment.ts";
 import type { Moment } from "../instance.ts";
 import { makeDrawnChart, makeInstance, makeStep } from "../testing/make-instance.ts";
 import { ActionDialog } from "./action-dialog.tsx";
-import type { ActionKind } from "./action-kinds.ts";
 
 // jsdom does not implement modal dialogs.
 beforeAll(() => {
@@ -106,6 +107,51 @@ describe("ActionDialog", () => {
     fireEvent.change(listed(), { target: { value: "PAY" } });
     await waitFor(() => expect(sent()).toHaveLength(2));
     expect(sent()).toMatchObject([{ event: "ODD" }, { event: "PAY" }]);
+  });
+
+  it("skips a saga's failed compensation, and names steps instead of generated states", async () => {
+    const call = async (): Promise<null> => null;
+    const saga = sagaBuilder("payroll")
+      .forEach("pay", { items: () => [1], invoke: call, compensate: call })
+      .step("book", { invoke: call, compensate: call })
+      .step("notify", { invoke: call });
+    const states = ["compensationFailed"];
+    const moment = buildMoment(
+      makeInstance({ states }),
+      makeDrawnChart({ chart: parseChart(saga.build()) }),
+      { steps: [makeStep(1, { states })] },
+      undefined,
+    );
+    const skipped = {
+      branches: [],
+      before: { revision: 7, states },
+      after: { states: ["compensating.pay"], status: "active" },
+      effects: [{ src: "forEach_compensate_pay" }],
+      warnings: ["whatever 'compensate_book' has failed to undo stays in effect"],
+    };
+    const { callsOf } = renderWithMockServer(
+      <ActionDialog
+        moment={moment}
+        kind="skip"
+        onKind={() => {}}
+        onClose={() => {}}
+        renderPreview={() => null}
+      />,
+      {
+        "operations.skip": ({ dryRun }: { readonly dryRun: boolean }) => ({
+          ...answer(dryRun, "done"),
+          report: { ...report(dryRun), ...skipped },
+        }),
+      },
+    );
+    await screen.findByText("undo pay for each item");
+    expect(document.body.textContent).not.toMatch(
+      /forEach_|compensate_|compensating\.|compensationFailed/,
+    );
+    fireEvent.change(screen.getByLabelText(/Reason/), { target: { value: "booked by hand" } });
+    fireEvent.click(button("Skip the compensation"));
+    await screen.findByText("Done");
+    expect(callsOf("operations.skip")[1]?.input).toMatchObject({ dryRun: false, ifRevision: 7 });
   });
 
   it("keeps a typed event name such as PAYMENT when its prefix PAY is a listed event", () => {

@@ -1,27 +1,25 @@
 import { type ReactNode, useState } from "react";
-import { sentence } from "@/lib/sentence.ts";
-import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
+import { type ActionForm, EMPTY_FORM, readForm } from "@/components/command/action-form.ts";
+import {
+  ACTION_KINDS,
+  ACTIONS,
+  type ActionKind,
+  SKIP_COMPENSATION,
+} from "@/components/command/actions.ts";
+import { CommandPanel } from "@/components/command/command-panel.tsx";
+import { RunView } from "@/components/command/run-view.tsx";
+import { useOperatorCommand } from "@/components/command/use-operator-command.ts";
+import { instanceVerdict } from "@/components/command/verdict.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
-import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
-import { messageOf } from "@/trpc/query-view.tsx";
-import { hasEnded } from "@/trpc/use-command-status.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
-import { ErrorState } from "@/ui/error-state.tsx";
-import { LoadingState } from "@/ui/loading-state.tsx";
-import { Note } from "@/ui/note.tsx";
-import { ReasonField } from "@/ui/reason-field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
-import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { ActionFields } from "./action-fields.tsx";
-import { type ActionForm, EMPTY_FORM, readForm } from "./action-form.ts";
-import { ACTION_KINDS, ACTIONS, type ActionKind } from "./action-kinds.ts";
-import { ActionOutcome } from "./action-outcome.tsx";
+import { hasFailedCompensation } from "./action-kinds.ts";
 import { eventChoices } from "./event-choices.ts";
-import { actionDisabledReason } from "./report-format.ts";
-import { type ActionRunner, useAction } from "./use-action.ts";
+import { usePreview } from "./use-preview.ts";
 
 const TITLE = "Act on this instance";
 
@@ -38,7 +36,7 @@ interface ActionDialogProps {
 }
 
 /**
- * Shows the action form and reason on the left, and the dry run's result on the right. The confirm button is enabled
+ * Shows the action form on the left, and the dry run's result on the right. The confirm button is enabled
  * only after a dry run with exactly these inputs, and only if that dry run was not refused. The Enter key never
  * confirms.
  */
@@ -50,7 +48,7 @@ export function ActionDialog(props: ActionDialogProps) {
       open
       onClose={onClose}
       label={TITLE}
-      className="m-auto h-[680px] w-[1080px] max-h-[calc(100dvh-32px)]!"
+      className="m-auto h-[740px] w-[1080px] max-h-[calc(100dvh-32px)]!"
       sub={
         <>
           <span className="mono">{subject}</span>, {machineId} v{moment.instance.version}
@@ -76,44 +74,26 @@ function ActionBody({
     call,
     revision: String(pastRevision ?? ""),
   });
-  const [reason, setReason] = useState("");
-  const dryRun = useAction(moment.instance);
-  const real = useAction(moment.instance);
+  const { machineId, subject } = moment.instance;
   const read = readForm(kind, form);
-  const order = read.kind === "order" ? read.order : undefined;
-  const { submit } = dryRun;
-  const isInFlight = real.isRunning;
-  const run = () => {
-    if (!isInFlight) real.reset(); // clear the last real result so that the new dry run is shown
-    if (order) submit({ order, dryRun: true });
-  };
-  useAutoDryRun(kind, { ...form, event: listedEvent(moment, form) }, run);
-  const isFresh = JSON.stringify(dryRun.lastRequest?.order) === JSON.stringify(order);
-  const report = isFresh ? dryRun.answer?.report : undefined;
-  const disabledReason = actionDisabledReason({
-    missing: read.kind === "incomplete" ? read.why : undefined,
-    dryRun: dryRun.answer,
-    isFresh: isFresh && real.answer === undefined, // repeating a completed action requires a new dry run
-    isRunning: dryRun.isRunning,
-    isInFlight,
-    reason,
-  });
-  const [outcome, focusOutcome] = useFocusFallback();
+  const order = read.kind === "order" ? { ...read.order, machineId, subject } : read.why;
+  const command = useOperatorCommand(order, { verdictOf: instanceVerdict, chart: moment.chart });
+  const { dry, real, isFresh } = command;
+  useAutoDryRun(kind, { ...form, event: listedEvent(moment, form) }, command.dryRun);
+  const report = isFresh ? dry.answer?.report : undefined;
+  const preview = usePreview(moment, report);
+  const displayOf = (one: ActionKind) =>
+    one === "skip" && hasFailedCompensation(moment) ? SKIP_COMPENSATION : ACTIONS[one];
   const runByButton = () => {
-    focusOutcome();
-    run();
-  };
-  const start = () => {
-    focusOutcome();
-    if (order) real.submit({ order, dryRun: false, reason, ifRevision: report?.before?.revision });
+    command.focusOutcome();
+    command.dryRun();
   };
   const choose = (next: ActionKind) => {
-    dryRun.reset();
-    if (!isInFlight) real.reset();
+    command.clear();
     onKind(next);
   };
   const change = (part: Partial<ActionForm>) => {
-    if (!isInFlight) real.reset();
+    command.clear();
     setForm((old) => ({ ...old, ...part }));
   };
   const isTyped = read.kind === "incomplete" && form[read.field] !== "";
@@ -123,13 +103,13 @@ function ActionBody({
         <Segmented
           label="Action"
           value={kind}
-          options={ACTION_KINDS.map((value) => ({ value, ...segmentOf(value) }))}
+          options={ACTION_KINDS.map((value) => ({ value, ...displayOf(value) }))}
           onChange={choose}
         />
       </div>
       <div className="flex min-h-0 flex-1 flex-col overflow-y-auto drawer:flex-row drawer:overflow-hidden">
         <div className="flex flex-none flex-col gap-3 px-4 py-3.5 drawer:w-[392px] drawer:overflow-y-auto">
-          <p className="text-12 text-ink-2">{ACTIONS[kind].description}</p>
+          <p className="text-12 text-ink-2">{displayOf(kind).description}</p>
           <ActionFields
             kind={kind}
             moment={moment}
@@ -137,53 +117,57 @@ function ActionBody({
             onChange={change}
             errors={isTyped ? { [read.field]: read.why } : {}}
           />
-          <ReasonField value={reason} onChange={setReason} />
         </div>
         <section
-          {...outcome}
+          {...command.outcomeProps}
           aria-label="Dry run"
-          className="flex min-h-80 min-w-0 flex-1 flex-col border-line bg-surface-2 max-drawer:border-t drawer:overflow-y-auto drawer:border-l"
+          className="flex min-h-80 min-w-0 flex-none drawer:flex-1 flex-col border-line bg-surface-2 max-drawer:border-t drawer:overflow-y-auto drawer:border-l"
         >
-          <Outcome
-            moment={moment}
-            real={real}
-            dryRun={dryRun}
-            isFresh={isFresh}
-            missing={read.kind === "incomplete" ? read.why : undefined}
-            onRun={runByButton}
-            renderPreview={renderPreview}
-          />
+          {real.order ? (
+            <RunView command={command} run="real" />
+          ) : isFresh ? (
+            <RunView
+              command={command}
+              run="dry"
+              preview={
+                preview && (
+                  <div className="flex h-52 flex-none flex-col border-b border-line">
+                    {renderPreview(preview)}
+                  </div>
+                )
+              }
+            />
+          ) : (
+            <p className="m-auto p-4 text-12 text-ink-3">
+              {typeof order === "string" ? order : "Run a dry run of these values."}
+            </p>
+          )}
         </section>
       </div>
-      <footer className="flex min-h-14 flex-none flex-wrap items-center gap-x-2.5 gap-y-1 border-t border-line px-4 py-2">
-        <span className="min-w-0 flex-1 text-12 text-ink-3" role="status">
-          {disabledReason ?? "The action runs exactly as the dry run showed, or not at all."}
-        </span>
-        <Button onClick={onClose}>Close</Button>
-        <Button
-          glyph="flask"
-          kind={report ? "plain" : "solid"}
-          disabled={order === undefined || dryRun.isRunning || isInFlight}
-          onClick={runByButton}
-        >
-          {report ? "Dry run again" : "Dry run"}
-        </Button>
-        <Button
-          kind="danger"
-          glyph={ACTIONS[kind].glyph}
-          disabled={disabledReason !== undefined}
-          onClick={start}
-        >
-          {ACTIONS[kind].verb}
-        </Button>
+      <footer className="flex-none border-t border-line px-4 py-3">
+        <CommandPanel
+          command={command}
+          confirmation={{
+            ...displayOf(kind),
+            hint: "The action runs exactly as the dry run showed, or not at all.",
+          }}
+          buttons={
+            <>
+              <Button onClick={onClose}>Close</Button>
+              <Button
+                glyph="flask"
+                kind={report ? "plain" : "solid"}
+                disabled={typeof order === "string" || dry.isRunning || real.isRunning}
+                onClick={runByButton}
+              >
+                {report ? "Dry run again" : "Dry run"}
+              </Button>
+            </>
+          }
+        />
       </footer>
     </>
   );
-}
-
-function segmentOf(kind: ActionKind) {
-  const { label, glyph } = ACTIONS[kind];
-  return { label, glyph };
 }
 
 /**
@@ -202,73 +186,4 @@ function listedEvent(moment: Moment, { event }: ActionForm): string {
 function useAutoDryRun(kind: ActionKind, form: ActionForm, run: () => void) {
   const { event, failure, call, revision, version } = form;
   useOnceFor([kind, event, failure, call, revision, version].join("\u0000"), run);
-}
-
-function Outcome(props: {
-  readonly moment: Moment;
-  readonly real: ActionRunner;
-  readonly dryRun: ActionRunner;
-  readonly isFresh: boolean;
-  readonly missing: string | undefined;
-  readonly onRun: () => void;
-  readonly renderPreview: (preview: ActionPreview) => ReactNode;
-}) {
-  const { moment, real, dryRun, isFresh, missing, onRun, renderPreview } = props;
-  if (real.error) {
-    return (
-      <MutationErrorNote
-        className="m-4"
-        title="The request was rejected."
-        consequence="Nothing was changed."
-        error={real.error}
-      />
-    );
-  }
-  if (real.answer ?? real.isRunning) {
-    return <ActionResult runner={real} moment={moment} what="It" renderPreview={renderPreview} />;
-  }
-  if (missing !== undefined) return <Quiet>{missing}</Quiet>;
-  if (dryRun.error && isFresh) {
-    return (
-      <ErrorState
-        title="The dry run could not be started"
-        consequence={`${sentence(messageOf(dryRun.error))}. Nothing was changed.`}
-        onRetry={onRun}
-      />
-    );
-  }
-  if (!isFresh) return <Quiet>Run a dry run of these values.</Quiet>;
-  return (
-    <ActionResult
-      runner={dryRun}
-      moment={moment}
-      what="The dry run"
-      renderPreview={renderPreview}
-    />
-  );
-}
-
-function Quiet({ children }: { readonly children: ReactNode }) {
-  return <p className="m-auto p-4 text-12 text-ink-3">{children}</p>;
-}
-
-function ActionResult(props: {
-  readonly runner: ActionRunner;
-  readonly moment: Moment;
-  readonly what: string;
-  readonly renderPreview: (preview: ActionPreview) => ReactNode;
-}) {
-  const { runner, moment, what, renderPreview } = props;
-  const { answer } = runner;
-  if (answer === undefined) return <LoadingState label="Waiting for a worker" rows={6} />;
-  if (answer.report) {
-    return <ActionOutcome moment={moment} report={answer.report} renderPreview={renderPreview} />;
-  }
-  return hasEnded(answer) ? (
-    <Note kind="bad" className="m-4" title={`${what} failed.`}>
-      The worker returned no report.
-    </Note>
-  ) : (
-    <WaitingForWorker command={answer} />
-  );
 }

@@ -1,13 +1,15 @@
+import { labelsOf } from "@sagascope/core/internal/sagas";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, type SelectHTMLAttributes, useId, useState } from "react";
+import type { ActionForm } from "@/components/command/action-form.ts";
+import type { ActionKind } from "@/components/command/actions.ts";
 import { RepeatSteps } from "@/components/repeat-steps.tsx";
 import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callNameOf, hasUnstorableResult, type Moment } from "../instance.ts";
-import type { ActionForm } from "./action-form.ts";
-import { type ActionKind, openCalls, resumableFailures } from "./action-kinds.ts";
+import { hasFailedCompensation, openCalls, resumableFailures } from "./action-kinds.ts";
 import { eventChoices } from "./event-choices.ts";
 import { EventHelp } from "./event-help.tsx";
 
@@ -137,6 +139,14 @@ function ResumeFields({ moment, form, onChange }: FieldsProps) {
 }
 
 function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
+  if (hasFailedCompensation(moment)) {
+    return (
+      <Note kind="warn" title="Skipping undoes nothing.">
+        Whatever the compensation failed to undo stays in effect, so settle it in the service
+        yourself. The ledger records the skip. To retry instead, choose Resume.
+      </Note>
+    );
+  }
   const calls = openCalls(moment.instance);
   if (calls.length === 0) return <Note kind="info" title="No service call is pending." />;
   return (
@@ -184,6 +194,7 @@ function TerminateFields({ moment }: FieldsProps) {
 }
 
 function RewindFields({ moment, form, onChange }: FieldsProps) {
+  const labels = labelsOf(moment.chart);
   const earlier = moment.steps.filter(({ revision }) => revision < moment.instance.revision);
   if (earlier.length === 0) return <Note kind="info" title="There is no earlier step." />;
   return (
@@ -195,7 +206,8 @@ function RewindFields({ moment, form, onChange }: FieldsProps) {
       <option value="">Choose a step</option>
       {earlier.toReversed().map(({ revision, event, states }) => (
         <option key={revision} value={revision}>
-          step {revision}, {eventWords(event)} to {states.join(" and ")}
+          step {revision}, {eventWords(labels.event(event))} to{" "}
+          {states.map(labels.state).join(" and ")}
         </option>
       ))}
     </SelectField>

@@ -1,5 +1,5 @@
-import { hasRolledBack } from "@sagascope/core/internal/sagas";
-import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import { hasFailedToCompensate, hasRolledBack, sagaModelOf } from "@sagascope/core/internal/sagas";
+import type { ActionKind } from "@/components/command/actions.ts";
 import {
   callNameOf,
   hasUnstorableResult,
@@ -8,86 +8,16 @@ import {
   type Moment,
 } from "../instance.ts";
 
-export type ActionKind =
-  | "send"
-  | "resume"
-  | "skip"
-  | "compensate"
-  | "cancel"
-  | "restart"
-  | "rewind"
-  | "migrate";
-
-interface ActionDisplay {
-  /** The short name in the action selector. */
-  readonly label: string;
-  readonly glyph: GlyphName;
-  /** The text of the confirm button. */
-  readonly verb: string;
-  readonly description: string;
-}
-
-/** The texts and icon of each action, in display order. */
-export const ACTIONS = {
-  send: {
-    label: "Send event",
-    glyph: "send",
-    verb: "Send the event",
-    description: "The instance handles the event like any external event.",
-  },
-  resume: {
-    label: "Resume",
-    glyph: "replay",
-    verb: "Resume the instance",
-    description: "Retries the failed step with the same idempotency key.",
-  },
-  skip: {
-    label: "Skip call",
-    glyph: "right",
-    verb: "Skip the call",
-    description: "The chart continues as if the service had returned this result.",
-  },
-  compensate: {
-    label: "Cancel and compensate",
-    glyph: "st-compensated",
-    verb: "Cancel and compensate",
-    description:
-      "A saga lets its running calls settle, compensates in reverse and ends as cancelled. Any other machine receives the event sagascope.cancel.",
-  },
-  cancel: {
-    label: "Terminate",
-    glyph: "x",
-    verb: "Terminate the instance",
-    description:
-      "Stops the instance at once, in its current state. Nothing is compensated, and it accepts no more events.",
-  },
-  restart: {
-    label: "Restart",
-    glyph: "replay",
-    verb: "Restart the saga",
-    description:
-      "Runs a failed saga again from its first step, with its original input. Undone and refused steps get new idempotency keys.",
-  },
-  rewind: {
-    label: "Rewind",
-    glyph: "history",
-    verb: "Rewind the instance",
-    description: "Restores the instance to an earlier step. Later side effects are not undone.",
-  },
-  migrate: {
-    label: "Migrate",
-    glyph: "arrow",
-    verb: "Migrate the instance",
-    description: "Moves the instance to another version of its chart.",
-  },
-} as const satisfies Record<ActionKind, ActionDisplay>;
-
-/** All action kinds, in display order. */
-export const ACTION_KINDS = Object.keys(ACTIONS) as readonly ActionKind[];
-
-/** Parse the action kind from a URL parameter; undefined if it is missing or invalid. */
-export function readActionKind(text: string | undefined): ActionKind | undefined {
-  return ACTION_KINDS.find((kind) => kind === text);
+/** Whether a saga has stopped at a failed compensation, which a resume retries and a skip passes over. */
+export function hasFailedCompensation({
+  instance,
+  chart,
+}: Pick<Moment, "instance" | "chart">): boolean {
+  return (
+    instance.status !== "cancelled" &&
+    sagaModelOf(chart) !== undefined &&
+    hasFailedToCompensate(instance)
+  );
 }
 
 /** The calls that can be skipped: those that are pending or dead-lettered. */
@@ -126,10 +56,12 @@ export function resumableFailures(
 /** The action to preselect: the one that the user most likely wants, given the instance's state and the viewed step. */
 export function defaultActionKind({
   instance,
+  chart,
   isLive,
-}: Pick<Moment, "instance" | "isLive">): ActionKind {
+}: Pick<Moment, "instance" | "chart" | "isLive">): ActionKind {
   if (!isLive) return "rewind";
   if (instance.phase === "compensated" && hasRolledBack(instance)) return "restart";
+  if (hasFailedCompensation({ instance, chart })) return "resume";
   if (openCalls(instance).some(hasUnstorableResult)) return "skip";
   return openCalls(instance).some(({ status }) => status === "dead") ? "resume" : "send";
 }

@@ -19,7 +19,7 @@ async function startDryRun(instances: number) {
     },
   );
   fireEvent.click(await screen.findByText("Bulk action…"));
-  fireEvent.click(screen.getByText("Send"));
+  fireEvent.click(screen.getByText("Send event"));
   fireEvent.change(screen.getByLabelText("Event"), { target: { value: "GO" } });
   fireEvent.click(screen.getByText("Start dry run"));
   return drawn;

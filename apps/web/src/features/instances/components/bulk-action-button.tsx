@@ -36,7 +36,7 @@ export function BulkActionButton(props: BulkProps) {
   return (
     <>
       <Button onClick={() => setOpen(true)}>{TITLE}…</Button>
-      <Dialog open={open} onClose={close} label={TITLE}>
+      <Dialog open={open} onClose={close} label={TITLE} className="m-auto w-[660px]">
         <Form {...props} />
       </Dialog>
     </>

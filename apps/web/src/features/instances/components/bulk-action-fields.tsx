@@ -1,31 +1,14 @@
 import { consumedEventsOf } from "@sagascope/core/charts";
 import { useQuery } from "@tanstack/react-query";
 import { useId } from "react";
+import { ACTIONS, BULK_ACTION_KINDS } from "@/components/command/actions.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useCharts } from "@/trpc/use-charts.ts";
 import { Select, TextArea, TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import type { BulkForm } from "../bulk-form.ts";
 
-const KINDS = [
-  { value: "resume", label: "Resume" },
-  { value: "restart", label: "Restart" },
-  { value: "send", label: "Send" },
-  { value: "migrate", label: "Migrate" },
-  { value: "compensate", label: "Cancel and compensate" },
-  { value: "cancel", label: "Terminate" },
-] as const;
-
-const EFFECTS = {
-  resume: "Retries the failed step of each active or failed instance.",
-  restart:
-    "Runs each failed saga again from its first step. Undone and refused steps get new idempotency keys.",
-  send: "Sends one event to each active instance.",
-  migrate: "Moves each active instance to another version of the chart.",
-  compensate:
-    "Each active saga lets its running calls settle, then compensates in reverse. Other machines receive the event sagascope.cancel.",
-  cancel: "Ends each active instance at once, without compensation.",
-} as const satisfies Record<BulkForm["kind"], string>;
+const KINDS = BULK_ACTION_KINDS.map((value) => ({ value, label: ACTIONS[value].label }));
 
 export function BulkActionFields(props: {
   readonly machineId: string;
@@ -53,7 +36,7 @@ export function BulkActionFields(props: {
           onChange={(kind) => onChange({ ...form, kind })}
         />
       </div>
-      <p className="text-12 text-ink-2">{EFFECTS[form.kind]}</p>
+      <p className="text-12 text-ink-2">{ACTIONS[form.kind].bulkDescription}</p>
       {form.kind === "send" && (
         <>
           <TextField label="Event" list={listId} autoComplete="off" {...bind("event")} />

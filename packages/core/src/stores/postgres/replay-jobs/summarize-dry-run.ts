@@ -1,3 +1,4 @@
+import { checkCodeOf } from "../../../dead-letters/check-codes.ts";
 import type { ReplayCheck } from "../../../operations/replay-report.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
@@ -43,8 +44,8 @@ export async function summarizeDryRun(sql: Sql, jobId: string): Promise<DryRunSu
   let covered = 0;
   for (const { letterId, checks, covers } of rows) {
     if (checks === null) continue;
-    for (const { name, detail } of checks.filter(({ ok }) => !ok)) {
-      const text = name === "Same message" ? SAME_MESSAGE : detail;
+    for (const check of checks.filter(({ ok }) => !ok)) {
+      const text = checkCodeOf(check) === "same_message" ? SAME_MESSAGE : check.detail;
       counts.set(text, (counts.get(text) ?? 0) + 1);
     }
     if (coveredIds.has(letterId)) covered += 1;

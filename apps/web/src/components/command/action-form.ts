@@ -1,6 +1,6 @@
 import { parseExact } from "@sagascope/core/internal/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
-import type { ActionKind } from "./action-kinds.ts";
+import type { ActionKind } from "./actions.ts";
 
 /** The form's raw values. They are all kept when the user switches to another action. */
 export interface ActionForm {
@@ -127,6 +127,6 @@ export function readJson(
     return { kind: "json", value: parseExact(text) };
   } catch (error) {
     const what = error instanceof Error ? error.message : String(error);
-    return { kind: "malformed", why: `This is not JSON: ${what}.` };
+    return { kind: "malformed", why: `This is not valid JSON: ${what}.` };
   }
 }

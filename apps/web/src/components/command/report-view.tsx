@@ -1,34 +1,45 @@
 import type { ReactNode } from "react";
-import { checkLines } from "@/lib/check-lines.ts";
 import { cx } from "@/lib/cx.ts";
-import { formatDuration } from "@/lib/format-duration.ts";
+import { eventWords } from "@/lib/event-words.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { CheckItem } from "@/ui/check-item.tsx";
 import { DiffView } from "@/ui/diff-view.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
+import { DeliveryView } from "./delivery-view.tsx";
+import { factLines } from "./report-facts.ts";
 import {
-  actionsOf,
   branchLines,
+  checksOf,
   describeContextChanges,
   type Report,
-  runsCompensation,
   stateChangeOf,
-} from "../report-format.ts";
-import { DeliveryView } from "./delivery-view.tsx";
+} from "./report-format.ts";
 
-/** A replay's report: state changes, service calls, published events and checks. */
-export function ReportView(props: { readonly report: Report; readonly waiting: number }) {
-  const { report, waiting } = props;
+/** The details of a report: state changes, service calls, published events and checks. */
+export function ReportView(props: {
+  readonly report: Report;
+  /** The number of later envelopes that wait behind the dead letter. */
+  readonly waiting?: number;
+  /** A drawing that replaces the plain figure of the state change. */
+  readonly preview?: ReactNode;
+}) {
+  const { report, waiting = 0, preview } = props;
   const branches = branchLines(report);
   const facts = factsOf(report);
-  const change = stateChangeOf(report);
+  const change = report.kind === "cancel" ? undefined : stateChangeOf(report);
+  const event = report.transitions[0]?.event;
+  // For these actions the checks list what is and is not compensated, which must be visible without scrolling.
+  const isChecksFirst = ["compensate", "restart", "skip"].includes(report.kind ?? "");
+  const checks = <Checks report={report} waiting={waiting} />;
   return (
     <>
-      {change && (
-        <StateChange {...change} event={report.transitions[0]?.event} dryRun={report.dryRun} />
-      )}
+      {isChecksFirst && checks}
+      {preview ??
+        (change && (
+          <StateChange {...change} event={event && eventWords(event)} dryRun={report.dryRun} />
+        ))}
       {facts.length > 0 && (
         <div className="border-line px-3.5 py-2.5 not-last:border-b">
           <KeyValues entries={facts} />
@@ -63,83 +74,30 @@ export function ReportView(props: { readonly report: Report; readonly waiting: n
           </ul>
         </Section>
       )}
-      <Checks report={report} waiting={waiting} />
+      {!isChecksFirst && checks}
       {report.delivery && <DeliveryView delivery={report.delivery} />}
     </>
   );
 }
 
 function factsOf(report: Report): (readonly [string, ReactNode])[] {
-  const { effects, publications, timers, dryRun, before, outcome } = report;
-  const change = stateChangeOf(report);
-  const actions = actionsOf(report);
-  const would = (dry: string, real: string) => (dryRun ? dry : real);
-  const retries = outcome === "retrying";
-  return [
-    ...(!change && before
-      ? [
-          [
-            "State",
-            <span key="s">
-              <span className="mono">{before.states.join(", ")}</span>
-              {retries && <span className="text-ink-3"> waiting for the result</span>}
-            </span>,
-          ] as const,
-        ]
-      : []),
-    ...(actions.length > 0
-      ? [["Actions", <Mono key="a">{actions.join(", ")}</Mono>] as const]
-      : []),
-    ...(effects.length > 0
-      ? [
-          [
-            would("Would call", "Calls"),
-            <span key="e">
-              <Mono>{effects.map(({ src }) => src).join(", ")}</Mono>{" "}
-              <span className="text-ink-3">
-                {runsCompensation(report)
-                  ? "to compensate the step"
-                  : retries
-                    ? "under the same idempotency key"
-                    : "after the commit"}
-              </span>
-            </span>,
-          ] as const,
-        ]
-      : []),
-    ...(change || publications.length > 0
-      ? [
-          [
-            would("Would publish", "Publishes"),
-            publications.length === 0 ? (
-              <span key="p" className="text-ink-3">
-                nothing in this step
-              </span>
-            ) : (
-              <Publications key="p" publications={publications} />
-            ),
-          ] as const,
-        ]
-      : []),
-    ...(timers.length > 0
-      ? [
-          [
-            would("Would wait", "Waits"),
-            timers.map(({ label, delayMs }) => `${label} in ${formatDuration(delayMs)}`).join(", "),
-          ] as const,
-        ]
-      : []),
-    ...(change
-      ? [
-          [
-            "Context",
-            <span key="c" className="text-ink-2">
-              {describeContextChanges(report.contextChanges)}
-            </span>,
-          ] as const,
-        ]
-      : []),
-  ];
+  const { publications, contextChanges, dryRun, after } = report;
+  const facts = factLines(report).map(
+    ({ name, value, mono, note }): readonly [string, ReactNode] => [
+      name,
+      <span key={name} className="whitespace-normal wrap-anywhere">
+        {mono ? <Mono>{value}</Mono> : value} {note && <span className="text-ink-3">{note}</span>}
+      </span>,
+    ],
+  );
+  if (publications.length > 0)
+    facts.push([
+      dryRun ? "Would publish" : "Published",
+      <Publications key="p" publications={publications} />,
+    ]);
+  if (after || contextChanges.length > 0)
+    facts.push(["Context", describeContextChanges(contextChanges)]);
+  return facts;
 }
 
 /** Draws the current state, the transition and the resulting state in the chart's style. */
@@ -175,7 +133,7 @@ function StateChange(
           isDone && "outline outline-offset-2 outline-line-control",
         )}
         glyph={isDone ? "st-done" : "st-possible"}
-        hue={isDone ? "text-green" : "text-blue"}
+        hue={isDone ? "text-ink-2" : "text-blue"}
       >
         {to.join(", ")}
       </StateBox>
@@ -203,8 +161,9 @@ function StateBox(props: {
 }
 
 function Publications({ publications }: Pick<Report, "publications">) {
-  return publications.map(({ type, data }) => (
-    <span key={type} className="line-clamp-3 wrap-anywhere">
+  return publications.map(({ type, data }, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: two publications may be identical
+    <span key={at} className="line-clamp-3 wrap-anywhere">
       <Mono>{type}</Mono> {data !== undefined && <JsonInline value={data} />}
     </span>
   ));
@@ -225,15 +184,18 @@ function Section(props: { readonly title: string; readonly children: ReactNode }
 
 function Checks(props: { readonly report: Report; readonly waiting: number }) {
   const { report, waiting } = props;
-  const lines = checkLines(report);
+  const lines = checksOf(report);
   if (lines.length === 0 && waiting === 0) return null;
   return (
-    <ul className="grid grid-cols-2 gap-x-3.5 gap-y-0.5 border-line px-3.5 py-2 text-12 not-last:border-b">
+    <ul
+      aria-label="Checks"
+      className="grid grid-cols-2 wrap-anywhere gap-x-3.5 gap-y-0.5 border-line px-3.5 py-2 text-12 not-last:border-b"
+    >
       {lines.map((line) => (
         <CheckItem
-          key={line.name}
+          key={line.text}
           line={line}
-          className={line.kind === "fine" ? undefined : "col-span-2"}
+          className={line.kind === "fine" && report.kind === undefined ? undefined : "col-span-2"}
         />
       ))}
       {waiting > 0 && (

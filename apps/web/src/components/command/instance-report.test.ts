@@ -1,14 +1,9 @@
 import { describe, expect, it } from "vitest";
-import {
-  type ActionAnswer,
-  type ActionReport,
-  actionDisabledReason,
-  checksOf,
-  factLines,
-  verdictOf,
-} from "./report-format.ts";
+import { factLines } from "./report-facts.ts";
+import { checksOf, type Report } from "./report-format.ts";
+import { instanceVerdict } from "./verdict.ts";
 
-const report = (more: Partial<ActionReport> = {}): ActionReport => ({
+const report = (more: Partial<Report> = {}): Report => ({
   kind: "send",
   machineId: "fulfil",
   subject: "order-42",
@@ -30,38 +25,29 @@ const report = (more: Partial<ActionReport> = {}): ActionReport => ({
   resolves: [],
   ...more,
 });
-const answer = (more: Partial<ActionReport> = {}): ActionAnswer => ({
-  commandId: "c-1",
-  kind: "send",
-  dryRun: true,
-  status: "done",
-  requestedAt: new Date(0),
-  finishedAt: new Date(0),
-  report: report(more),
-});
 
-describe("verdictOf", () => {
+describe("instanceVerdict", () => {
   it("describes what would happen for a dry run, and what happened for a real run", () => {
     const move = {
       before: { revision: 1, states: ["a"] },
       after: { states: ["b"], status: "done" as const },
     };
-    expect(verdictOf(report(move))).toMatchObject({
+    expect(instanceVerdict(report(move))).toMatchObject({
       title: "Would succeed",
       detail: "From a to b, and is done.",
     });
-    expect(verdictOf(report({ ...move, dryRun: false })).title).toBe("Done");
+    expect(instanceVerdict(report({ ...move, dryRun: false })).title).toBe("Done");
     const ended = {
       ...move,
       kind: "cancel" as const,
       after: { states: ["a"], status: "cancelled" as const },
     };
-    expect(verdictOf(report(ended)).detail).toBe("It ends in a, without compensation.");
+    expect(instanceVerdict(report(ended)).detail).toBe("It ends in a, without compensation.");
   });
 
   it("gives the reason for a refusal", () => {
     const refused = report({ outcome: "refused", refusals: ["nothing has failed"] });
-    expect(verdictOf(refused)).toMatchObject({ detail: "Nothing has failed", tone: "red" });
+    expect(instanceVerdict(refused)).toMatchObject({ detail: "Nothing has failed", tone: "red" });
   });
 });
 
@@ -110,34 +96,4 @@ describe("checksOf", () => {
       ["refusal", "No such version"],
     ]);
   });
-});
-
-describe("actionDisabledReason", () => {
-  const ready = {
-    missing: undefined,
-    dryRun: answer(),
-    isFresh: true,
-    isRunning: false,
-    isInFlight: false,
-    reason: "because",
-  };
-
-  it("allows an action that has a reason and an up-to-date dry run", () => {
-    expect(actionDisabledReason(ready)).toBeUndefined();
-  });
-
-  it.each([
-    ["Choose a step.", { missing: "Choose a step." }],
-    ["Run a dry run first.", { isFresh: false }],
-    ["Run a dry run first.", { dryRun: undefined }],
-    ["The dry run was refused.", { dryRun: answer({ outcome: "refused" }) }],
-    ["Waiting for the dry run.", { isRunning: true }],
-    ["Enter a reason.", { reason: "  " }],
-    ["In progress.", { isInFlight: true }],
-  ])(
-    "disables the action with the message '%s' when the matching condition applies",
-    (words, more) => {
-      expect(actionDisabledReason({ ...ready, ...more })).toBe(words);
-    },
-  );
 });

@@ -1,7 +1,7 @@
 import { formatBytes } from "@/lib/format-number.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
-import type { Report } from "../report-format.ts";
+import type { Report } from "./report-format.ts";
 
 /** Where an imported message would be sent, and the message itself with its secrets masked. */
 export function DeliveryView({ delivery }: { readonly delivery: NonNullable<Report["delivery"]> }) {

@@ -1,13 +1,11 @@
+import { checkCodeOf } from "@sagascope/core/internal/reasons";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
-import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
+import { type Report, runsCompensation } from "./report-format.ts";
 
-export type CommandAnswer = RouterOutputs["deadLetters"]["dryRun"];
-/** The report of a replay or its dry run. */
-export type Report = NonNullable<CommandAnswer["report"]>;
-
-export function verdictOf(report: Report): Verdict {
+/** Summarizes a report by what becomes of the dead letter. */
+export function letterVerdict(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const pick = (dry: string, real: string) => (dryRun ? dry : real);
   if (outcome === "processed" && report.delivery) return sentVerdict(dryRun, report.delivery);
@@ -85,13 +83,6 @@ export function verdictOf(report: Report): Verdict {
   }
 }
 
-/**
- * Whether the replay is of an `unknown_outcome` dead letter, which calls the step's compensation instead of the step.
- */
-export function runsCompensation({ checks }: Pick<Report, "checks">): boolean {
-  return checks.some(({ name }) => name === "Compensation");
-}
-
 function compensationVerdict(report: Report): Verdict {
   if (report.outcome === "processed") {
     return {
@@ -137,94 +128,74 @@ function calledServices({ effects }: Report): string {
   return effects.map(({ src }) => src).join(", ") || "The service";
 }
 
-/** The instance's states before and after the replay. Undefined if the report has no resulting state. */
-export function stateChangeOf(
-  report: Report,
-):
-  | { readonly from: readonly string[]; readonly to: readonly string[]; readonly isDone: boolean }
-  | undefined {
-  const { before, after } = report;
-  if (after === undefined) return undefined;
-  return { from: before?.states ?? [], to: after.states, isDone: after.status !== "active" };
-}
-
-/** The distinct actions of the transitions taken, in order. */
-export function actionsOf({ transitions }: Pick<Report, "transitions">): string[] {
-  return [...new Set(transitions.flatMap(({ actions }) => actions))];
-}
-
-/** For example, `1 field changed, 2 added`. */
-export function describeContextChanges(changes: Report["contextChanges"]): string {
-  const count = (kind: string) => changes.filter((change) => change.kind === kind).length;
-  const parts = (["changed", "added", "removed"] as const)
-    .map((kind) => ({ kind, count: count(kind) }))
-    .filter((part) => part.count > 0);
-  if (parts.length === 0) return "nothing changed";
-  return parts
-    .map(({ kind, count: n }, at) =>
-      at === 0 ? `${n} ${n === 1 ? "field" : "fields"} ${kind}` : `${n} ${kind}`,
-    )
-    .join(", ");
-}
-
-/** Whether every refusal comes from a check that force overrides. */
-export function isForcible(report: Pick<Report, "outcome" | "checks" | "refusals">): boolean {
-  const { outcome, checks, refusals } = report;
-  if (outcome !== "refused" || refusals.length === 0) return false;
-  return refusals.every((refusal) =>
-    checks.some(({ forcible, detail }) => forcible && detail === refusal),
-  );
-}
-
-/** What happens next if the service call succeeds or fails again. */
-export interface BranchLine {
-  readonly when: string;
-  readonly states: readonly string[];
-  readonly steps: readonly string[];
-}
-
-/**
- * Describes the success and failure branches. If the chart does not handle the failure, adds that the dead letter
- * reopens.
- */
-export function branchLines({
-  branches,
-  outcome,
-  checks = [],
-}: Pick<Report, "branches" | "outcome"> & Partial<Pick<Report, "checks">>): BranchLine[] {
-  if (outcome !== "retrying") return [];
-  if (runsCompensation({ checks })) {
-    return [
-      {
-        when: "if it succeeds,",
-        states: [],
-        steps: ["the dead letter is resolved as compensated"],
-      },
-      { when: "if it fails,", states: [], steps: ["the dead letter stays open"] },
-    ];
+/** Summarizes a report by what becomes of the instance. */
+export function instanceVerdict(report: Report): Verdict {
+  const { dryRun, outcome } = report;
+  const say = (dry: string, real: string) => (dryRun ? dry : real);
+  const unchanged = say("Nothing would be changed.", "Nothing was changed.");
+  switch (outcome) {
+    case "processed":
+      return {
+        title: say("Would succeed", "Done"),
+        detail: describeTransition(report),
+        tone: "green",
+        glyph: "st-done",
+      };
+    case "retrying":
+      return {
+        title: say("Would retry the call", "Retrying the call"),
+        detail: `${calledServices(report)} ${say("would be called; the next step depends on its result.", "is being called; the outcome appears here.")}`,
+        tone: "teal",
+        glyph: "call",
+      };
+    case "ignored":
+      return {
+        title: say("Would change nothing", "Changed nothing"),
+        detail: "The chart has no transition for it in this state.",
+        tone: "amber",
+        glyph: "alert",
+      };
+    case "dead_lettered":
+      return {
+        title: say("Would fail", "Failed"),
+        detail:
+          describeError(report) ??
+          say("A dead letter would be created.", "A dead letter was created."),
+        tone: "red",
+        glyph: "st-dead",
+      };
+    case "cancelled":
+      return {
+        title: "Call cancelled",
+        detail:
+          "The instance left the state, or an operator cancelled the call, before the service responded.",
+        tone: "amber",
+        glyph: "alert",
+      };
+    case "failed":
+      return {
+        title: say("Would fail", "Failed"),
+        detail: describeError(report) ?? unchanged,
+        tone: "red",
+        glyph: "st-failed",
+      };
+    default:
+      return letterVerdict(report);
   }
-  const lines = branches.map(({ when, states, status, publications, effects, transitions }) => ({
-    when: describeCondition(when, transitions[0]?.guard, branches),
-    states,
-    steps: [
-      ...publications.map(({ type }) => `publishes ${type}`),
-      ...effects.map(({ src }) => `calls ${src}`),
-      ...(status === "done" ? ["the instance is done"] : []),
-    ],
-  }));
-  const failureIsHandled = branches.some(({ when }) => when === "fails");
-  return failureIsHandled
-    ? lines
-    : [...lines, { when: "if it fails again", states: [], steps: ["the dead letter reopens"] }];
 }
 
-function describeCondition(
-  when: "answers" | "fails",
-  guard: string | undefined,
-  all: Report["branches"],
-): string {
-  const words = when === "answers" ? "if it succeeds" : "if it fails again";
-  if (guard !== undefined) return `${words} and ${guard}`;
-  const isFallback = all.some((other) => other.when === when && other.transitions[0]?.guard);
-  return isFallback ? `${words} and no guard passes` : words;
+function describeTransition({ kind, checks, before, after }: Report): string {
+  if (after === undefined) return "The instance stays as it is.";
+  const from = before?.states.join(", ") ?? "nowhere";
+  const to = after.states.join(", ");
+  if (kind === "cancel") return `It ends in ${from}, without compensation.`;
+  if (after.status === "cancelled") return `From ${from} to ${to}, and ends as cancelled.`;
+  if (kind === "compensate" && checks.some((check) => checkCodeOf(check) === "running_call"))
+    return `It stays in ${to} until its calls have settled, then compensates.`;
+  const end = after.status === "done" ? ", and is done" : "";
+  return from === to ? `It stays in ${to}${end}.` : `From ${from} to ${to}${end}.`;
+}
+
+function describeError({ error }: Report): string | undefined {
+  return error && `${error.name}: ${error.message}`;
 }

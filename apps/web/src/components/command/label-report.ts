@@ -1,0 +1,47 @@
+import type { Labels } from "@sagascope/core/internal/sagas";
+import type { Report } from "./report-format.ts";
+
+/** A copy of a report for display, in which a saga's generated names are replaced by the names of its steps. */
+export function labelReport(report: Report, labels: Labels): Report {
+  const states = <At extends { readonly states: readonly string[] }>(at: At): At => ({
+    ...at,
+    states: [...new Set(at.states.map(labels.state))],
+  });
+  const call = <Call extends { readonly src: string }>(one: Call): Call => ({
+    ...one,
+    src: labels.call(one.src),
+  });
+  const timer = <Timer extends { readonly label: string }>(one: Timer): Timer => ({
+    ...one,
+    label: labels.event(one.label),
+  });
+  const work = (open: Report["ended"]): Report["ended"] =>
+    open && { calls: open.calls.map(call), timers: open.timers.map(timer) };
+  const transitions = (all: Report["transitions"]): Report["transitions"] =>
+    // All actions of a saga are generated.
+    all.map((one) => ({
+      ...one,
+      event: labels.event(one.event),
+      guard: one.guard && labels.guard(one.guard),
+      actions: [],
+    }));
+  return {
+    ...report,
+    before: report.before && states(report.before),
+    after: report.after && states(report.after),
+    transitions: transitions(report.transitions),
+    effects: report.effects.map(call),
+    timers: report.timers.map(timer),
+    ended: work(report.ended),
+    kept: work(report.kept),
+    branches: report.branches.map((branch) => ({
+      ...states(branch),
+      transitions: transitions(branch.transitions),
+      effects: branch.effects.map(call),
+    })),
+    contextChanges: report.contextChanges.filter(({ path }) => !labels.isGeneratedField(path)),
+    checks: report.checks.map((check) => ({ ...check, detail: labels.message(check.detail) })),
+    warnings: report.warnings.map(labels.message),
+    refusals: report.refusals.map(labels.message),
+  };
+}

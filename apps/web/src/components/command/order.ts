@@ -1,0 +1,56 @@
+import type { RouterInputs, useTRPCClient } from "@/trpc/react.tsx";
+import type { ActionParams } from "./action-form.ts";
+import type { CommandAnswer } from "./report-format.ts";
+
+type InstanceOrder = ActionParams & { readonly machineId: string; readonly subject: string };
+
+type LetterOrder = { readonly id: string } & (
+  | { readonly kind: "replay"; readonly force: boolean }
+  | { readonly kind: "edit"; readonly edit: RouterInputs["deadLetters"]["editAndReplay"]["edit"] }
+  | { readonly kind: "resolve" | "put-back" }
+);
+
+/** What an operator asks a worker to do with an instance or a dead letter. */
+export type Order = InstanceOrder | LetterOrder;
+
+export interface OrderRequest {
+  readonly order: Order;
+  readonly dryRun: boolean;
+  readonly reason?: string;
+  /** The revision that the user saw. The engine refuses an action on an instance that has changed since. */
+  readonly ifRevision?: number | undefined;
+}
+
+export function isInstanceOrder(order: Order): order is InstanceOrder {
+  return "subject" in order;
+}
+
+/** Whether an order may be confirmed only after its dry run. */
+export function needsDryRun({ kind }: Order): boolean {
+  return kind !== "resolve" && kind !== "put-back";
+}
+
+export function sendOrder(
+  { operations, deadLetters }: ReturnType<typeof useTRPCClient>,
+  { order, ...how }: OrderRequest,
+): Promise<CommandAnswer> {
+  if (isInstanceOrder(order)) {
+    const { kind, ...input } = order;
+    // `ActionParams` pairs each kind with its procedure's input, which TypeScript cannot follow through the index.
+    return operations[kind].mutate({ ...input, ...how } as never);
+  }
+  const { id } = order;
+  const { dryRun, reason = "" } = how;
+  switch (order.kind) {
+    case "replay":
+      return dryRun
+        ? deadLetters.dryRun.mutate({ id, force: order.force })
+        : deadLetters.replay.mutate({ id, reason, force: order.force });
+    case "edit":
+      return deadLetters.editAndReplay.mutate({ id, edit: order.edit, dryRun, reason: how.reason });
+    case "put-back":
+      return deadLetters.putBack.mutate({ id, reason, dryRun });
+    case "resolve":
+      return deadLetters.resolve.mutate({ id, reason });
+  }
+}

@@ -1,0 +1,127 @@
+import { checkCodeOf } from "@sagascope/core/internal/reasons";
+import { type CheckLine, checkLines } from "@/lib/check-lines.ts";
+import type { RouterOutputs } from "@/trpc/react.tsx";
+
+type LetterAnswer = RouterOutputs["deadLetters"]["command"];
+type LetterReport = NonNullable<LetterAnswer["report"]>;
+type InstanceReport = NonNullable<RouterOutputs["operations"]["command"]["report"]>;
+
+/** A worker's report of a dry or real run, on a dead letter or on an instance. */
+export type Report = Omit<LetterReport, "letterId"> &
+  Partial<Pick<LetterReport, "letterId"> & Omit<InstanceReport, keyof LetterReport>>;
+
+/** An operator command, with its status and report. */
+export interface CommandAnswer extends Omit<LetterAnswer, "kind" | "report"> {
+  readonly kind: string;
+  readonly report?: Report | undefined;
+}
+
+/**
+ * Whether the replay is of an `unknown_outcome` dead letter, which calls the step's compensation instead of the step.
+ */
+export function runsCompensation({ checks }: Pick<Report, "checks">): boolean {
+  return checks.some((check) => checkCodeOf(check) === "compensation");
+}
+
+const SEVERITY = ["fine", "warning", "refusal"] as const satisfies readonly CheckLine["kind"][];
+
+/** The report's checks by severity, refusals last. */
+export function checksOf(
+  report: Pick<Report, "checks" | "warnings" | "refusals">,
+): readonly CheckLine[] {
+  return checkLines(report).toSorted(
+    (one, other) => SEVERITY.indexOf(one.kind) - SEVERITY.indexOf(other.kind),
+  );
+}
+
+/** The instance's states before and after the replay. Undefined if the report has no resulting state. */
+export function stateChangeOf(
+  report: Report,
+):
+  | { readonly from: readonly string[]; readonly to: readonly string[]; readonly isDone: boolean }
+  | undefined {
+  const { before, after } = report;
+  if (after === undefined) return undefined;
+  return { from: before?.states ?? [], to: after.states, isDone: after.status !== "active" };
+}
+
+/** The distinct actions of the transitions taken, in order. */
+export function actionsOf({ transitions }: Pick<Report, "transitions">): string[] {
+  return [...new Set(transitions.flatMap(({ actions }) => actions))];
+}
+
+/** For example, `1 field changed, 2 added`. */
+export function describeContextChanges(changes: Report["contextChanges"]): string {
+  const count = (kind: string) => changes.filter((change) => change.kind === kind).length;
+  const parts = (["changed", "added", "removed"] as const)
+    .map((kind) => ({ kind, count: count(kind) }))
+    .filter((part) => part.count > 0);
+  if (parts.length === 0) return "nothing changed";
+  return parts
+    .map(({ kind, count: n }, at) =>
+      at === 0 ? `${n} ${n === 1 ? "field" : "fields"} ${kind}` : `${n} ${kind}`,
+    )
+    .join(", ");
+}
+
+/** Whether every refusal comes from a check that force overrides. */
+export function isForcible(report: Pick<Report, "outcome" | "checks" | "refusals">): boolean {
+  const { outcome, checks, refusals } = report;
+  if (outcome !== "refused" || refusals.length === 0) return false;
+  return refusals.every((refusal) =>
+    checks.some(({ forcible, detail }) => forcible && detail === refusal),
+  );
+}
+
+/** What happens next if the service call succeeds or fails again. */
+export interface BranchLine {
+  readonly when: string;
+  readonly states: readonly string[];
+  readonly steps: readonly string[];
+}
+
+/**
+ * Describes the success and failure branches. If the chart does not handle the failure, adds that the dead letter
+ * reopens.
+ */
+export function branchLines({
+  branches,
+  outcome,
+  checks = [],
+}: Pick<Report, "branches" | "outcome"> & Partial<Pick<Report, "checks">>): BranchLine[] {
+  if (outcome !== "retrying") return [];
+  if (runsCompensation({ checks })) {
+    return [
+      {
+        when: "if it succeeds,",
+        states: [],
+        steps: ["the dead letter is resolved as compensated"],
+      },
+      { when: "if it fails,", states: [], steps: ["the dead letter stays open"] },
+    ];
+  }
+  const lines = branches.map(({ when, states, status, publications, effects, transitions }) => ({
+    when: describeCondition(when, transitions[0]?.guard, branches),
+    states,
+    steps: [
+      ...publications.map(({ type }) => `publishes ${type}`),
+      ...effects.map(({ src }) => `calls ${src}`),
+      ...(status === "done" ? ["the instance is done"] : []),
+    ],
+  }));
+  const failureIsHandled = branches.some(({ when }) => when === "fails");
+  return failureIsHandled
+    ? lines
+    : [...lines, { when: "if it fails again", states: [], steps: ["the dead letter reopens"] }];
+}
+
+function describeCondition(
+  when: "answers" | "fails",
+  guard: string | undefined,
+  all: Report["branches"],
+): string {
+  const words = when === "answers" ? "if it succeeds" : "if it fails again";
+  if (guard !== undefined) return `${words} and ${guard}`;
+  const isFallback = all.some((other) => other.when === when && other.transitions[0]?.guard);
+  return isFallback ? `${words} and no guard passes` : words;
+}

@@ -1,0 +1,118 @@
+import type { Chart } from "@sagascope/core/charts";
+import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
+import { useState } from "react";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
+import type { Verdict } from "@/ui/verdict-banner.tsx";
+import { labelReport } from "./label-report.ts";
+import { isInstanceOrder, needsDryRun, type Order } from "./order.ts";
+import type { Report } from "./report-format.ts";
+import { type Run, useRun } from "./use-run.ts";
+
+interface CommandOptions {
+  readonly verdictOf: (report: Report) => Verdict;
+  /** The target's chart. If it is a saga's, reports name its steps instead of its generated states. */
+  readonly chart: Chart | undefined;
+  /** Why the order cannot be confirmed while it differs from that of the last dry run. */
+  readonly staleHint?: string;
+}
+
+export interface OperatorCommand extends Pick<CommandOptions, "verdictOf"> {
+  readonly dry: Run;
+  readonly real: Run;
+  /** Whether the last dry run was of the current order. */
+  readonly isFresh: boolean;
+  readonly reason: string;
+  readonly setReason: (reason: string) => void;
+  /** Why the order cannot be confirmed; undefined if it can. */
+  readonly obstacle: string | undefined;
+  /** Starts a dry run, by default of the current order. */
+  readonly dryRun: (order?: Order | string) => void;
+  readonly confirm: () => void;
+  /** Forgets a real run that has ended, together with the dry run that it has used up. */
+  readonly clear: () => void;
+  /** Props of the element that shows the outcome. It takes the focus when the confirm button is disabled. */
+  readonly outcomeProps: ReturnType<typeof useFocusFallback<HTMLElement>>[0];
+  readonly focusOutcome: () => void;
+}
+
+/**
+ * The steps of every operator command: dry run, reason, confirm and wait.
+ *
+ * @param order - what the form asks for, or a sentence that says what the form lacks
+ */
+export function useOperatorCommand(
+  order: Order | string,
+  { verdictOf, chart, staleHint }: CommandOptions,
+): OperatorCommand {
+  const dry = useRun();
+  const real = useRun();
+  const [reason, setReason] = useState("");
+  const [outcomeProps, focusOutcome] = useFocusFallback();
+  const obstacle = obstacleOf({ order, dry, real, reason, staleHint });
+  const clear = (): void => {
+    if (real.isRunning) return;
+    if (real.answer) dry.reset();
+    real.reset();
+  };
+  return {
+    dry: labelled(dry, chart),
+    real: labelled(real, chart),
+    isFresh: isRunOf(dry, order),
+    reason,
+    setReason,
+    obstacle,
+    verdictOf,
+    outcomeProps,
+    focusOutcome,
+    clear,
+    dryRun: (wanted = order) => {
+      if (typeof wanted === "string" || !needsDryRun(wanted)) return;
+      if (isInstanceOrder(wanted)) clear();
+      dry.submit({ order: wanted, dryRun: true });
+    },
+    confirm: () => {
+      if (typeof order === "string" || obstacle !== undefined) return;
+      focusOutcome();
+      real.submit({
+        order,
+        dryRun: false,
+        reason,
+        ifRevision: dry.answer?.report?.before?.revision,
+      });
+    },
+  };
+}
+
+/** Why an order cannot be confirmed; undefined if it can. */
+export function obstacleOf(form: {
+  readonly order: Order | string;
+  readonly dry: Run;
+  readonly real: Run;
+  readonly reason: string;
+  readonly staleHint?: string | undefined;
+}): string | undefined {
+  const { order, dry, real, reason, staleHint } = form;
+  if (real.isRunning) return "In progress.";
+  if (typeof order === "string") return order;
+  if (needsDryRun(order)) {
+    if (dry.isRunning) return "Waiting for the dry run.";
+    if (!isRunOf(dry, order)) return staleHint ?? "Run a dry run first.";
+    const outcome = dry.answer?.report?.outcome;
+    // An action is bound to the revision that its dry run saw, so repeating it takes a new dry run.
+    const isUsed = isInstanceOrder(order) && real.answer !== undefined;
+    if (outcome === undefined || isUsed) return "Run a dry run first.";
+    if (outcome === "refused" || outcome === "failed") return "The dry run was refused.";
+  }
+  return reason.trim() === "" ? "Enter a reason." : undefined;
+}
+
+function isRunOf(run: Run, order: Order | string): boolean {
+  return JSON.stringify(run.order) === JSON.stringify(order);
+}
+
+function labelled(run: Run, chart: Chart | undefined): Run {
+  const { answer } = run;
+  // A migration's report keeps its state paths, because the operator maps them.
+  if (!answer?.report || !chart || !sagaModelOf(chart) || run.order?.kind === "migrate") return run;
+  return { ...run, answer: { ...answer, report: labelReport(answer.report, labelsOf(chart)) } };
+}

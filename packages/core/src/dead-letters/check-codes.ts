@@ -1,0 +1,53 @@
+// Browser-safe.
+
+/** The code of each check in a report, by its display name. A name may be reworded; a code never changes. */
+const CHECK_CODES = {
+  Cancellation: "cancellation",
+  Compensation: "compensation",
+  Consumers: "consumers",
+  "Dead letter": "dead_letter",
+  Destination: "destination",
+  "Earlier compensation": "earlier_compensation",
+  Event: "event",
+  Failure: "failure",
+  Inbox: "inbox",
+  Instance: "instance",
+  "Last step": "last_step",
+  Message: "message",
+  "Not compensated": "not_compensated",
+  "Older chart": "older_chart",
+  "Open request": "open_request",
+  Original: "original",
+  "Original call": "original_call",
+  Parent: "parent",
+  Pause: "pause",
+  "Published events": "published_events",
+  Reason: "reason",
+  Repeat: "repeat",
+  "Repeated call": "repeated_call",
+  Request: "request",
+  Revision: "revision",
+  Route: "route",
+  "Running call": "running_call",
+  Saga: "saga",
+  "Same message": "same_message",
+  "Service call": "service_call",
+  Status: "status",
+  Step: "step",
+  Store: "store",
+  Structure: "structure",
+  "Unknown outcome": "unknown_outcome",
+  Version: "version",
+  Wait: "wait",
+} as const;
+
+export type CheckName = keyof typeof CHECK_CODES;
+export type CheckCode = (typeof CHECK_CODES)[CheckName];
+
+/** A check's code. A report from an earlier release, such as during a rolling deploy, has only names. */
+export function checkCodeOf(check: {
+  readonly name: string;
+  readonly code?: string;
+}): CheckCode | undefined {
+  return (check.code as CheckCode | undefined) ?? CHECK_CODES[check.name as CheckName];
+}

@@ -1,0 +1,92 @@
+// Display text for the names that the builder generates. Browser-safe.
+
+import type { Chart } from "../charts/chart.ts";
+import { guardWords } from "./saga-graph.ts";
+import { type SagaModel, sagaModelOf } from "./saga-model.ts";
+import { SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
+
+/** Translates a chart's names into those that its author wrote. Any other name is returned unchanged. */
+export interface Labels {
+  readonly state: (path: string) => string;
+  /** For a call's id or service. */
+  readonly call: (name: string) => string;
+  /** For an event or a timer's label. */
+  readonly event: (event: string) => string;
+  readonly guard: (guard: string) => string;
+  /** Translates the quoted states and calls in a message of the engine. */
+  readonly message: (text: string) => string;
+  /** Whether a context field only counts a step's attempts. */
+  readonly isGeneratedField: (path: string) => boolean;
+}
+
+const same = (name: string): string => name;
+const UNCHANGED: Labels = {
+  state: same,
+  call: same,
+  event: same,
+  guard: same,
+  message: same,
+  isGeneratedField: () => false,
+};
+
+export function labelsOf(chart: Chart): Labels {
+  const model = sagaModelOf(chart);
+  if (model === undefined) return UNCHANGED;
+  const state = (path: string): string => stateLabel(model, path);
+  const call = (name: string): string =>
+    serviceOfGroup(name) === undefined ? undoLabel(name) : groupLabel(name);
+  return {
+    state,
+    call,
+    event: (event) => eventLabel(model, event),
+    guard: guardWords,
+    message: (text) =>
+      text.replace(
+        /'([^'\s]+)'/g,
+        (_all, name: string) => `'${model.calls.has(name) ? name : call(state(name))}'`,
+      ),
+    isGeneratedField: (path) =>
+      model.steps.some(({ name }) =>
+        ["", "_delay_ms", "_final"].some((suffix) => path === `attempt_${name}${suffix}`),
+      ),
+  };
+}
+
+/** `undo pay for each item` for the service of a `forEach` group. Any other service keeps its name. */
+export function groupLabel(src: string): string {
+  const service = serviceOfGroup(src);
+  return service === undefined ? src : `${undoLabel(service)} for each item`;
+}
+
+function undoLabel(name: string): string {
+  const step = stepOfCompensation(name);
+  return step === undefined ? name : `undo ${step}`;
+}
+
+function stateLabel({ steps, compensations }: SagaModel, path: string): string {
+  if (path === SAGA_STATES.compensationFailed) return "compensation failed";
+  if (path === SAGA_STATES.idle) return "not started";
+  const isIn = (state: string): boolean => `${path}.`.startsWith(`${state}.`);
+  const undone = compensations.find(({ state }) => isIn(state));
+  if (undone) return `undo ${undone.step}`;
+  for (const { name, group, state, retryState, choiceState } of steps) {
+    if (path === retryState) return `retry ${name}`;
+    if (path === choiceState) return `${name} (if its condition holds)`;
+    if (isIn(state)) return name;
+    if (group === undefined) continue;
+    const stage = `${SAGA_STATES.steps}.${group}`;
+    if (path === stage) return group;
+    if (isIn(`${stage}.${name}`)) return `${name} ${path.split(".").at(-1)}`;
+  }
+  return path;
+}
+
+function eventLabel({ steps }: SagaModel, event: string): string {
+  const [, result, ref] = /^(done\.invoke|error\.platform)\.(.+)$/.exec(event) ?? [];
+  if (ref !== undefined) return `${undoLabel(ref)} ${result === "done.invoke" ? "done" : "failed"}`;
+  for (const { name } of steps) {
+    if (event === `after.${name}RetryDelay`) return `backoff of ${name}`;
+    if (event === `after.${name}Sleep`) return `end of ${name}`;
+  }
+  return event;
+}
