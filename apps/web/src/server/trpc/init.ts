@@ -114,9 +114,12 @@ export const selfProcedure = protectedProcedure("self");
 
 /** A procedure that requires a permission. `ctx.actor` is always defined. */
 export function protectedProcedure(permission: Permission | "self") {
-  return guardedProcedure.meta({ access: permission }).use(({ ctx, next }) => {
+  return guardedProcedure.meta({ access: permission }).use(async ({ ctx, type, next }) => {
     if (!ctx.actor) throw new TRPCError({ code: "UNAUTHORIZED", message: "sign in first" });
-    return next({ ctx: { actor: ctx.actor } });
+    const result = await next({ ctx: { actor: ctx.actor } });
+    // The caller's next read must see its change, and can arrive before the database's notification does.
+    if (type === "mutation") ctx.reads.clear();
+    return result;
   });
 }
 

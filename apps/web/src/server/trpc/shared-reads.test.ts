@@ -6,7 +6,7 @@ import { callerAs } from "./testing/caller-as.ts";
 
 function counting() {
   const findMany = vi.fn(async (): Promise<object[]> => []);
-  const prisma = { machine: { findMany } } as unknown as PrismaClient;
+  const prisma = { machine: { findMany }, $transaction: async () => {} } as unknown as PrismaClient;
   const reads = createReadCache();
   return {
     findMany,
@@ -28,6 +28,14 @@ describe("readProcedure", () => {
     await caller("viewer").instances.machines();
     reads.clear();
     await caller("viewer").instances.machines();
+    expect(findMany).toHaveBeenCalledTimes(2);
+  });
+
+  it("queries the database again after a mutation, without waiting for its notification", async () => {
+    const { findMany, caller } = counting();
+    await caller("admin").instances.machines();
+    await caller("admin").views.remove({ id: "view-1" });
+    await caller("admin").instances.machines();
     expect(findMany).toHaveBeenCalledTimes(2);
   });
 
