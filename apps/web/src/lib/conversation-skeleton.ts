@@ -43,6 +43,8 @@ export interface SkeletonPage {
   readonly atMs: readonly number[];
   /** Whether more envelopes follow this page. */
   readonly more: boolean;
+  /** Causes of this page's envelopes that have another correlation id, such as replies and approvals. */
+  readonly outsideCauses?: readonly SkeletonEnvelope[];
 }
 
 /** @param rows - ordered by `seq` */
@@ -88,6 +90,11 @@ export function decodeSkeleton(page: SkeletonPage): SkeletonEnvelope[] {
       atMs: firstAtMs + (atMs[at] ?? 0),
     };
   });
+}
+
+/** A page's envelopes, followed by their causes from outside the conversation. */
+export function decodeWithCauses(page: SkeletonPage): SkeletonEnvelope[] {
+  return [...decodeSkeleton(page), ...(page.outsideCauses ?? [])];
 }
 
 /** The `seq` of a page's last envelope, which is the cursor for the next page; `0` for an empty page. */

@@ -84,6 +84,7 @@ const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
   "tally_hour",
   "search_key",
   "error_words",
+  "event_key",
 ]);
 
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE $OWN";

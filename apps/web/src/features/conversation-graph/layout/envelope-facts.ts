@@ -1,5 +1,5 @@
 import {
-  decodeSkeleton,
+  decodeWithCauses,
   type SkeletonEnvelope,
   type SkeletonPage,
 } from "../../../lib/conversation-skeleton.ts";
@@ -67,7 +67,7 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
   const letters = groupBy(marks.letters, ({ envelopeId }) => envelopeId);
   const waiting = groupBy(marks.waiting, ({ eventId }) => eventId);
   const seen = new Map<string, SkeletonEnvelope[]>();
-  return pages.flatMap(decodeSkeleton).flatMap((recorded): EnvelopeFacts[] => {
+  return pages.flatMap(decodeWithCauses).flatMap((recorded): EnvelopeFacts[] => {
     const { id, seq, source, topic, type } = recorded;
     const sameId = seen.get(id) ?? [];
     if (sameId.some((one) => one.source === source && one.topic === topic && one.type === type))

@@ -4,6 +4,7 @@ import type pg from "pg";
 import { encodeSkeleton, type SkeletonPage } from "../../../lib/conversation-skeleton.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { nameObserved } from "../observers/name-observed.ts";
+import { IS_REPLY, linkReplies } from "./link-replies.ts";
 
 /** Envelopes per page. A larger page would block the event loop for over 100 ms. */
 const PAGE = 10_000;
@@ -18,12 +19,15 @@ interface Row {
   readonly machineVersion: string | null;
   readonly causationId: string | null;
   readonly atMs: number;
+  readonly isReply: boolean;
 }
+
+const COLUMNS = `seq::text, id, type, source, topic, machine_id AS "machineId", machine_version AS "machineVersion",
+  floor(extract(epoch FROM recorded_at) * 1000)::float8 AS "atMs", ${IS_REPLY} AS "isReply"`;
 
 /** $1 correlation id, $2 position to continue after, $3 row limit. */
 const READ_PAGE = `
-  SELECT seq::text, id, type, source, topic, machine_id AS "machineId", machine_version AS "machineVersion",
-         causation_id AS "causationId", floor(extract(epoch FROM recorded_at) * 1000)::float8 AS "atMs"
+  SELECT ${COLUMNS}, causation_id AS "causationId"
   FROM sagascope.event WHERE correlation_id = $1 AND event.seq > $2::bigint ORDER BY event.seq LIMIT $3`;
 
 /**
@@ -37,18 +41,49 @@ export async function getSkeleton(
 ): Promise<SkeletonPage> {
   const { rows } = await pool.query<Row>(READ_PAGE, [input.correlationId, input.after, PAGE + 1]);
   const page = await withOwnCauses({ pool, prisma }, rows.slice(0, PAGE));
+  const outside = await readOutsideCauses(pool, input.correlationId, page);
+  const linked = await linkReplies(pool, input.correlationId, [...outside, ...page]);
   const nameOf = await nameObserved(
     prisma,
-    page.map(({ topic }) => topic),
+    linked.map(({ topic }) => topic),
   );
-  return encodeSkeleton(
-    page.map((row) => ({ ...row, service: nameOf(row) })),
-    rows.length > PAGE,
+  const named = linked.map(({ isReply: _isReply, ...row }) => ({ ...row, service: nameOf(row) }));
+  return {
+    ...encodeSkeleton(named.slice(outside.length), rows.length > PAGE),
+    ...(outside.length > 0 && { outsideCauses: named.slice(0, outside.length) }),
+  };
+}
+
+const CAUSE_SEQ = causeSeqOf("e.causation_id", "e.machine_id", "e.subject", "e.revision");
+const OUTSIDE_CAUSES_MAX = 500;
+
+/** $1 correlation id, $2 the positions of the effects. A cause's own cause is kept only if it is in the conversation. */
+const READ_OUTSIDE_CAUSES = `
+  SELECT ${COLUMNS},
+    (SELECT own.id FROM sagascope.event own WHERE own.id = event.causation_id AND own.correlation_id = $1 LIMIT 1) AS "causationId"
+  FROM sagascope.event
+  WHERE correlation_id <> $1 AND event.seq = ANY(ARRAY(SELECT ${CAUSE_SEQ} FROM sagascope.event e WHERE e.seq = ANY($2::bigint[])))
+  ORDER BY event.seq`;
+
+/** The events with another correlation id that made an instance publish one of `rows`. */
+async function readOutsideCauses(
+  pool: pg.Pool,
+  correlationId: string,
+  rows: readonly Row[],
+): Promise<readonly Row[]> {
+  const ids = new Set(rows.map(({ id }) => id));
+  const effects = rows.filter(
+    ({ machineId, causationId }) =>
+      machineId !== null && causationId !== null && !ids.has(causationId),
   );
+  const onePerCause = new Map(effects.map(({ causationId, seq }) => [causationId, seq]));
+  if (onePerCause.size === 0) return [];
+  const seqs = [...onePerCause.values()].slice(0, OUTSIDE_CAUSES_MAX);
+  return (await pool.query<Row>(READ_OUTSIDE_CAUSES, [correlationId, seqs])).rows;
 }
 
 const FIND_CAUSES = `
-  SELECT e.seq::text AS effect, e.causation_id AS id, ${causeSeqOf("e.causation_id", "e.machine_id", "e.subject", "e.revision")}::text AS seq
+  SELECT e.seq::text AS effect, e.causation_id AS id, ${CAUSE_SEQ}::text AS seq
   FROM sagascope.event e WHERE e.seq = ANY($1::bigint[])`;
 
 /**

@@ -63,7 +63,8 @@ export async function listEnvelopeActivity(
     SELECT e.seq::text, e.id, h.revision, h.event, h.cause_kind AS kind
     FROM sagascope.event e
     LEFT JOIN sagascope.history h ON h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision = e.revision
-    WHERE e.correlation_id = ${input.correlationId} AND e.seq = ANY(${input.seqs.map(BigInt)}::bigint[])
+    WHERE e.seq = ANY(${input.seqs.map(BigInt)}::bigint[]) AND (e.correlation_id = ${input.correlationId} OR EXISTS (
+      SELECT FROM sagascope.event caused WHERE caused.causation_id = e.id AND caused.correlation_id = ${input.correlationId}))
     ORDER BY e.seq`;
   const ids = events.map(({ id }) => id);
   const taken = await prisma.$queryRawUnsafe<

@@ -77,6 +77,11 @@ const FIND_CAUSE = `
   SELECT cause.seq, cause.id, cause.type FROM sagascope.event effect JOIN sagascope.event cause ON ${IS_CAUSE}
   WHERE effect.seq = $1::bigint ORDER BY cause.seq LIMIT 1`;
 
+/** The event with the id $1 that made an instance publish in the conversation $2. */
+const FIND_OUTSIDE_CAUSE = `
+  SELECT ${causeSeqOf("$1", "e.machine_id", "e.subject", "e.revision")} AS seq FROM sagascope.event e
+  WHERE e.causation_id = $1 AND e.correlation_id = $2 AND e.revision IS NOT NULL ORDER BY e.seq LIMIT 1`;
+
 /** Narrows the choice among events that share an id. */
 export interface EnvelopeChoice {
   readonly source?: string | undefined;
@@ -95,9 +100,19 @@ async function findEvent(
       omit: { envelope: true },
       orderBy: { seq: "asc" },
     });
+  const outsideCause = async () => {
+    const [cause] = await prisma.$queryRawUnsafe<{ seq: bigint | null }[]>(
+      FIND_OUTSIDE_CAUSE,
+      ref,
+      correlationId,
+    );
+    return cause?.seq ? first({ id: ref, seq: cause.seq }) : null;
+  };
   const namesake = parseDisambiguatedEventRef(ref);
   return (
-    (correlationId === undefined ? null : await first({ id: ref, correlationId })) ??
+    (correlationId === undefined
+      ? null
+      : ((await first({ id: ref, correlationId })) ?? (await outsideCause()))) ??
     (namesake && (await first({ id: namesake.id, seq: BigInt(namesake.seq) }))) ??
     (await first({ id: ref }))
   );
