@@ -1,7 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { publicationsOf } from "../charts/publications.ts";
-import { START_EVENT } from "../envelope/event-names.ts";
+import { acceptsEvent } from "../sagas/accepts-event.ts";
 import { requestsOf } from "../sagas/chart-requests.ts";
 import type { AsyncapiOptions, InboundRoute } from "./asyncapi-options.ts";
 import { type DeclaredSchemas, declaredSchemas } from "./declared-schemas.ts";
@@ -44,10 +44,16 @@ export function machineDirections(chart: Chart, options: AsyncapiOptions): Direc
     action: "send",
     address: options.outboundTopic ?? "events",
     description: `Integration events published by ${chart.id}.`,
-    messages: messagesByKey("publish", publications),
+    messages: commandsFirst(messagesByKey("publish", publications)),
   };
   const inbound = inboundOf(chart, options, schemas);
   return [...inbound, outbound].filter(({ messages }) => messages.size > 0);
+}
+
+/** Put the commands of a saga's requests, which another service must handle, before its progress events. */
+function commandsFirst(messages: ReadonlyMap<string, Message>): ReadonlyMap<string, Message> {
+  const commands = [...messages].filter(([, { replies }]) => replies !== undefined);
+  return new Map([...commands, ...messages]);
 }
 
 function inboundOf(
@@ -67,7 +73,7 @@ function routedInbound(
   schemas: DeclaredSchemas,
 ): Direction[] {
   const events = consumedEventsOf(chart);
-  const taken = routes.filter(({ event }) => events.includes(event) || event === START_EVENT);
+  const taken = routes.filter(({ event }) => acceptsEvent(chart, event));
   const lone = events
     .filter((event) => !taken.some((route) => route.event === event))
     .map((event) => commandMessage(chart, event, schemas))

@@ -74,6 +74,28 @@ describe("messageData", () => {
     expect(fields.map((each) => each.meaning)).toEqual([meaning]);
   });
 
+  it("lists the fields of every variant of a union once, and names the variants that have them", () => {
+    const text = { type: "string" };
+    const payer: JsonObject = {
+      anyOf: [{ properties: { name: text }, required: ["name"] }, { type: "null" }],
+    };
+    const oneOf: JsonObject[] = [
+      { properties: { kind: { const: "card" }, last4: text, payer }, required: ["kind", "last4"] },
+      {
+        title: "Transfer",
+        properties: { kind: { const: "bank" }, iban: text, payer },
+        required: ["kind"],
+      },
+    ];
+    expect(messageData({}, { payload: { oneOf }, dataSchema: undefined }).fields).toMatchObject([
+      { path: "kind", isRequired: true, meaning: '"card", "bank"' },
+      { path: "last4", isRequired: false, meaning: 'in kind "card"' },
+      { path: "payer", isRequired: false },
+      { path: "payer.name", isRequired: true, meaning: "" },
+      { path: "iban", isRequired: false, meaning: "in Transfer" },
+    ]);
+  });
+
   it("shows a recursive schema once, and truncates a very large one", () => {
     const [tree] = dataOf({
       GO: { type: "object", properties: { left: { $ref: "#" }, right: { $ref: "#" } } },

@@ -2,6 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { constraintWords } from "./constraint-words.ts";
 import type { OutlineMessage } from "./outline.ts";
+import { alternativesOf, unitedFields } from "./united-fields.ts";
 
 /** One field of a message's data, in reading order. */
 export interface DataField {
@@ -45,7 +46,9 @@ export function messageData(
   const isEnvelope = specversion !== undefined && own !== undefined;
   const schema = isEnvelope ? own : message.payload;
   const data = flattened(document, schema);
-  const found = [...fieldsOf(document, schema, isEnvelope ? "data" : "", 0, [])];
+  const found: DataField[] = [];
+  for (const field of fieldsOf(document, schema, isEnvelope ? "data" : "", 0, []))
+    if (found.push(field) > FIELDS_MAX) break;
   return {
     origin: originOf(message, data, isEnvelope),
     isEnvelope,
@@ -72,27 +75,28 @@ function* fieldsOf(
   depth: number,
   above: readonly unknown[],
 ): Generator<DataField> {
-  const target = resolved(document, source);
-  if (depth > DEPTH_MAX || above.includes(target)) return;
-  const { properties, required } = flattened(document, source);
-  let count = 0;
-  for (const [name, inner] of Object.entries(partOf(properties))) {
-    count += 1;
-    if (count > FIELDS_MAX) return;
+  const { oneOf, anyOf } = flattened(document, source);
+  const targets = [source, ...listOf(oneOf ?? anyOf)].map((one) => resolved(document, one));
+  if (depth > DEPTH_MAX || targets.some((target) => above.includes(target))) return;
+  const { properties, required, onlyIn } = unitedFields(document, source);
+  for (const [name, inner] of properties) {
     const schema = flattened(document, inner);
     const at = path === "" ? name : `${path}.${name}`;
+    const variants = onlyIn.get(name);
     yield {
       path: at,
       name,
       depth,
       type: typeWords(document, schema),
-      isRequired: listOf(required).includes(name),
-      meaning: meaningOf(document, schema),
+      isRequired: required.has(name),
+      meaning: [variants && `in ${variants.join(" or ")}`, meaningOf(document, schema)]
+        .filter(Boolean)
+        .join("; "),
     };
-    const isList = schema.items !== undefined;
-    yield* fieldsOf(document, isList ? schema.items : inner, isList ? `${at}[]` : at, depth + 1, [
+    const { items } = [schema, ...alternativesOf(document, schema)].find((one) => one.items) ?? {};
+    yield* fieldsOf(document, items ?? inner, items ? `${at}[]` : at, depth + 1, [
       ...above,
-      target,
+      ...targets,
     ]);
   }
 }

@@ -1,5 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import type { PublicationSpec } from "../charts/publications.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
@@ -85,7 +86,8 @@ export function routedMessage(
   return {
     name: type,
     type,
-    summary: `Becomes '${event}' in the chart.`,
+    summary:
+      event === CANCEL_EVENT ? "Asks the instance to cancel." : `Becomes '${event}' in the chart.`,
     data: { type: "object" },
     ...schemaFor(schemas, type, event),
   };

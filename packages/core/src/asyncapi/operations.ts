@@ -24,7 +24,7 @@ export function operationsOf<Flow extends Direction>(
     const rest = only(direction, ({ type }) =>
       requests.every(({ request }) => request.command !== type),
     );
-    return [rest, ...requests].filter(({ messages }) => messages.size > 0);
+    return [...requests, rest].filter(({ messages }) => messages.size > 0);
   });
 }
 

@@ -2,9 +2,10 @@ import type { Chart } from "../charts/chart.ts";
 import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { publicationsOf } from "../charts/publications.ts";
 import { defaultEventName } from "../envelope/event-names.ts";
+import { acceptsEvent } from "../sagas/accepts-event.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { findCycles } from "./find-cycles.ts";
-import { handles, type Response, responseTo } from "./responses.ts";
+import { type Response, responseTo } from "./responses.ts";
 
 /** A machine's chart and outbound topic. */
 export interface ChoreographyMachine {
@@ -69,7 +70,7 @@ export interface Choreography {
   }[];
   /** Routes whose type no machine or observed service publishes, so it must come from an external producer. */
   readonly unsaid: readonly ChoreographyRoute[];
-  /** Routes to a machine whose chart has no transition on the event, so every such envelope would be dead-lettered. */
+  /** Routes to a machine that cannot handle the event, so every such envelope would be dead-lettered. */
   readonly unhandled: readonly ChoreographyRoute[];
 }
 
@@ -131,7 +132,10 @@ export function choreographyOf(project: {
       (route) =>
         !isPublished(route) && !observed.some((observation) => observation.route === route),
     ),
-    unhandled: routes.filter((route) => !handles(graphOf(graphs, route), eventOf(route))),
+    unhandled: routes.filter((route) => {
+      const chart = machines.get(route.machine)?.chart;
+      return chart !== undefined && !acceptsEvent(chart, eventOf(route));
+    }),
   };
 }
 

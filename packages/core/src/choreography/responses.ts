@@ -14,11 +14,6 @@ export interface Response {
   readonly repeats: boolean;
 }
 
-/** Whether a chart has a transition on an event, by name or by wildcard. */
-export function handles(graph: ChartGraph, event: string): boolean {
-  return graph.transitions.some((transition) => handlesEvent(transition, event));
-}
-
 /** Derive a machine's response from its chart. Guards are assumed to pass, so every possible path counts. */
 export function responseTo(graph: ChartGraph, event: string): Response {
   const first = graph.transitions.filter((transition) => handlesEvent(transition, event));
