@@ -96,8 +96,12 @@ export function Dialog({
 /** A dialog's row of buttons, preceded by an optional hint, such as why a button is disabled. */
 export function DialogFooter(props: { readonly hint?: ReactNode; readonly children: ReactNode }) {
   return (
-    <footer className="flex flex-none items-center justify-end gap-2 border-t border-line px-5 py-3">
-      {props.hint && <span className="min-w-0 flex-1 text-12 text-ink-3">{props.hint}</span>}
+    <footer className="flex flex-none flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3">
+      {props.hint && (
+        <span className="min-w-0 flex-1 text-12 text-ink-3 max-narrow:basis-full">
+          {props.hint}
+        </span>
+      )}
       {props.children}
     </footer>
   );

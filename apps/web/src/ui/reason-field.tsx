@@ -1,8 +1,6 @@
 import type { ComponentProps } from "react";
+import { REASON_MAX } from "../lib/reason-length.ts";
 import { TextArea } from "./field.tsx";
-
-/** The maximum length of a reason in the audit log. */
-const REASON_MAX = 1_000;
 
 export function ReasonField({
   onChange,

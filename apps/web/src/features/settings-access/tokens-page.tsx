@@ -35,7 +35,7 @@ export function TokensPage() {
       <ForAdmins what="API tokens">
         <Tokens onRevoke={(token) => setDialog({ revoke: token })} />
         <NewToken open={dialog !== undefined && !dialog.revoke} onClose={close} />
-        <RevokeToken token={dialog?.revoke} onClose={close} />
+        {dialog?.revoke && <RevokeToken token={dialog.revoke} onClose={close} />}
       </ForAdmins>
     </>
   );

@@ -2,8 +2,7 @@ import type { Client } from "@sagascope/core";
 import { appendAudit, clientOn, instanceTarget, type TokenGrant } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import type pg from "pg";
-
-const REASON_MAX = 1_000;
+import { REASON_MAX } from "../../lib/reason-length.ts";
 
 /** A request of the client API that changes an instance. Its payload is not audited. */
 export interface ClientWrite<Result> {

@@ -1,10 +1,11 @@
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import type { Channel } from "../alert-format.ts";
-import { EditDialog, EditForm, useAfterChange } from "./edit-dialog.tsx";
+import { useAfterChange } from "../use-after-change.ts";
 
 type Draft = RouterInputs["alerts"]["saveChannel"]["channel"];
 type Fields = Readonly<Record<string, string>>;
@@ -46,12 +47,7 @@ export function ChannelDialog(props: {
 }) {
   const { edited, onClose } = props;
   return (
-    <EditDialog
-      what="channel"
-      edited={edited}
-      onClose={onClose}
-      renderForm={(channel) => <ChannelForm channel={channel} onClose={onClose} />}
-    />
+    edited && <ChannelForm channel={edited === "new" ? undefined : edited} onClose={onClose} />
   );
 }
 
@@ -70,16 +66,23 @@ function ChannelForm(props: {
   const save = useMutation(trpc.alerts.saveChannel.mutationOptions({ onSuccess }));
   const remove = useMutation(trpc.alerts.deleteChannel.mutationOptions({ onSuccess }));
   return (
-    <EditForm
-      what="channel"
-      name={name}
-      onName={setName}
-      save={save}
-      onSave={() => save.mutate({ id: channel?.id, name, channel: draftOf(kind, fields) })}
-      remove={remove}
-      onRemove={channel && (() => remove.mutate({ id: channel.id }))}
+    <FormDialog
+      label={channel ? "Change channel" : "New channel"}
+      verb="Save channel"
+      mutations={[save, remove]}
+      isDisabled={name.trim() === ""}
+      onSubmit={() => save.mutate({ id: channel?.id, name, channel: draftOf(kind, fields) })}
+      secondary={
+        channel && { verb: "Delete channel", onClick: () => remove.mutate({ id: channel.id }) }
+      }
       onClose={onClose}
     >
+      <TextField
+        label="Name"
+        required
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+      />
       {channel === undefined && (
         <Segmented label="Kind" value={kind} options={KINDS} onChange={setKind} fill />
       )}
@@ -98,7 +101,7 @@ function ChannelForm(props: {
         Secrets are kept sealed and never shown again. Private networks are refused, unless
         SAGASCOPE_ALERT_HOSTS allows the host.
       </p>
-    </EditForm>
+    </FormDialog>
   );
 }
 

@@ -1,24 +1,18 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Checkbox, Select, TextField } from "@/ui/field.tsx";
 import { isSignal, type Rule, SIGNALS, type Signal } from "../alert-format.ts";
-import { EditDialog, EditForm, useAfterChange } from "./edit-dialog.tsx";
+import { useAfterChange } from "../use-after-change.ts";
 
 export function RuleDialog(props: {
   readonly edited: Rule | "new" | undefined;
   readonly onClose: () => void;
 }) {
   const { edited, onClose } = props;
-  return (
-    <EditDialog
-      what="rule"
-      edited={edited}
-      onClose={onClose}
-      renderForm={(rule) => <RuleForm rule={rule} onClose={onClose} />}
-    />
-  );
+  return edited && <RuleForm rule={edited === "new" ? undefined : edited} onClose={onClose} />;
 }
 
 function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: () => void }) {
@@ -57,16 +51,21 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
   const toggle = (id: string) =>
     setChosen((now) => (now.includes(id) ? now.filter((each) => each !== id) : [...now, id]));
   return (
-    <EditForm
-      what="rule"
-      name={name}
-      onName={setName}
-      save={save}
-      onSave={submit}
-      remove={remove}
-      onRemove={rule && (() => remove.mutate({ id: rule.id }))}
+    <FormDialog
+      label={rule ? "Change rule" : "New rule"}
+      verb="Save rule"
+      mutations={[save, remove]}
+      isDisabled={name.trim() === ""}
+      onSubmit={submit}
+      secondary={rule && { verb: "Delete rule", onClick: () => remove.mutate({ id: rule.id }) }}
       onClose={onClose}
     >
+      <TextField
+        label="Name"
+        required
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+      />
       <div className="flex items-center gap-2 text-12">
         <span className="font-strong">Signal</span>
         <Select
@@ -140,6 +139,6 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
         checked={enabled}
         onChange={(event) => setEnabled(event.target.checked)}
       />
-    </EditForm>
+    </FormDialog>
   );
 }

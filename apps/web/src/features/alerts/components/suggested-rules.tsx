@@ -5,7 +5,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { type Rule, SIGNALS, type Signal } from "../alert-format.ts";
-import { useAfterChange } from "./edit-dialog.tsx";
+import { useAfterChange } from "../use-after-change.ts";
 
 const SUGGESTIONS: readonly (readonly [Signal, string])[] = [
   ["new-letter", "A consumer dead-lettered work in the last 5 minutes."],

@@ -1,25 +1,14 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { paths } from "@/lib/paths.ts";
-import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 
 /** Imports an external service's AsyncAPI document from a file or pasted text. */
 export function ImportDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
-  return (
-    <Dialog
-      open={props.open}
-      onClose={props.onClose}
-      label="Import a document"
-      sub="AsyncAPI 2.x or 3.x. External references are not fetched."
-    >
-      <ImportForm onClose={props.onClose} />
-    </Dialog>
-  );
+  return props.open && <ImportForm onClose={props.onClose} />;
 }
 
 function ImportForm({ onClose }: { readonly onClose: () => void }) {
@@ -38,42 +27,37 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
     }),
   );
   const isImporting = importDocument.isPending || importDocument.isSuccess; // until the document's page opens
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    importDocument.mutate({ text, name });
-  };
   return (
-    <form onSubmit={submit} className="flex min-h-0 flex-col">
-      <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-5 py-4">
-        <TextField
-          label="File"
-          hint="JSON or YAML"
-          type="file"
-          accept=".json,.yaml,.yml"
-          onChange={async (event) => setText((await event.target.files?.[0]?.text()) ?? "")}
-        />
-        <TextArea
-          label="Document"
-          hint="or paste it here"
-          rows={8}
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-          spellCheck={false}
-          error={importDocument.isError ? messageOf(importDocument.error) : undefined}
-        />
-        <TextField
-          label="Name of the service"
-          hint="defaults to the document's title"
-          value={name}
-          onChange={(event) => setName(event.target.value)}
-        />
-      </div>
-      <DialogFooter>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button kind="solid" type="submit" disabled={text.trim() === "" || isImporting}>
-          {isImporting ? "Importing…" : "Import"}
-        </Button>
-      </DialogFooter>
-    </form>
+    <FormDialog
+      label="Import a document"
+      sub="AsyncAPI 2.x or 3.x. External references are not fetched."
+      verb={isImporting ? "Importing…" : "Import"}
+      mutations={[importDocument]}
+      isDisabled={text.trim() === "" || isImporting}
+      onSubmit={() => importDocument.mutate({ text, name })}
+      onClose={onClose}
+    >
+      <TextField
+        label="File"
+        hint="JSON or YAML"
+        type="file"
+        accept=".json,.yaml,.yml"
+        onChange={async (event) => setText((await event.target.files?.[0]?.text()) ?? "")}
+      />
+      <TextArea
+        label="Document"
+        hint="or paste it here"
+        rows={8}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        spellCheck={false}
+      />
+      <TextField
+        label="Name of the service"
+        hint="defaults to the document's title"
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+      />
+    </FormDialog>
   );
 }

@@ -1,10 +1,10 @@
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
-import { ReasonDialog } from "./reason-dialog.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
@@ -28,17 +28,12 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
     <>
       <Button onClick={open}>{letter.archivedAt === null ? "Archive…" : "Restore…"}</Button>
       {isOpen && (
-        <ReasonDialog
-          title={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
-          description={
-            kind === "archive"
-              ? "It is kept and listed under Archived. It reopens if the work fails again."
-              : "It is listed under Resolved again."
-          }
-          button={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
-          isPending={act.isPending}
-          error={act.error}
-          onConfirm={(reason) => act.mutate({ ids: [letter.id], reason })}
+        <FormDialog
+          label={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
+          verb={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
+          needsReason
+          mutations={[act]}
+          onSubmit={({ reason }) => act.mutate({ ids: [letter.id], reason })}
           onClose={() => setIsOpen(false)}
           result={
             act.data &&
@@ -50,7 +45,13 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
               </Note>
             ))
           }
-        />
+        >
+          <p className="text-12 text-ink-2">
+            {kind === "archive"
+              ? "It is kept and listed under Archived. It reopens if the work fails again."
+              : "It is listed under Resolved again."}
+          </p>
+        </FormDialog>
       )}
     </>
   );

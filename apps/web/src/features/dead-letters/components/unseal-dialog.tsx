@@ -1,7 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
-import { ReasonDialog } from "./reason-dialog.tsx";
 
 /**
  * Shows the original values of masked fields, only while the dialog is open. The audit log records who saw which
@@ -17,13 +17,12 @@ export function UnsealDialog(props: {
   // `gcTime: 0` removes the unsealed values from the cache when the dialog closes.
   const unseal = useMutation(trpc.deadLetters.unseal.mutationOptions({ gcTime: 0 }));
   return (
-    <ReasonDialog
-      title={`Unseal ${redacted} masked ${redacted === 1 ? "field" : "fields"}`}
-      description="Shows the original values. Your name, reason and the fields are recorded in the audit log first."
-      button="Unseal"
-      isPending={unseal.isPending}
-      error={unseal.error}
-      onConfirm={(reason) => unseal.mutate({ id: letterId, reason })}
+    <FormDialog
+      label={`Unseal ${redacted} masked ${redacted === 1 ? "field" : "fields"}`}
+      verb="Unseal"
+      needsReason
+      mutations={[unseal]}
+      onSubmit={({ reason }) => unseal.mutate({ id: letterId, reason })}
       onClose={onClose}
       result={
         unseal.data && (
@@ -44,6 +43,11 @@ export function UnsealDialog(props: {
           </dl>
         )
       }
-    />
+    >
+      <p className="text-12 text-ink-2">
+        Shows the original values. Your name, reason and the fields are recorded in the audit log
+        first.
+      </p>
+    </FormDialog>
   );
 }

@@ -1,13 +1,13 @@
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { messageOf } from "@/trpc/query-view.tsx";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { describeFeedMove, nextPositionOf } from "../feed-move.ts";
 import type { Feed } from "../pipes.ts";
-import { ActionDialog } from "./action-dialog.tsx";
+import { Prediction } from "./prediction.tsx";
 
 type Start = RouterInputs["pipes"]["moveFeed"]["to"];
 
@@ -37,25 +37,21 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
   };
   const to = parseTarget(kind, text);
   const feedKey = { project: feed.project, feed: feed.name };
-  const failed = real.error ?? dryRun.error;
   return (
-    <ActionDialog
-      title={`Move feed ${feed.name}`}
+    <FormDialog
+      label={`Move feed ${feed.name}`}
       onClose={onClose}
-      dryRunResult={
-        dryRun.data &&
-        describeFeedMove(dryRun.data).map((line) => (
-          <span key={line} className="block">
-            {line}
-          </span>
-        ))
-      }
-      error={to === undefined ? "no position and no time" : failed ? messageOf(failed) : undefined}
-      isBusy={to === undefined || dryRun.isPending || real.isPending}
-      onDryRun={() => to && dryRun.mutate({ ...feedKey, to, dryRun: true })}
+      mutations={[dryRun, real]}
+      isDisabled={!dryRun.data}
+      secondary={{
+        verb: "Dry run",
+        isDisabled: !to,
+        onClick: () => to && dryRun.mutate({ ...feedKey, to, dryRun: true }),
+      }}
+      needsReason
+      isDangerous
       verb="Move feed"
-      onConfirm={(reason) => to && real.mutate({ ...feedKey, to, dryRun: false, reason })}
-      command={`sagascope feeds move ${feed.name} --project ${feed.project} --to ${cliTarget(kind, text)} --reason … --yes`}
+      onSubmit={({ reason }) => to && real.mutate({ ...feedKey, to, dryRun: false, reason })}
     >
       <Segmented
         label="Move to"
@@ -73,10 +69,21 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
             kind === "position" ? "of the first event to deliver" : "such as 2026-03-01T10:00:00Z"
           }
           value={text}
+          error={to ? undefined : `not a valid ${kind}`}
           onChange={(event) => choose(kind, event.target.value)}
         />
       )}
-    </ActionDialog>
+      <Prediction
+        command={`sagascope feeds move ${feed.name} --project ${feed.project} --to ${cliTarget(kind, text)} --reason … --yes`}
+      >
+        {dryRun.data &&
+          describeFeedMove(dryRun.data).map((line) => (
+            <span key={line} className="block">
+              {line}
+            </span>
+          ))}
+      </Prediction>
+    </FormDialog>
   );
 }
 

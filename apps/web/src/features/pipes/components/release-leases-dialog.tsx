@@ -1,10 +1,10 @@
 import { useMutation } from "@tanstack/react-query";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
-import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { type Worker, workerName } from "../pipes.ts";
-import { ActionDialog } from "./action-dialog.tsx";
+import { Prediction } from "./prediction.tsx";
 
 /** Releases a dead worker's leases so that other workers take over immediately. */
 export function ReleaseLeasesDialog(props: {
@@ -20,29 +20,34 @@ export function ReleaseLeasesDialog(props: {
   );
   const held = dryRun.data;
   const isNothing = held && held.shards + held.deliveries + held.calls === 0;
-  const failed = real.error ?? dryRun.error;
   return (
-    <ActionDialog
-      title={`Release leases of ${workerName(worker.id)}`}
+    <FormDialog
+      label={`Release leases of ${workerName(worker.id)}`}
       onClose={onClose}
-      dryRunResult={
-        held &&
-        (isNothing ? (
-          "Would do nothing: the worker holds no leases."
-        ) : (
-          <>
-            Would release {formatPlural(held.shards, "shard")},{" "}
-            {formatPlural(held.deliveries, "delivery", "deliveries")} and{" "}
-            {formatPlural(held.calls, "service call")}. A call that is in flight may run again. If
-            the worker is only slow, it commits nothing.
-          </>
-        ))
-      }
-      error={failed ? messageOf(failed) : undefined}
-      isBusy={dryRun.isPending || real.isPending}
-      onDryRun={() => dryRun.mutate({ workerId: worker.id, dryRun: true })}
+      mutations={[dryRun, real]}
+      isDisabled={!held}
+      secondary={{
+        verb: "Dry run",
+        onClick: () => dryRun.mutate({ workerId: worker.id, dryRun: true }),
+      }}
+      needsReason
+      isDangerous
       verb="Release leases"
-      onConfirm={(reason) => real.mutate({ workerId: worker.id, dryRun: false, reason })}
-    />
+      onSubmit={({ reason }) => real.mutate({ workerId: worker.id, dryRun: false, reason })}
+    >
+      <Prediction>
+        {held &&
+          (isNothing ? (
+            "Would do nothing: the worker holds no leases."
+          ) : (
+            <>
+              Would release {formatPlural(held.shards, "shard")},{" "}
+              {formatPlural(held.deliveries, "delivery", "deliveries")} and{" "}
+              {formatPlural(held.calls, "service call")}. A call that is in flight may run again. If
+              the worker is only slow, it commits nothing.
+            </>
+          ))}
+      </Prediction>
+    </FormDialog>
   );
 }

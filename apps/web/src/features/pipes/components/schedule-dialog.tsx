@@ -1,9 +1,9 @@
 import { useMutation } from "@tanstack/react-query";
-import { messageOf } from "@/trpc/query-view.tsx";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { describeScheduleTarget, type Schedule } from "../schedules.ts";
-import { ActionDialog } from "./action-dialog.tsx";
+import { Prediction } from "./prediction.tsx";
 
 /** A schedule and the action that the operator selected for it. */
 export interface ScheduleChoice {
@@ -27,15 +27,18 @@ export function ScheduleDialog(props: ScheduleChoice & { readonly onClose: () =>
     run: `Adds a run that ${describeScheduleTarget(schedule)}, with the current time as scheduledFor. It does not replace an occurrence.`,
   };
   return (
-    <ActionDialog
-      title={`${VERBS[action]}: ${name}`}
+    <FormDialog
+      label={`${VERBS[action]}: ${name}`}
       onClose={onClose}
-      dryRunResult={effects[action]}
-      error={act.error ? messageOf(act.error) : undefined}
-      isBusy={act.isPending}
+      mutations={[act]}
+      needsReason
+      isDangerous
       verb={VERBS[action]}
-      onConfirm={(reason) => act.mutate({ project, name, action, reason })}
-      command={`sagascope schedules ${action} ${project}/${name} --reason …`}
-    />
+      onSubmit={({ reason }) => act.mutate({ project, name, action, reason })}
+    >
+      <Prediction command={`sagascope schedules ${action} ${project}/${name} --reason …`}>
+        {effects[action]}
+      </Prediction>
+    </FormDialog>
   );
 }

@@ -1,14 +1,12 @@
 "use client";
 
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { sourceEntry, sourcesAmong } from "@/lib/role-scope.ts";
 import { truncatedListText } from "@/lib/truncated-list-text.ts";
-import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
-import { Button } from "@/ui/button.tsx";
-import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ALL_PERMISSIONS, PERMISSION_LABELS } from "./permission-labels.ts";
@@ -23,12 +21,7 @@ export function RoleDialog(props: {
   readonly onClose: () => void;
 }) {
   const { open, role, onClose } = props;
-  const label = role ? `Change the role ${role.name}` : "New role";
-  return (
-    <Dialog open={open} onClose={onClose} label={label} className="m-auto w-[620px]">
-      <RoleForm role={role} onClose={onClose} />
-    </Dialog>
-  );
+  return open && <RoleForm role={role} onClose={onClose} />;
 }
 
 function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose: () => void }) {
@@ -37,17 +30,18 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
   const known = useQuery(trpc.instances.machines.queryOptions()).data;
   const declared = useQuery(trpc.deadLetters.sources.queryOptions()).data ?? [];
   const [isEmptyLimit, setEmptyLimit] = useState(false);
-  const { save, remove, error, isPending } = useRoleChanges(onClose);
+  const refresh = useReadAgain(trpc.roles.list.queryFilter());
+  const onSuccess = () => refresh().then(onClose);
+  const save = useMutation(trpc.roles.save.mutationOptions({ onSuccess }));
+  const remove = useMutation(trpc.roles.remove.mutationOptions({ onSuccess }));
   const [isLimited, setLimited] = useState((role?.machines.length ?? 0) > 0);
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget);
+  const submit = ({ form }: { readonly form: FormData }) => {
     const machines = isLimited ? form.getAll("machine").map(String) : [];
     // Reject a limited role with no machines, because an empty list would be saved as access to all machines.
     const isEmpty = isLimited && machines.length === 0;
     setEmptyLimit(isEmpty);
     if (isEmpty) return;
-    save({
+    save.mutate({
       name: role?.name ?? String(form.get("name")),
       description: String(form.get("description")),
       permissions: form.getAll("permission").map(String) as Permissions,
@@ -61,7 +55,21 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
   const sources = new Set([...declared, ...sourcesAmong([...names])]);
   for (const source of sources) names.delete(sourceEntry(source));
   return (
-    <form className="flex min-h-0 flex-col gap-4 overflow-y-auto p-5" onSubmit={submit}>
+    <FormDialog
+      label={role ? `Change the role ${role.name}` : "New role"}
+      className="m-auto w-[620px]"
+      verb="Save the role"
+      mutations={[save, remove]}
+      onSubmit={submit}
+      secondary={
+        role && {
+          verb: "Remove the role",
+          isDangerous: true,
+          onClick: () => remove.mutate({ name: role.name }),
+        }
+      }
+      onClose={onClose}
+    >
       {!role && (
         <TextField
           label="Name"
@@ -69,7 +77,6 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
           name="name"
           required
           pattern="[a-z][a-z0-9\-]{0,39}"
-          autoFocus
         />
       )}
       <TextField
@@ -126,24 +133,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
       {isLimited && isEmptyLimit && (
         <Note kind="bad">Choose at least one machine or source, or remove the limit.</Note>
       )}
-      {error && <Note kind="bad">{messageOf(error)}</Note>}
-      <div className="flex justify-end gap-2">
-        {role && (
-          <Button
-            type="button"
-            kind="danger"
-            className="mr-auto"
-            disabled={isPending}
-            onClick={() => remove({ name: role.name })}
-          >
-            Remove the role
-          </Button>
-        )}
-        <Button type="submit" kind="solid" disabled={isPending}>
-          Save the role
-        </Button>
-      </div>
-    </form>
+    </FormDialog>
   );
 }
 
@@ -169,18 +159,4 @@ function Boxes(props: {
       </div>
     </fieldset>
   );
-}
-
-function useRoleChanges(onClose: () => void) {
-  const trpc = useTRPC();
-  const refresh = useReadAgain(trpc.roles.list.queryFilter());
-  const onSuccess = () => refresh().then(onClose);
-  const save = useMutation(trpc.roles.save.mutationOptions({ onSuccess }));
-  const remove = useMutation(trpc.roles.remove.mutationOptions({ onSuccess }));
-  return {
-    save: save.mutate,
-    remove: remove.mutate,
-    error: save.error ?? remove.error,
-    isPending: save.isPending || remove.isPending,
-  };
 }

@@ -1,12 +1,10 @@
 "use client";
 
 import { useMutation } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
-import { messageOf } from "@/trpc/query-view.tsx";
+import { useState } from "react";
+import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
-import { Button } from "@/ui/button.tsx";
-import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
@@ -29,48 +27,16 @@ const DAYS = [7, 30, 90, 365];
 
 /** Creates a token and shows it once. */
 export function NewToken(props: { readonly open: boolean; readonly onClose: () => void }) {
-  return (
-    <Dialog open={props.open} onClose={props.onClose} label="New token">
-      <TokenCreation onClose={props.onClose} />
-    </Dialog>
-  );
+  return props.open && <TokenForm onClose={props.onClose} />;
 }
 
-/**
- * Holds the new token in state that unmounts with the dialog, so that a response that arrives after the dialog closes
- * is not shown the next time it opens.
- */
-function TokenCreation({ onClose }: { readonly onClose: () => void }) {
-  const [token, setToken] = useState<string>();
-  if (token === undefined) return <TokenForm onDone={setToken} />;
-  return (
-    <div className="flex flex-col gap-3 p-5">
-      <Note kind="info" title="Copy it now.">
-        Only its hash is stored, so it is not shown again.
-      </Note>
-      <SecretOnce label="Token" secret={token} />
-      <div className="flex justify-end">
-        <Button kind="solid" onClick={onClose}>
-          Done
-        </Button>
-      </div>
-    </div>
-  );
-}
-
-function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
+function TokenForm({ onClose }: { readonly onClose: () => void }) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.tokens.list.queryFilter());
-  const create = useMutation(
-    trpc.tokens.create.mutationOptions({
-      onSuccess: ({ token }) => refresh().then(() => onDone(token)),
-    }),
-  );
+  const create = useMutation(trpc.tokens.create.mutationOptions({ onSuccess: refresh }));
   const [scopes, setScopes] = useState<Scopes>([]);
   const [wantsLimit, setWantsLimit] = useState(false);
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget);
+  const submit = ({ form }: { readonly form: FormData }) => {
     const days = Number(form.get("days"));
     create.mutate({
       name: String(form.get("name")),
@@ -80,15 +46,25 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
     });
   };
   return (
-    <form className="flex min-h-0 flex-col gap-4 overflow-y-auto p-5" onSubmit={submit}>
-      <TextField
-        label="Name"
-        hint="who or what will use it"
-        name="name"
-        required
-        maxLength={100}
-        autoFocus
-      />
+    <FormDialog
+      label="New token"
+      verb="Create token"
+      mutations={[create]}
+      isDisabled={wantsLimit && !canBeLimited(scopes)}
+      onSubmit={submit}
+      onClose={onClose}
+      result={
+        create.data && (
+          <>
+            <Note kind="info" title="Copy it now.">
+              Only its hash is stored, so it is not shown again.
+            </Note>
+            <SecretOnce label="Token" secret={create.data.token} />
+          </>
+        )
+      }
+    >
+      <TextField label="Name" hint="who or what will use it" name="name" required maxLength={100} />
       <fieldset>
         <legend className="mb-1 text-12 font-strong">Scope</legend>
         <div className="flex flex-col gap-2">
@@ -119,16 +95,6 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
         ))}
         <option value="0">never</option>
       </LabelledSelect>
-      {create.error && <Note kind="bad">{messageOf(create.error)}</Note>}
-      <div className="flex justify-end">
-        <Button
-          type="submit"
-          kind="solid"
-          disabled={create.isPending || (wantsLimit && !canBeLimited(scopes))}
-        >
-          Create token
-        </Button>
-      </div>
-    </form>
+    </FormDialog>
   );
 }

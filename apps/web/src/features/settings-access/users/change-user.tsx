@@ -2,6 +2,7 @@
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { DialogResult } from "@/components/form-dialog.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
@@ -36,7 +37,11 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
   const { id } = user;
   const ways = useSignInMethods();
   if (token !== undefined) {
-    return <OneTimeLink token={token} days={user.state === "invited" ? 7 : 1} onClose={onClose} />;
+    return (
+      <DialogResult onClose={onClose}>
+        <OneTimeLink token={token} days={user.state === "invited" ? 7 : 1} />
+      </DialogResult>
+    );
   }
   const button = (kind: Kind, words: string, appearance?: "danger") => (
     <Button size="sm" kind={appearance} disabled={isPending} onClick={() => change({ id, kind })}>

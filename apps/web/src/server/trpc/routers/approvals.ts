@@ -9,11 +9,12 @@ import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { mayDo } from "../../access/actor.ts";
 import { protectedProcedure, router } from "../init.ts";
+import { id, optionalReason } from "../input-schemas.ts";
 
 const decisionInput = z.object({
-  id: z.string().min(1).max(200),
+  id,
   decision: z.enum(["approved", "rejected"]),
-  reason: z.string().trim().max(1_000).optional(),
+  reason: optionalReason,
 });
 
 function decide(permission: ApprovalPermission) {

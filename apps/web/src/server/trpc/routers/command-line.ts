@@ -11,9 +11,9 @@ import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { name, reason } from "../input-schemas.ts";
 
 const ROWS_MAX = 10_000;
-const REASON_MAX = 1_000;
 const PHASES = [
   "running",
   "compensating",
@@ -23,12 +23,11 @@ const PHASES = [
   "cancelled",
 ] as const;
 
-const name = z.string().min(1).max(1_024);
 const key = z.object({ machineId: name, subject: name });
 const feedAct = z.object({
   project: name,
   feed: name,
-  reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
+  reason,
 });
 
 /**

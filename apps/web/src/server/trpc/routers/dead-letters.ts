@@ -20,21 +20,15 @@ import { listFacets } from "../../reads/dead-letters/list-facets.ts";
 import { listLetterHistory } from "../../reads/dead-letters/list-letter-history.ts";
 import { listLetters } from "../../reads/dead-letters/list-letters.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { id, optionalReason, reason } from "../input-schemas.ts";
 
 const PAGE_MAX = 100;
-const REASON_MAX = 1_000;
 const GROUPS_MAX = 1_000;
 const IDS_MAX = 1_000;
 const NAME_MAX = 200;
 const NOTE_MAX = 4_000;
 
-const id = z.string().min(1).max(200);
 const idInput = z.object({ id });
-const reason = z
-  .string()
-  .trim()
-  .min(1, "a reason is required")
-  .max(REASON_MAX, `a reason has at most ${REASON_MAX} characters`);
 
 /** Dead letters given by id or by a frozen selection. */
 const targetInput = z.union([
@@ -45,12 +39,12 @@ const archiveInput = z.intersection(
   targetInput,
   z.object({
     dryRun: z.boolean().default(false),
-    reason: z.string().trim().max(REASON_MAX).optional(),
+    reason: optionalReason,
   }),
 );
 
 /** The input for assigning or annotating a cause. The reason is optional, and is stored if given. */
-const triageInput = z.object({ cause: id, reason: z.string().trim().max(REASON_MAX).optional() });
+const triageInput = z.object({ cause: id, reason: optionalReason });
 
 const listInput = z.object({
   filter: letterFilterSchema,
@@ -118,7 +112,7 @@ export const deadLettersRouter = router({
     .input(
       idInput.extend({
         dryRun: z.boolean().default(true),
-        reason: z.string().trim().max(REASON_MAX).optional(),
+        reason: optionalReason,
         force: z.boolean().default(false),
       }),
     )
@@ -200,7 +194,7 @@ export const deadLettersRouter = router({
         olderThanMs: z.number().min(0).optional(),
         unresolved: z.boolean().default(false),
         dryRun: z.boolean().default(true),
-        reason: z.string().trim().max(REASON_MAX).optional(),
+        reason: optionalReason,
       }),
     )
     .mutation(({ ctx, input }) =>
@@ -218,7 +212,7 @@ export const deadLettersRouter = router({
       idInput.extend({
         edit: z.array(z.unknown()).min(1).max(100),
         dryRun: z.boolean().default(true),
-        reason: z.string().trim().max(REASON_MAX).optional(),
+        reason: optionalReason,
         force: z.boolean().default(false),
       }),
     )

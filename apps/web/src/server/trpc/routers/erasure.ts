@@ -7,9 +7,7 @@ import {
 import { fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { protectedProcedure, router } from "../init.ts";
-
-const name = z.string().min(1).max(1_024);
-const id = z.string().min(1).max(200);
+import { id, name, reason } from "../input-schemas.ts";
 
 /** What to erase. Unknown fields are rejected, so that a mistyped option cannot silently change what is erased. */
 const target = z.strictObject({
@@ -40,7 +38,7 @@ export const erasureRouter = router({
       z.object({
         id,
         hash: z.string().length(64),
-        reason: z.string().trim().min(1, "a reason is required").max(1_000),
+        reason,
         requestOnly: z.boolean().optional(),
       }),
     )

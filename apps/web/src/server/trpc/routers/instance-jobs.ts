@@ -10,14 +10,10 @@ import { previewInstances, requireJobOf, startInstanceJob } from "../../operatio
 import { changeJob, setPace } from "../../operations/replay-job.ts";
 import { instanceFilterSchema } from "../../reads/instances/instance-filter.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { id, name, optionalReason, reason } from "../input-schemas.ts";
 
-const REASON_MAX = 1_000;
 const STEPS_MAX = 1_000;
 const SUBJECTS_MAX = 10_000;
-
-const name = z.string().min(1).max(1_024);
-const id = z.string().min(1).max(200);
-const reason = z.string().trim().max(REASON_MAX);
 
 const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("send"), event: name, payload: z.unknown().optional() }),
@@ -88,7 +84,7 @@ export const instanceJobsRouter = router({
   start: protectedProcedure("operate")
     .input(
       startInput.extend({
-        reason: reason.min(1, "a reason is required"),
+        reason,
         canary: z.int().optional(),
         pauseShare: z.number().optional(),
         requestOnly: z.boolean().optional(),
@@ -105,7 +101,7 @@ export const instanceJobsRouter = router({
         id,
         ratePerSecond: z.number().nullable().optional(),
         parallel: z.int().optional(),
-        reason: reason.optional(),
+        reason: optionalReason,
       }),
     )
     .mutation(async ({ ctx, input }) => {
@@ -115,7 +111,7 @@ export const instanceJobsRouter = router({
 
   /** Pause, resume or cancel the job. */
   change: protectedProcedure("operate")
-    .input(z.object({ id, change: z.enum(JOB_CHANGES), reason: reason.optional() }))
+    .input(z.object({ id, change: z.enum(JOB_CHANGES), reason: optionalReason }))
     .mutation(async ({ ctx, input }) => {
       await requireJobOf(ctx.pool, input.id, "instances");
       return changeJob(ctx.pool, ctx.actor, input);

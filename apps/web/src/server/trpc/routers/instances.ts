@@ -15,6 +15,7 @@ import { listInstances } from "../../reads/instances/list-instances.ts";
 import { listLetters } from "../../reads/instances/list-letters.ts";
 import { listSearchableFields } from "../../reads/instances/searchable-fields.ts";
 import { readProcedure, router } from "../init.ts";
+import { id } from "../input-schemas.ts";
 
 const PAGE_MAX = 100;
 const SKIP_MAX = 10_000;
@@ -50,7 +51,7 @@ export const instancesRouter = router({
 
   /** The saved preview that the `preview` filter refers to; null if it has expired. */
   savedPreview: readProcedure()
-    .input(z.object({ id: z.string().min(1).max(200) }))
+    .input(z.object({ id }))
     .query(async ({ ctx, input }) => (await findSavedPreview(fromPg(ctx.pool), input.id)) ?? null),
 
   get: readProcedure()

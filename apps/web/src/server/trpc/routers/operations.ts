@@ -3,11 +3,10 @@ import { EVENT_BYTES_MAX } from "../../ingest/check-envelopes.ts";
 import { getInstanceCommand, runInstanceCommand } from "../../operations/instance-command.ts";
 import { startInstance } from "../../operations/start-instance.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { id, name, optionalReason, reason } from "../input-schemas.ts";
 
-const REASON_MAX = 1_000;
 const STEPS_MAX = 1_000;
 
-const name = z.string().min(1).max(1_024);
 const revision = z.int().min(1);
 
 /**
@@ -18,7 +17,7 @@ const orderInput = z.object({
   machineId: name,
   subject: name,
   dryRun: z.boolean().default(true),
-  reason: z.string().trim().max(REASON_MAX).optional(),
+  reason: optionalReason,
   /** The revision that the operator saw. The action is refused if the instance has changed since. */
   ifRevision: revision.optional(),
 });
@@ -30,7 +29,7 @@ const orderInput = z.object({
 export const operationsRouter = router({
   /** A command's status and result. */
   command: readProcedure()
-    .input(z.object({ id: z.string().min(1).max(200) }))
+    .input(z.object({ id }))
     .query(({ ctx, input }) => getInstanceCommand(ctx.pool, input.id)),
 
   /**
@@ -45,7 +44,7 @@ export const operationsRouter = router({
         takes: z.enum(["input", "event", "nothing"]),
         event: name.optional(),
         data: z.string().max(EVENT_BYTES_MAX),
-        reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
+        reason,
       }),
     )
     .mutation(({ ctx, input }) => startInstance(ctx, ctx.actor, input)),

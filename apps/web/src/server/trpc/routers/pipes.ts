@@ -4,9 +4,9 @@ import { z } from "zod";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { getPipes } from "../../reads/pipes/get-pipes.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { optionalReason } from "../input-schemas.ts";
 
 const name = z.string().min(1).max(200);
-const reason = z.string().trim().max(1_000).optional();
 
 const startSchema = z.union([
   z.enum(["earliest", "latest"]),
@@ -22,7 +22,7 @@ export const pipesRouter = router({
 
   /** Release a dead worker's leases. A dry run only lists the leases. */
   handBack: protectedProcedure("operate")
-    .input(z.object({ workerId: name, dryRun: z.boolean().default(true), reason }))
+    .input(z.object({ workerId: name, dryRun: z.boolean().default(true), reason: optionalReason }))
     .mutation(async ({ ctx, input }) => {
       const held = await releaseWorkerLeases(fromPgPool(ctx.pool), {
         ...input,
@@ -34,7 +34,14 @@ export const pipesRouter = router({
 
   /** Pause or resume a recurring schedule, or run it now. */
   actOnSchedule: protectedProcedure("operate")
-    .input(z.object({ project: name, name, action: z.enum(["pause", "resume", "run"]), reason }))
+    .input(
+      z.object({
+        project: name,
+        name,
+        action: z.enum(["pause", "resume", "run"]),
+        reason: optionalReason,
+      }),
+    )
     .mutation(async ({ ctx, input }) => {
       const action = { ...input, reason: input.reason, actor: ctx.actor.email };
       const done = await actOnSchedule(fromPgPool(ctx.pool), action);
@@ -50,7 +57,7 @@ export const pipesRouter = router({
         feed: name,
         to: startSchema,
         dryRun: z.boolean().default(true),
-        reason,
+        reason: optionalReason,
       }),
     )
     .mutation(async ({ ctx, input }) => {

@@ -22,13 +22,9 @@ import {
 } from "../../operations/replay-job.ts";
 import { letterFilterSchema } from "../../reads/dead-letters/letter-filter.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { id, name, optionalReason, reason } from "../input-schemas.ts";
 
-const REASON_MAX = 1_000;
 const PAGE_MAX = 500;
-
-const name = z.string().min(1).max(1_024);
-const id = z.string().min(1).max(200);
-const reason = z.string().trim().max(REASON_MAX).optional();
 
 /**
  * The filter for a selection of dead letters. The core package does the remaining validation, so that it applies to
@@ -138,7 +134,7 @@ export const replayJobsRouter = router({
   start: protectedProcedure("replay")
     .input(
       startInput.extend({
-        reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
+        reason,
         canary: z.int().optional(),
         /** How long to wait after the canary to see whether imported messages fail again; 0 means no wait. */
         canaryWaitMs: z.int().optional(),
@@ -152,7 +148,7 @@ export const replayJobsRouter = router({
   resolve: protectedProcedure("resolve")
     .input(
       startInput.pick({ selectionId: true, hash: true }).extend({
-        reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
+        reason,
         requestOnly: z.boolean().optional(),
       }),
     )
@@ -165,7 +161,7 @@ export const replayJobsRouter = router({
         id,
         ratePerSecond: z.number().nullable().optional(),
         parallel: z.int().optional(),
-        reason,
+        reason: optionalReason,
       }),
     )
     .mutation(async ({ ctx, input }) => {
@@ -175,7 +171,7 @@ export const replayJobsRouter = router({
 
   /** Pause, resume or cancel a job. */
   change: protectedProcedure("replay")
-    .input(z.object({ id, change: z.enum(JOB_CHANGES), reason }))
+    .input(z.object({ id, change: z.enum(JOB_CHANGES), reason: optionalReason }))
     .mutation(async ({ ctx, input }) => {
       await requireJobOf(ctx.pool, input.id, "dead letters");
       return changeJob(ctx.pool, ctx.actor, input);

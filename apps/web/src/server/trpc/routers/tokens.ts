@@ -2,6 +2,7 @@ import { TOKEN_SCOPES } from "@sagascope/core/internal";
 import { z } from "zod";
 import { createToken, listTokens, revokeToken } from "../../people/tokens.ts";
 import { protectedProcedure, router } from "../init.ts";
+import { id } from "../input-schemas.ts";
 
 const DAYS_MAX = 3_650;
 const names = z.array(z.string().trim().max(200)).max(200);
@@ -23,6 +24,6 @@ export const tokensRouter = router({
     .mutation(({ ctx, input }) => createToken(ctx.pool, ctx.actor, input)),
 
   revoke: protectedProcedure("administer")
-    .input(z.object({ id: z.string().min(1).max(200) }))
+    .input(z.object({ id }))
     .mutation(({ ctx, input }) => revokeToken(ctx.pool, ctx.actor, input.id)),
 });

@@ -7,8 +7,8 @@ import { listUsers } from "../../people/list-users.ts";
 import { markReviewed } from "../../people/review-identities.ts";
 import { deleteLinksFor } from "../../people/valid-links.ts";
 import { protectedProcedure, router } from "../init.ts";
+import { id } from "../input-schemas.ts";
 
-const id = z.string().min(1).max(200);
 const idInput = z.object({ id });
 const role = z.string().min(1).max(40);
 

@@ -1,0 +1,18 @@
+import { z } from "zod";
+import { REASON_MAX } from "../../lib/reason-length.ts";
+
+/** The id of a stored record. */
+export const id = z.string().min(1).max(200);
+
+/** A name that an application chooses, such as a subject, an event type or a state. */
+export const name = z.string().min(1).max(1_024);
+
+const reasonText = z
+  .string()
+  .trim()
+  .max(REASON_MAX, `a reason has at most ${REASON_MAX} characters`);
+
+/** An operator's reason, for the audit log. */
+export const reason = reasonText.min(1, "a reason is required");
+
+export const optionalReason = reasonText.optional();
