@@ -212,6 +212,12 @@ export {
 } from "./stores/postgres/documents/list-documents.ts";
 export { arePagesPublic, setPagesPublic } from "./stores/postgres/documents/public-pages.ts";
 export { sampleEnvelopes } from "./stores/postgres/documents/sample-envelopes.ts";
+export {
+  CALL_AWAITS_LIMIT,
+  CALL_IS_IN_FLIGHT,
+  type LimitView,
+  listLimits,
+} from "./stores/postgres/effects/list-limits.ts";
 export { findErasure } from "./stores/postgres/erasure/find-erasure.ts";
 export { planErasure } from "./stores/postgres/erasure/plan-erasure.ts";
 export { type ErasureRequest, runErasure } from "./stores/postgres/erasure/run-erasure.ts";

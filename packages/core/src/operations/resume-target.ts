@@ -58,7 +58,7 @@ function targetOfCall(calls: readonly OpenCall[], ref: string): ResumeTarget {
   if (dead !== undefined) return { kind: "call", call: dead };
   return none(
     open.length > 0
-      ? `call '${ref}' has not failed: it is still in flight`
+      ? `call '${ref}' has not failed: it is still pending`
       : `the instance has no open call '${ref}'`,
   );
 }

@@ -56,7 +56,7 @@ describe("resuming a dead-lettered call", () => {
       "the instance has no failure to resume from; to return to an earlier step, rewind it",
     ]);
     expect((await operate(engine, { kind: "resume", call: "charge" })).refusals).toEqual([
-      "call 'charge' has not failed: it is still in flight",
+      "call 'charge' has not failed: it is still pending",
     ]);
     expect((await operate(engine, { kind: "resume", letterId: "l-9" })).refusals).toEqual([
       "the instance has no open dead letter 'l-9'",

@@ -20,7 +20,14 @@ const overview = (...inputs: readonly object[]) =>
   ({
     at: new Date(),
     workersAlive: 1,
-    queue: { waiting: 0, oldestMs: null, timersDueSoon: 0, callsUnderWay: 0, retrying: 0 },
+    queue: {
+      waiting: 0,
+      oldestMs: null,
+      timersDueSoon: 0,
+      callsInFlight: 0,
+      callsAwaitingLimit: 0,
+      retrying: 0,
+    },
     inputs: inputs.map((input) => ({ ...HEALTHY, ...input })),
   }) as unknown as Overview;
 

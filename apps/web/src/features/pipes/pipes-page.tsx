@@ -13,6 +13,7 @@ import { RangeChoice } from "@/ui/range-choice.tsx";
 import { DispatchersCard } from "./components/dispatchers-card.tsx";
 import { FeedsCard } from "./components/feeds-card.tsx";
 import { InputsCard } from "./components/inputs-card.tsx";
+import { LimitsCard } from "./components/limits-card.tsx";
 import { MoveFeedDialog } from "./components/move-feed-dialog.tsx";
 import { OutboxCard } from "./components/outbox-card.tsx";
 import { ReleaseLeasesDialog } from "./components/release-leases-dialog.tsx";
@@ -31,7 +32,7 @@ import {
 
 const REFRESH_MS = 1_000; // limited, because the query counts whole tables
 
-/** The "Queues and workers" page: sources, schedules, backlogs, feeds, timers and workers. */
+/** The "Queues and workers" page: sources, schedules, limits, backlogs, feeds, timers and workers. */
 export function PipesPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -42,11 +43,12 @@ export function PipesPage() {
   const query = useLiveQuery(
     trpc.pipes.get.queryOptions({ range }, { placeholderData: (old) => old }),
     { anyInstance: true, anyCorrelation: true, deadLetters: true, workers: true, audit: true },
-    // Poll while there are sources, intakes or schedules, because no notification is sent when a source's status
-    // changes or a scheduled occurrence is skipped.
+    // Poll while there are sources, intakes, schedules or limits, because no notification is sent when a source's status
+    // changes, a scheduled occurrence is skipped or a limit admits a call.
     {
       intervalMs: REFRESH_MS,
-      pollWhile: ({ inputs, schedules }) => inputs.length + schedules.length > 0,
+      pollWhile: ({ inputs, schedules, limits }) =>
+        inputs.length + schedules.length + limits.length > 0,
     },
   );
   return (
@@ -79,6 +81,11 @@ export function PipesPage() {
             {pipes.schedules.length > 0 && (
               <div id="schedules" className="grid flex-none">
                 <SchedulesCard schedules={pipes.schedules} mayOperate={mayOperate === true} />
+              </div>
+            )}
+            {pipes.limits.length > 0 && (
+              <div id="limits" className="grid flex-none scroll-mt-24">
+                <LimitsCard limits={pipes.limits} />
               </div>
             )}
             <TrendCards pipes={pipes} range={range} />

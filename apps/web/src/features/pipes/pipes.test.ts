@@ -206,6 +206,7 @@ describe("the summary of the Queues and workers page", () => {
       isCut: true,
       holders: [],
       dispatchers: [],
+      limits: [],
       scheduled: { waiting: 0, due: 0, isCut: false, nextDueAt: null },
       schedules: [],
       outbox: [line({ waiting: 12 }), line({ name: "order", kind: "queue", waiting: 3 })],

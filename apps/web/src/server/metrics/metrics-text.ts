@@ -108,6 +108,24 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       values: leasedCalls.map(({ project, calls }) => [{ project }, calls]),
     },
     {
+      name: "sagascope_limit_calls_running",
+      help: "Calls of a limited service that are in flight",
+      labels: ["machine", "service"],
+      values: facts.limits.map((limit) => [
+        { machine: limit.machineId, service: limit.service },
+        limit.running,
+      ]),
+    },
+    {
+      name: "sagascope_limit_calls_waiting",
+      help: "Due calls that wait for their service's limits",
+      labels: ["machine", "service"],
+      values: facts.limits.map((limit) => [
+        { machine: limit.machineId, service: limit.service },
+        limit.waiting,
+      ]),
+    },
+    {
       name: "sagascope_stalled_subjects",
       help: "Subjects whose work has been due for a minute and that no worker is processing",
       labels: ["project"],

@@ -6,8 +6,10 @@ import {
   type DueTimers,
   type FeedView,
   type InputStatus,
+  type LimitView,
   listFeeds,
   listInputs,
+  listLimits,
   listStalledWork,
   listWorkers,
   measureBacklog,
@@ -26,6 +28,7 @@ export interface MetricFacts {
   readonly workers: readonly WorkerView[];
   readonly feeds: readonly FeedView[];
   readonly inputs: readonly InputStatus[];
+  readonly limits: readonly LimitView[];
   readonly stalled: readonly StalledWork[];
   readonly timers: DueTimers;
   readonly readings: readonly {
@@ -60,6 +63,7 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
     ]);
   return {
     statuses: await countStatuses(sql),
+    limits: await listLimits(sql),
     inputs,
     stalled,
     totals,

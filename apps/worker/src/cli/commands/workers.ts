@@ -1,4 +1,4 @@
-import type { InputStatus, WorkerView } from "@sagascope/core/internal";
+import type { InputStatus, LimitView, WorkerView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
 import { REASON, requireReason } from "../ask-worker.ts";
@@ -9,20 +9,31 @@ import { tableText } from "../table-text.ts";
 
 export const workersList = defineCommand({
   summary:
-    "List workers with their leases and last heartbeat, and the status of sources and intakes.",
+    "List workers with their leases and last heartbeat, and the status of sources, intakes and service limits.",
   run: async (invocation) => {
-    const { listInputs, listWorkers, WORKER_ALIVE_MS } = await import("@sagascope/core/internal");
-    const { workers, inputs } = await withDatabase(invocation, async (sql) => ({
+    const { listInputs, listLimits, listWorkers, WORKER_ALIVE_MS } = await import(
+      "@sagascope/core/internal"
+    );
+    const { workers, inputs, limits } = await withDatabase(invocation, async (sql) => ({
       workers: await listWorkers(sql),
       inputs: await listInputs(sql),
+      limits: await listLimits(sql),
     }));
-    const text = workersText(workers, WORKER_ALIVE_MS);
-    const result = { count: workers.length, workers };
-    if (inputs.length === 0) invocation.output.result(result, text);
-    else {
-      const now = workers[0]?.now ?? new Date();
-      invocation.output.result({ ...result, inputs }, `${text}\n\n${inputsText(inputs, now)}`);
-    }
+    const now = workers[0]?.now ?? new Date();
+    const tables = [
+      workersText(workers, WORKER_ALIVE_MS),
+      inputs.length > 0 && inputsText(inputs, now),
+      limits.length > 0 && limitsText(limits),
+    ];
+    invocation.output.result(
+      {
+        count: workers.length,
+        workers,
+        ...(inputs.length > 0 && { inputs }),
+        ...(limits.length > 0 && { limits }),
+      },
+      tables.filter(Boolean).join("\n\n"),
+    );
   },
 });
 
@@ -82,5 +93,19 @@ function inputsText(inputs: readonly InputStatus[], now: Date): string {
       lastError === null ? "none" : `${age(lastError.at)}: ${lastError.message}`,
     ]),
     "no sources or intakes",
+  );
+}
+
+function limitsText(limits: readonly LimitView[]): string {
+  return tableText(
+    ["MACHINE", "SERVICE", "RUNNING", "WAITING", "LIMIT"],
+    limits.map(({ machineId, service, running, waiting, description }) => [
+      machineId,
+      service,
+      String(running),
+      String(waiting),
+      description,
+    ]),
+    "no limits",
   );
 }

@@ -1,3 +1,4 @@
+import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { CallRate } from "../../projects/project.ts";
 import type { LimitFacts } from "./subject-facts.ts";
 
@@ -24,6 +25,22 @@ export function awaitedLimits({ declared, used }: LimitFacts): string {
   const usedUp = limits.filter(({ isUsedUp }) => isUsedUp);
   const texts = (usedUp.length > 0 ? usedUp : limits).map(({ text }) => text).join(" and ");
   return usedUp.length > 0 ? texts : `its turn under ${texts || "the service's limits"}`;
+}
+
+/** For example, `20 at a time, 5 per minute for each key`. */
+export function describeLimits({
+  concurrency,
+  rate,
+  keyConcurrency,
+  keyRate,
+}: DeclaredLimits): string {
+  const parts = [
+    concurrency && `${concurrency} at a time`,
+    rate && rateText(rate),
+    keyConcurrency && `${keyConcurrency} at a time for each key`,
+    keyRate && `${rateText(keyRate)} for each key`,
+  ];
+  return parts.filter(Boolean).join(", ") || "keys take turns";
 }
 
 function rateText({ limit, perMs }: CallRate): string {

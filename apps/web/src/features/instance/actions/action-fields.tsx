@@ -8,7 +8,14 @@ import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import { callNameOf, hasUnstorableResult, type Moment } from "../instance.ts";
+import {
+  type Call,
+  callNameOf,
+  callStateOf,
+  hasUnstorableResult,
+  type Moment,
+  waitsForLimit,
+} from "../instance.ts";
 import { hasFailedCompensation, openCalls, resumableFailures } from "./action-kinds.ts";
 import { eventChoices } from "./event-choices.ts";
 import { EventHelp } from "./event-help.tsx";
@@ -159,12 +166,7 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
         {calls.length > 1 && <option value="">Choose a call</option>}
         {calls.map((call) => (
           <option key={call.id} value={calls.length > 1 ? call.ref : ""}>
-            {callNameOf(call)}
-            {hasUnstorableResult(call)
-              ? ", succeeded"
-              : call.status === "dead"
-                ? ", failed"
-                : ", in flight"}
+            {callNameOf(call)}, {callStatusText(call, moment.instance.readAt)}
           </option>
         ))}
       </SelectField>
@@ -179,6 +181,13 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
       />
     </>
   );
+}
+
+function callStatusText(call: Call, now: Date): string {
+  if (hasUnstorableResult(call)) return "succeeded";
+  if (call.status === "dead") return "failed";
+  if (waitsForLimit(call, now)) return "waiting for a limit";
+  return callStateOf(call, now) === "running" ? "in flight" : "waiting for its next attempt";
 }
 
 function TerminateFields({ moment }: FieldsProps) {

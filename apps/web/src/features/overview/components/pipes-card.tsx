@@ -52,14 +52,10 @@ export function PipesCard(props: {
               detail="by the database's clock"
             />
             <Fact
-              href={`${paths.pipes()}#dispatchers`}
+              href={`${paths.pipes()}#${queue.callsAwaitingLimit > 0 ? "limits" : "dispatchers"}`}
               label="Service calls in flight"
-              value={formatCount(queue.callsUnderWay)}
-              detail={
-                queue.retrying === 0
-                  ? "no deliveries awaiting retry"
-                  : `${formatPlural(queue.retrying, "delivery", "deliveries")} awaiting retry`
-              }
+              value={formatCount(queue.callsInFlight)}
+              detail={describeWaiting(queue)}
             />
           </>
         )}
@@ -79,6 +75,14 @@ function describeBacklog({ queue, inputs }: Overview): string {
   const waiting = inputs.reduce((sum, { backlog }) => sum + (backlog ?? 0), 0);
   if (waiting > 0) return `${formatPlural(waiting, "message")} to import`;
   return inputs.every(({ backlog }) => backlog === 0) ? "no backlog" : "no pending deliveries";
+}
+
+function describeWaiting({ callsAwaitingLimit, retrying }: Overview["queue"]): string {
+  const parts = [
+    callsAwaitingLimit > 0 && `${formatCount(callsAwaitingLimit)} waiting for a limit`,
+    retrying > 0 && `${formatPlural(retrying, "delivery", "deliveries")} awaiting retry`,
+  ];
+  return parts.filter(Boolean).join(", ") || "no deliveries awaiting retry";
 }
 
 function Fact(props: {

@@ -1,3 +1,4 @@
+import { PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 export interface ActiveCount {
@@ -17,7 +18,11 @@ export async function countActiveInstances(prisma: PrismaClient): Promise<Active
     }),
     prisma.effect.groupBy({
       by: ["machineId", "subject"],
-      where: { status: "pending" },
+      // Leaves out the calls in a limit's queue, and a forEach that only waits for its items.
+      where: {
+        status: "pending",
+        OR: [{ queue: "", dueAt: { lt: PAUSED_DUE_AT } }, { leasedBy: { not: null } }],
+      },
       orderBy: { machineId: "asc" },
       take: CALLS_MAX,
     }),

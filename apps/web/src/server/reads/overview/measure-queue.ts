@@ -1,3 +1,4 @@
+import { CALL_AWAITS_LIMIT, CALL_IS_IN_FLIGHT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** The current backlog. */
@@ -8,20 +9,37 @@ export interface QueueState {
   /** Deliveries that failed at least once and are waiting for a retry. */
   readonly retrying: number;
   readonly timersDueSoon: number;
+  /** All pending calls, including those that wait for a limit, a retry or a worker. */
   readonly callsUnderWay: number;
+  readonly callsInFlight: number;
+  readonly callsAwaitingLimit: number;
 }
 
 /** Measure the backlog by the database's clock. The tables hold only pending work, so they are small. */
 export async function measureQueue(prisma: PrismaClient): Promise<QueueState> {
-  const rows = await prisma.$queryRaw<QueueState[]>`
+  const rows = await prisma.$queryRawUnsafe<QueueState[]>(`
     SELECT d.waiting, d."oldestMs", d.retrying,
       (SELECT count(*)::int FROM sagascope.timer
        WHERE due_at < clock_timestamp() + interval '5 minutes') AS "timersDueSoon",
-      (SELECT count(*)::int FROM sagascope.effect WHERE status = 'pending') AS "callsUnderWay"
+      c."callsUnderWay", c."callsInFlight", c."callsAwaitingLimit"
     FROM (
       SELECT count(*)::int AS waiting,
         (extract(epoch FROM clock_timestamp() - min(event_at)) * 1000)::float8 AS "oldestMs",
         (count(*) FILTER (WHERE attempts > 0))::int AS retrying
-      FROM sagascope.delivery) AS d`;
-  return rows[0] ?? { waiting: 0, oldestMs: null, retrying: 0, timersDueSoon: 0, callsUnderWay: 0 };
+      FROM sagascope.delivery) AS d, (
+      SELECT count(*)::int AS "callsUnderWay",
+        (count(*) FILTER (WHERE ${CALL_IS_IN_FLIGHT}))::int AS "callsInFlight",
+        (count(*) FILTER (WHERE ${CALL_AWAITS_LIMIT}))::int AS "callsAwaitingLimit"
+      FROM sagascope.effect WHERE status = 'pending') AS c`);
+  return (
+    rows[0] ?? {
+      waiting: 0,
+      oldestMs: null,
+      retrying: 0,
+      timersDueSoon: 0,
+      callsUnderWay: 0,
+      callsInFlight: 0,
+      callsAwaitingLimit: 0,
+    }
+  );
 }

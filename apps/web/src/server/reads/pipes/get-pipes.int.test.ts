@@ -11,7 +11,8 @@ import {
 import { eventually } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
-import { seedWorker } from "../../testing/seed-rows.ts";
+import { seedEffect, seedWorker } from "../../testing/seed-rows.ts";
+import { measureQueue } from "../overview/measure-queue.ts";
 import { getPipes } from "./get-pipes.ts";
 
 let database: WebTestDatabase;
@@ -147,5 +148,46 @@ describe("getPipes", () => {
       await client.query("ROLLBACK");
       client.release();
     }
+  });
+});
+
+it("lists each limit with its running and waiting calls, and counts only the running ones as in flight", async () => {
+  const { prisma, pool } = database;
+  const service = { machineId: "billing", src: "charge" };
+  const declared = { concurrency: 1, keyRate: { limit: 5, perMs: 60_000 } };
+  await prisma.serviceLimit.createMany({
+    data: [
+      { ...service, declared },
+      { ...service, src: "refund", declared },
+    ],
+  });
+  const [past, future] = [new Date(Date.now() - 60_000), new Date(Date.now() + 3_600_000)];
+  const calls = {
+    running: { leasedBy: "w", leasedUntil: future },
+    waiting: {},
+    "lease-expired": { leasedBy: "w", leasedUntil: past },
+    "backing-off": { dueAt: future },
+    withdrawn: { queue: "withdrawn" },
+    "never-admitted": { src: "notify" },
+  };
+  for (const [subject, call] of Object.entries(calls))
+    await seedEffect(prisma, { ...service, subject, queue: "q", dueAt: past, ...call });
+
+  const { limits } = await getPipes(fromPg(pool), "1h");
+  expect(limits).toMatchObject([
+    {
+      service: "charge",
+      running: 1,
+      waiting: 2,
+      description: "1 at a time, 5 per minute for each key",
+    },
+    { service: "notify", running: 0, waiting: 1, declared: null },
+    { service: "refund", running: 0, waiting: 0, longestWaitMs: null },
+  ]);
+  expect(limits[0]?.longestWaitMs).toBeGreaterThan(59_000);
+  expect(await measureQueue(prisma)).toMatchObject({
+    callsUnderWay: 6,
+    callsInFlight: 1,
+    callsAwaitingLimit: 3,
   });
 });

@@ -5,10 +5,12 @@ import {
   type FeedView,
   type InputStatus,
   type LeaseHolder,
+  type LimitView,
   listFeedHolders,
   listFeeds,
   listInputs,
   listLeaseHolders,
+  listLimits,
   listRelays,
   listSchedules,
   listWorkers,
@@ -42,6 +44,7 @@ export interface Pipes {
     readonly nextDueAt: Date | null;
   };
   readonly schedules: readonly ScheduleView[];
+  readonly limits: readonly LimitView[];
   readonly feeds: readonly FeedView[];
   /** Open transactions that block feeds. */
   readonly holders: readonly FeedHolder[];
@@ -79,15 +82,17 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
   const { grain, bucketMs } = buckets;
   const since = new Date(buckets.sinceMs);
   const shown = [...outbox, ...feeds.map((feed) => ({ ...feed, kind: "feed" as const }))];
-  const [recorded, counted] = await Promise.all([
+  const [recorded, counted, limits] = await Promise.all([
     readPipeTrend(sql, { grain, since, bucketMs }, shown),
     readCounts(sql, { grain, since, bucketMs: bucketMs * buckets.count }),
+    listLimits(sql),
   ]);
   return {
     now,
     isCut,
     scheduled,
     schedules,
+    limits,
     inputs,
     outbox,
     feeds,
