@@ -12,11 +12,15 @@ describe("the shop project", () => {
     expect([...MACHINES.keys()]).toEqual(["fulfil", "order", "payment", "purchase", "warehouse"]);
   });
 
-  it("passes 'sagascope verify' with only one expected warning", () => {
+  it("passes 'sagascope verify' with only the expected warnings", () => {
     const findings = assertVerified(project).flatMap((machine) => machine.findings);
     const warnings = findings.filter(({ severity }) => severity === "warning");
 
-    expect(warnings.map(({ id }) => id)).toEqual(["lost_event:shop.order.cancel"]);
+    expect(warnings.map(({ id }) => id)).toEqual([
+      "lost_event:shop.order.cancel",
+      "wait_without_timeout:captured",
+      "wait_without_timeout:packed",
+    ]);
   });
 
   it("routes only events that the target machine handles", () => {

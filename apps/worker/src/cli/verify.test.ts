@@ -1,5 +1,5 @@
 import path from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { main } from "./main.ts";
 import project from "./testing/unverified-project.ts";
 
@@ -45,6 +45,25 @@ describe("sagascope verify", () => {
       ],
     });
     expect((await verify("careful", "--fail-on", "dead-letter")).code).toBe(1);
+  });
+
+  it("prints two lines for a sound saga, and lists its dead letters only on request", async () => {
+    expect((await verify("careful")).stdout.split("\n")).toEqual([
+      expect.stringMatching(/^careful: complete search of \d+ states$/),
+      "0 silent, 0 warnings, 1 ending in a dead letter (list with --all)",
+    ]);
+    for (const flag of ["--all", "--paths", "--fail-on=dead-letter"])
+      expect((await verify("careful", flag)).stdout).toContain("(effect_left:charge)");
+  });
+
+  it("prints the progress of a long search to stderr", async () => {
+    let nowMs = 0;
+    const now = vi.spyOn(performance, "now").mockImplementation(() => (nowMs += 1_000));
+
+    const { stdout, stderr } = await verify("careful", "--json").finally(() => now.mockRestore());
+
+    expect(stderr).toMatch(/^verifying 'careful': \d+ states after \d+ s$/m);
+    expect(JSON.parse(stdout)).toMatchObject({ passed: true });
   });
 
   it("fails if the search hits its state limit, and with --allow-bounded passes but still reports the limit", async () => {

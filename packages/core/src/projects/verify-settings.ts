@@ -7,8 +7,21 @@ export interface VerifySettings {
   readonly undoes?: Readonly<Record<string, string | readonly string[]>>;
   /** Calls without a compensation that must not take effect twice. */
   readonly once?: readonly string[];
-  /** The final states in which effects may remain. Default: those in which the instance counts as completed. */
+  /**
+   * The states, final or not, in which effects may remain. Default: the final states in which the instance counts as
+   * completed.
+   */
   readonly successStates?: readonly string[];
+  /**
+   * States that are not final, but in which an instance may stay forever. Effects must be undone there, unless the state
+   * is also one of the `successStates`.
+   */
+  readonly restingStates?: readonly string[];
+  /**
+   * The states in which an instance begins new work after a success, so that its calls may take effect again. Default:
+   * the initial state.
+   */
+  readonly startStates?: readonly string[];
   /**
    * States that mean a call was refused, such as a charge that returns "declined". A call whose result leads to one of
    * them is treated as having had no effect.
@@ -16,6 +29,8 @@ export interface VerifySettings {
   readonly refusalStates?: readonly string[];
   /** Chart events that a client or another system sends. */
   readonly externalEvents?: readonly string[];
+  /** External events that are sent only once, such as a payment provider's webhook. Ignoring one fails the check. */
+  readonly oneTimeEvents?: readonly string[];
   /**
    * Maps the id of a finding to the reason why it is acceptable. An accepted finding is still listed, but does not fail
    * the check.

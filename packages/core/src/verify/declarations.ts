@@ -1,4 +1,4 @@
-import { chartGraph } from "../charts/graph.ts";
+import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { type MachineRuntime, takesEvent } from "../dispatcher/machine-runtime.ts";
 import { InvalidProjectError } from "../projects/errors.ts";
@@ -21,6 +21,10 @@ export interface Declarations {
   readonly undoes: ReadonlyMap<string, readonly string[]>;
   /** The names of the calls that have a compensation. */
   readonly compensable: ReadonlySet<string>;
+  /** The states in which an active instance may stay forever, including success states that are not final. */
+  readonly resting: readonly string[];
+  /** The states in which an instance begins new work after a success. */
+  readonly starts: readonly string[];
 }
 
 /**
@@ -35,8 +39,11 @@ const SETTINGS = Object.keys({
   undoes: true,
   once: true,
   successStates: true,
+  restingStates: true,
+  startStates: true,
   refusalStates: true,
   externalEvents: true,
+  oneTimeEvents: true,
   accept: true,
 } satisfies Record<keyof VerifySettings, true>);
 
@@ -57,13 +64,30 @@ export function declarationsOf(runtime: MachineRuntime, saga: SagaModel | undefi
     ...requestsOf(runtime.compiled.chart).map(({ step }) => step),
   ]);
   const readOnly = new Set(saga?.steps.filter((step) => step.isReadOnly).map(({ name }) => name));
+  const { restingStates = [], successStates = [] } = settings;
   return {
     settings,
     undoes,
     compensable,
+    resting: [
+      ...restingStates,
+      ...successStates.filter((path) => !endsInstance(runtime.graph, path)),
+    ],
+    starts: settings.startStates ?? [initialStateOf(runtime.graph)],
     nameOf: ({ ref, src }) =>
       readOnly.has(ref) ? undefined : [ref, src].find((name) => names.has(name)),
   };
+}
+
+/** Whether a state is a final state of the machine, or of one of its top-level regions. */
+function endsInstance({ states }: ChartGraph, path: string): boolean {
+  const { kind, parent } = states.find((state) => state.path === path) ?? {};
+  return kind === "final" && (parent === "" || states[0]?.kind === "parallel");
+}
+
+function initialStateOf(graph: ChartGraph, path = ""): string {
+  const { initial } = graph.states.find((state) => state.path === path) ?? {};
+  return initial === undefined ? path : initialStateOf(graph, initial);
 }
 
 function checkSettings(runtime: MachineRuntime, settings: VerifySettings): void {
@@ -82,13 +106,15 @@ function checkSettings(runtime: MachineRuntime, settings: VerifySettings): void 
   }
   const { states } = runtime.graph;
   const paths = states.map(({ path }) => path).slice(1);
-  const finals = states.filter(({ kind }) => kind === "final").map(({ path }) => path);
   const calls = callNamesOf(runtime);
   checkNames("undoes", Object.entries(settings.undoes ?? {}).flat(2), "call", calls);
   checkNames("once", settings.once, "call", calls);
-  checkNames("successStates", settings.successStates, "final state", finals);
+  checkNames("successStates", settings.successStates, "state", paths);
+  checkNames("restingStates", settings.restingStates, "state", paths);
+  checkNames("startStates", settings.startStates, "state", paths);
   checkNames("refusalStates", settings.refusalStates, "state", paths);
   checkNames("externalEvents", settings.externalEvents, "event", runtime.eventKeys);
+  checkNames("oneTimeEvents", settings.oneTimeEvents, "event", runtime.eventKeys);
   for (const [id, reason] of Object.entries(settings.accept ?? {})) {
     if (Array.isArray(settings.accept) || typeof reason !== "string" || reason.trim() === "")
       refuse("accept", `must map each finding's id to a reason, and '${id}' has none`);

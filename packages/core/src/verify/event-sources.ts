@@ -41,8 +41,21 @@ export function publishersOf({ machines }: Project, route: Route): readonly Mach
 
 /** Where one of a machine's events comes from. */
 export function sourceOf(project: Project, machine: MachineDefinition, event: string): EventSource {
-  if (machine.verify?.externalEvents?.includes(event) || event === machine.logic.startEvent)
-    return "outside";
+  const isDeclared =
+    declaredEventsOf(machine).includes(event) || event === machine.logic.startEvent;
+  return isDeclared ? "outside" : routedSourceOf(project, machine, event);
+}
+
+function declaredEventsOf({ verify }: MachineDefinition): readonly string[] {
+  return [...(verify?.externalEvents ?? []), ...(verify?.oneTimeEvents ?? [])];
+}
+
+/** {@link sourceOf} by the project's routes alone. */
+export function routedSourceOf(
+  project: Project,
+  machine: MachineDefinition,
+  event: string,
+): EventSource {
   const routes = routesOf(project, machineIdOf(machine), event);
   // A reply to a request step comes from the external service that the request names.
   if (routes.length > 0 && replyTypesOf(requestsOf(parseChart(machine.chart))).includes(event))
@@ -91,7 +104,7 @@ export function alphabetOf(
   const named = [
     ...consumedEventsOf(compiled.chart),
     ...routes.map(eventOf),
-    ...(definition.verify?.externalEvents ?? []),
+    ...declaredEventsOf(definition),
   ];
   const hasSource = (event: string) =>
     ["outside", "machines"].includes(sourceOf(project, definition, event));

@@ -5,14 +5,28 @@ import { type Defect, quoted } from "./findings.ts";
 import { isForEach } from "./for-each.ts";
 import type { Entry } from "./ledger.ts";
 import type { Model } from "./model.ts";
-import { type Edge, hasEnded, type Node, pathTo, statesOf } from "./search.ts";
+import { isSettled, isSuccess } from "./resting.ts";
+import {
+  type Edge,
+  hasEnded,
+  type Node,
+  pathTo,
+  pathWithin,
+  reachableFrom,
+  statesOf,
+} from "./search.ts";
+
+const REUSE_HINT =
+  "; if the instance began new work after a success, declare that in 'verify.successStates' and 'verify.startStates'";
 
 /**
  * Find effects that are not compensated after a failure, effects that are applied twice, and compensations that get
  * only one attempt.
  */
 export function findEffectDefects(model: Model, nodes: readonly Node[]): readonly Defect[] {
-  const left = nodes.filter(hasEnded).flatMap((node) => leftInPlace(model, node));
+  const left = nodes
+    .filter((node) => isSettled(model, node))
+    .flatMap((node) => leftInPlace(model, node));
   const silent = new Set(left.filter((one) => one.severity === "silent").map(({ name }) => name));
   // All findings of an irreversible step have one message and one fix, so the silent one stands for them.
   const isRepetition = ({ name, severity }: Defect): boolean =>
@@ -21,36 +35,36 @@ export function findEffectDefects(model: Model, nodes: readonly Node[]): readonl
     severity !== "silent" &&
     silent.has(name);
   return [
+    // A finding shows one path. Prefer a missing compensation to a timeout, which a reader may accept as unlikely.
+    ...left.filter(({ severity, isConfirmed }) => severity === "silent" && isConfirmed),
     ...left.filter((defect) => !isRepetition(defect)),
     ...nodes.flatMap((node) => appliedTwice(model, node)),
     ...[...model.declared.undoes.keys()].flatMap((name) => withoutRetry(model, nodes, name)),
   ];
 }
 
-/** Whether an instance has ended in a state in which its effects are meant to remain. */
-export function isSuccess({ declared }: Model, node: Node): boolean {
-  const { successStates } = declared.settings;
-  if (successStates === undefined) return node.world.instance?.phase === "completed";
-  return statesOf(node).some((state) => successStates.includes(state));
-}
+type LeftEffect = Defect & Pick<Entry, "isConfirmed">;
 
-function leftInPlace(model: Model, node: Node): readonly Defect[] {
+function leftInPlace(model: Model, node: Node): readonly LeftEffect[] {
   const { saga, declared, runtime } = model;
   if (isSuccess(model, node)) return [];
   const { ledger, instance, isReported, calls } = node.world;
-  const end = `the ${saga ? "saga" : "instance"} ends in ${quoted(statesOf(node))}`;
+  const end = `the ${saga ? "saga" : "instance"} ${hasEnded(node) ? "ends" : "rests"} in ${quoted(statesOf(node))}`;
   const isCancelled = isCancelling(runtime.compiled, instance?.snapshot ?? {});
-  return ledger.flatMap((entry): Defect[] => {
+  return ledger.flatMap((entry): LeftEffect[] => {
     const { name, status, isConfirmed } = entry;
     if (status !== "applied") return [];
-    const base = { kind: "effect_left" as const, name, path: () => pathTo(node) };
+    const base = { kind: "effect_left" as const, name, isConfirmed, path: () => pathTo(node) };
+    const hint = entry.hasSucceeded ? REUSE_HINT : "";
     if (declared.compensable.has(name)) {
       const hasDeadUndo = calls.some((call) =>
         declared.undoes.get(declared.nameOf(call) ?? "")?.includes(name),
       );
       const severity = entry.isReported || isReported || hasDeadUndo ? "dead_letter" : "silent";
       const message = `the effect of '${name}' is not compensated although ${end}`;
-      return [{ ...base, severity, message, fix: leftFix(model, entry, severity === "silent") }];
+      return [
+        { ...base, severity, message, fix: leftFix(model, entry, severity === "silent") + hint },
+      ];
     }
     if (saga !== undefined && isReported) return [];
     // A step often has no compensation, by design. So this counts as silent only if the effect is
@@ -61,7 +75,7 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
     const fix = saga
       ? "give the step a 'compensate' and raise the saga's 'version', because running instances keep their chart; if it changes nothing, declare it 'readOnly'; if its effect may remain, accept the finding"
       : "compensate it on this path and declare that in 'verify.undoes'; if its effect may remain, accept the finding";
-    return [{ ...base, severity, message, fix }];
+    return [{ ...base, severity, message, fix: fix + hint }];
   });
 }
 
@@ -96,12 +110,17 @@ function appliedTwice(model: Model, node: Node): readonly Defect[] {
         path: () => pathTo(node),
         severity: isReported ? "dead_letter" : "silent",
         message: `${what} takes effect twice, with different idempotency keys`,
-        fix: saga
-          ? "remove 'keyPerAttempt', so that the attempts share one key"
-          : "entering a state again makes a new key: retry with 'attemptsMax' in the machine's 'services' instead",
+        fix: twiceFix(model, copies[0]),
       },
     ];
   });
+}
+
+function twiceFix({ saga }: Model, first: Entry | undefined): string {
+  if (saga !== undefined) return "remove 'keyPerAttempt', so that the attempts share one key";
+  return first?.isConfirmed
+    ? `the first call succeeded, so continue after it instead of entering its state again${REUSE_HINT}`
+    : "entering a state again makes a new key: retry with 'attemptsMax' in the machine's 'services' instead, and pass the call's 'idempotencyKey' to the provider; if you pass a stable key of your own, accept the finding";
 }
 
 function withoutRetry(model: Model, nodes: readonly Node[], name: string): readonly Defect[] {
@@ -130,10 +149,8 @@ function withoutRetry(model: Model, nodes: readonly Node[], name: string): reado
   const following = reachableFrom([first.to]);
   const isReported = ({ world }: Node) =>
     world.isReported || world.calls.some(({ isDead }) => isDead);
-  const ends = [...following.keys()].filter((node) => hasEnded(node) || isReported(node));
+  const ends = [...following.keys()].filter((node) => isSettled(model, node) || isReported(node));
   const end = ends.find((node) => !isReported(node)) ?? ends[0] ?? first.to;
-  const tail: Edge[] = [];
-  for (let edge = following.get(end); edge; edge = following.get(edge.from)) tail.unshift(edge);
   return [
     {
       kind: "compensation_without_retry",
@@ -142,17 +159,8 @@ function withoutRetry(model: Model, nodes: readonly Node[], name: string): reado
       message: `compensation '${name}' is attempted only once`,
       fix: saga
         ? "give the step a 'compensateRetry'"
-        : `set 'attemptsMax' for '${first.call.src}' in the machine's 'services'`,
-      path: () => [...pathTo(first.from), first, ...tail],
+        : `set 'attemptsMax' for '${first.call.src}' in the machine's 'services', and pass the call's 'idempotencyKey' to the provider`,
+      path: () => [...pathTo(first.from), first, ...pathWithin(following, end)],
     },
   ];
-}
-
-/** Each node reachable from `starts`, with the last edge of a shortest path to it. */
-function reachableFrom(starts: readonly Node[]): ReadonlyMap<Node, Edge | undefined> {
-  const reached = new Map<Node, Edge | undefined>(starts.map((node) => [node, undefined]));
-  for (const { edges = [] } of reached.keys()) {
-    for (const edge of edges) if (!reached.has(edge.to)) reached.set(edge.to, edge);
-  }
-  return reached;
 }

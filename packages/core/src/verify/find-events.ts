@@ -2,11 +2,13 @@ import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { Project } from "../projects/define-project.ts";
 import { completedBy } from "../sagas/saga-graph.ts";
 import { type Causality, causalityOf, type Exchanged } from "./causality.ts";
+import { lostEventFix, type Sender, senderOf } from "./event-senders.ts";
 import { type EventSource, sourceOf } from "./event-sources.ts";
 import { type Defect, quoted } from "./findings.ts";
 import { type Alphabet, accepts } from "./list-moves.ts";
 import type { Model } from "./model.ts";
 import type { Pausable } from "./pausable.ts";
+import { isResting } from "./resting.ts";
 import { type Edge, isWaiting, type Node, statesOf } from "./search.ts";
 
 /**
@@ -31,17 +33,26 @@ interface Scope {
 export function* findEventDefects(
   project: Project,
   model: Model,
-  root: Node,
+  nodes: readonly Node[],
   { events }: Alphabet,
-): Pausable<readonly Defect[]> {
+): Pausable<{ readonly defects: readonly Defect[]; readonly notes: readonly string[] }> {
   const { definition } = model.runtime;
   const awaited = events.filter((event) => event !== definition.logic.startEvent);
-  if (awaited.length === 0) return [];
+  const [root] = nodes;
+  if (root === undefined || awaited.length === 0) return { defects: [], notes: [] };
   const sources = new Map(awaited.map((event) => [event, sourceOf(project, definition, event)]));
   const scope = { model, root, sources, causality: causalityOf(project, definition) };
   const defects = [...(yield* unansweredWaits(scope))];
-  for (const event of awaited) defects.push(...(yield* lostEvent(scope, event)));
-  return defects;
+  const buttons = new Set<string>();
+  for (const event of awaited) {
+    const sender = senderOf(project, model, nodes, event);
+    for (const defect of yield* lostEvent(scope, event, sender)) {
+      if (sender.sends === "repeatedly" && defect.severity !== "dead_letter") buttons.add(event);
+      else defects.push(defect);
+    }
+  }
+  const note = `some states ignore ${quoted([...buttons])}, which is harmless for a button: list an event that is not sent again in 'verify.oneTimeEvents'`;
+  return { defects, notes: buttons.size === 0 ? [] : [note] };
 }
 
 /** Walk the searched states breadth-first. `next` returns the phase after an edge, or undefined to skip the edge. */
@@ -84,7 +95,7 @@ function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
   const { model, sources, causality } = scope;
   const waits = new Map<string, Visit<"">[]>();
   for (const visit of yield* walk(scope, "", () => "")) {
-    if (!isWaiting(visit.node)) continue;
+    if (!isWaiting(visit.node) || isResting(model, visit.node)) continue;
     const state = statesOf(visit.node).join("+");
     waits
       .set(state, waits.get(state) ?? [])
@@ -153,9 +164,10 @@ function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): bo
  */
 type Course = "expected" | "overdue" | "unwanted" | "deferred" | "missed" | "overtaken";
 
-function* lostEvent(scope: Scope, event: string): Pausable<readonly Defect[]> {
+function* lostEvent(scope: Scope, event: string, sender: Sender): Pausable<readonly Defect[]> {
   const { model, sources } = scope;
   const isPeers = sources.get(event) === "machines";
+  const isSentOnce = sender.sends === "once";
   const takes = (node: Node, name = event) => accepts(model, statesOf(node), name);
   const isKept = ({ world }: Node) =>
     deferredEventsOf(world.instance?.snapshot ?? null).some(({ type }) => type === event);
@@ -191,9 +203,9 @@ function* lostEvent(scope: Scope, event: string): Pausable<readonly Defect[]> {
     if (takes(node) || edge.transitions.length > 0 || takes(edge.to)) return undefined;
     if (!isLate) return "missed";
     return report(visit, edge, {
-      severity: phase === "overdue" && !isPeers ? "silent" : "warning",
+      severity: isSentOnce && phase === "overdue" && !isPeers ? "silent" : "warning",
       message: `'${event}' is ignored in ${quoted(statesOf(node))} if it arrives after its wait has ended`,
-      fix: "handle it there, or list it in 'meta.defer', so that it becomes a dead letter if it stays unused",
+      fix: lostEventFix(sender, "late"),
     });
   };
 
@@ -225,9 +237,9 @@ function* lostEvent(scope: Scope, event: string): Pausable<readonly Defect[]> {
     const next = isByItself ? phase : "overtaken";
     if (!isWaiting(to) || !takes(to)) return next;
     return report(visit, edge, {
-      severity: next === "missed" || isPeers ? "silent" : "warning",
+      severity: isSentOnce && (next === "missed" || isPeers) ? "silent" : "warning",
       message: `'${event}' is ignored if it arrives early, and ${quoted(statesOf(to))} then waits for it`,
-      fix: "list it in the chart's 'meta.defer', so that it is kept until the instance can use it",
+      fix: lostEventFix(sender, "early"),
     });
   };
 

@@ -2,6 +2,8 @@ import { isCallback } from "../instances/actors/actor-call.ts";
 import { callLabel } from "./declarations.ts";
 import { type Defect, quoted, stimulusName } from "./findings.ts";
 import type { Model } from "./model.ts";
+import type { Severity } from "./report.ts";
+import { canEnd, isResting, isTerminal } from "./resting.ts";
 import { type Edge, type Node, pathTo, statesOf } from "./search.ts";
 
 /**
@@ -26,7 +28,9 @@ function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): r
     edges === undefined ||
     world.instance?.status !== "active" ||
     edges.some(({ thrown }) => thrown);
-  const finishing = leadingTo(nodes.filter((node) => node.world.instance && isOpen(node)));
+  const finishing = leadingTo(
+    nodes.filter((node) => node.world.instance && (isOpen(node) || isResting(model, node))),
+  );
   const stuck = nodes.filter(
     (node) =>
       node.world.instance !== undefined &&
@@ -35,9 +39,12 @@ function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): r
   );
   const moving = new Set(all.filter(isProgress).map(({ from }) => from));
   const stopped = stuck.filter((node) => !moving.has(node) && !hasCallback(node));
-  const defects = stopped.map((node) => defectOf(node, "has no way out"));
-  // Do not report cycles for a machine without a final state, which is meant to run forever.
-  if (!model.runtime.graph.states.some(({ kind }) => kind === "final")) return defects;
+  const isEndless = !canEnd(model.runtime.graph);
+  // A machine without a final state is meant to stay active, in a cycle or in a state that was written without an exit.
+  const defects = stopped.map((node) =>
+    defectOf(node, "has no way out", isEndless && isTerminal(model, node) ? "warning" : "silent"),
+  );
+  if (isEndless) return defects;
   const explained = leadingTo(stopped);
   for (const node of stuck) {
     if (explained.has(node)) continue;
@@ -70,13 +77,13 @@ function cycleAfter(start: Node, leadingTo: (targets: readonly Node[]) => Set<No
   return start;
 }
 
-function defectOf(node: Node, problem: string): Defect {
+function defectOf(node: Node, problem: string, unreported: Severity = "silent"): Defect {
   return {
     kind: "cannot_finish",
     name: statesOf(node).join("+"),
-    severity: node.world.isReported ? "dead_letter" : "silent",
+    severity: node.world.isReported ? "dead_letter" : unreported,
     message: `an instance in ${quoted(statesOf(node))} ${problem}`,
-    fix: "add a transition or a timeout that leads to a final state, or make the state final",
+    fix: "add a transition or a timeout that leads to a final state; if the work is over here, make the state final, or list it in 'verify.successStates' or 'verify.restingStates'",
     path: () => pathTo(node),
   };
 }

@@ -22,7 +22,7 @@ export interface Defect {
 /**
  * One finding for each id and severity, most severe first. A warning is dropped if a silent finding has the same id.
  *
- * @param defects - must be ordered so that, among defects with the same id and severity, the shortest path comes first
+ * @param defects - must be ordered so that, among defects with the same id and severity, the one to show comes first
  */
 export function findingsOf(
   defects: readonly Defect[],

@@ -15,6 +15,8 @@ export interface Entry {
   readonly isConfirmed: boolean;
   /** Whether a dead letter reports this effect. */
   readonly isReported: boolean;
+  /** Set once the instance has been in a success state that is not final, with this effect in place. */
+  readonly hasSucceeded?: true;
 }
 
 /** The effects of one instance, oldest first. */

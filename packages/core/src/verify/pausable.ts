@@ -13,6 +13,13 @@ export function finish<Result>(work: Pausable<Result>): Result {
   }
 }
 
+interface SliceOptions {
+  readonly signal?: AbortSignal;
+  readonly pauseMs?: number;
+  /** Called after each slice but the last. */
+  readonly onPause?: () => void;
+}
+
 /**
  * Run pausable work in slices of 10 ms, so that it does not block the event loop.
  *
@@ -20,7 +27,7 @@ export function finish<Result>(work: Pausable<Result>): Result {
  */
 export async function runInSlices<Result>(
   work: Pausable<Result>,
-  { signal, pauseMs = 0 }: { readonly signal?: AbortSignal; readonly pauseMs?: number } = {},
+  { signal, pauseMs = 0, onPause }: SliceOptions = {},
 ): Promise<Result> {
   for (;;) {
     signal?.throwIfAborted();
@@ -29,6 +36,7 @@ export async function runInSlices<Result>(
       const { done, value } = work.next();
       if (done) return value;
     } while (performance.now() < untilMs);
+    onPause?.();
     await sleep(pauseMs);
   }
 }

@@ -6,6 +6,9 @@ export type FindingKind =
   | "effect_left"
   | "effect_twice"
   | "compensation_without_retry"
+  | "compensation_without_effect"
+  | "success_after_compensation"
+  | "wait_without_timeout"
   | "cannot_finish"
   | "lost_event"
   | "unanswered_wait";
@@ -93,9 +96,9 @@ export function verificationLines(
   hasDetails: (finding: Finding) => boolean,
 ): readonly string[] {
   const search = bounds.length === 0 ? "complete" : "BOUNDED";
-  const count = plural(findings.length, "finding");
+  const count = findings.length === 0 ? "" : `, ${plural(findings.length, "finding")}`;
   return [
-    `${machine}: ${search} search of ${states.toLocaleString("en-US")} states, ${count}`,
+    `${machine}: ${search} search of ${states.toLocaleString("en-US")} states${count}`,
     ...bounds.map((bound) => `  bounded: ${bound}`),
     ...notes.map((note) => `  note: ${note}`),
     ...findings.flatMap((finding) => findingLines(finding, hasDetails(finding))),

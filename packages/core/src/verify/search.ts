@@ -31,13 +31,15 @@ export interface SearchOptions {
   readonly statesMax: number;
   readonly timeMaxMs?: number | undefined;
   readonly isReduced: boolean;
+  /** Called after each state, with the number of states found so far. */
+  readonly onProgress?: ((machine: string, states: number) => void) | undefined;
 }
 
 /** Visit every state that an instance can reach, breadth first. The result is in that order, and starts with the root. */
 export function* search(
   model: Model,
   alphabet: Alphabet,
-  { statesMax, timeMaxMs = Number.POSITIVE_INFINITY, isReduced }: SearchOptions,
+  { statesMax, timeMaxMs = Number.POSITIVE_INFINITY, isReduced, onProgress }: SearchOptions,
 ): Pausable<readonly Node[]> {
   const nodes = new Map<string, Node>([["", { world: EMPTY_WORLD, via: undefined, depth: 0 }]]);
   const depthMax = Math.max(DEPTH_MAX, Math.floor(statesMax / STATES_PER_DEPTH));
@@ -70,6 +72,7 @@ export function* search(
       yield;
     }
     from.edges = edges;
+    onProgress?.(model.runtime.machineId, nodes.size);
   }
   return [...nodes.values()];
 }
@@ -78,6 +81,29 @@ export function* search(
 export function pathTo(node: Node): readonly Edge[] {
   const path: Edge[] = [];
   for (let edge = node.via; edge !== undefined; edge = edge.from.via) path.push(edge);
+  return path.reverse();
+}
+
+/** Nodes, each with the last edge of a shortest path to it. */
+type Reached = ReadonlyMap<Node, Edge | undefined>;
+
+/** The nodes reachable from `starts` over the edges that `follows` allows, nearest first. */
+export function reachableFrom(
+  starts: readonly Node[],
+  follows: (edge: Edge) => boolean = () => true,
+): Reached {
+  const reached = new Map<Node, Edge | undefined>(starts.map((node) => [node, undefined]));
+  for (const { edges = [] } of reached.keys()) {
+    for (const edge of edges)
+      if (!reached.has(edge.to) && follows(edge)) reached.set(edge.to, edge);
+  }
+  return reached;
+}
+
+/** A shortest path to a node from one of the starts of {@link reachableFrom}. */
+export function pathWithin(reached: Reached, node: Node): readonly Edge[] {
+  const path: Edge[] = [];
+  for (let edge = reached.get(node); edge; edge = reached.get(edge.from)) path.push(edge);
   return path.reverse();
 }
 

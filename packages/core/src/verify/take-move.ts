@@ -16,6 +16,7 @@ import type { Branch } from "./guard-choices.ts";
 import { applyCall, type Ledger, reportCalls } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import type { CallResult, PathStep, Stimulus } from "./report.ts";
+import { applyReuse } from "./reuse.ts";
 import { applySagaStep, timedOutRequests } from "./saga-steps.ts";
 import { UNKNOWN, unknownValue } from "./unknown-data.ts";
 import type { OpenCall, OpenTimer, World } from "./world.ts";
@@ -33,6 +34,7 @@ export interface Move {
 export interface Outcome extends Move, Pick<PathStep, "guards" | "interrupted"> {
   readonly isForEach: boolean;
   readonly transitions: readonly TakenTransition[];
+  readonly entered: readonly string[];
   readonly letters: readonly Pick<NewDeadLetter, "reason" | "eventType">[];
   /** The types of the events that the step published. */
   readonly published: readonly string[];
@@ -157,6 +159,7 @@ function applyPlan(
         ...timedOutRequests(model, step).map((one) => ({ call: one.step, tookEffect: true })),
       ],
       transitions: step?.transitions ?? [],
+      entered: step?.entered ?? [],
       letters: commit.deadLetters.map(({ reason, eventType }) => ({ reason, eventType })),
       published: commit.events.map(({ envelope }) => envelope.type),
       thrown: hasThrown ? `${error?.name}: ${error?.message}` : undefined,
@@ -166,7 +169,7 @@ function applyPlan(
       calls,
       assumptions,
       timers: isOver ? [] : timersAfter(world.timers, move.timer, commit),
-      ledger: reportCalls(all, commit.deadLetters, world.instance),
+      ledger: reportCalls(applyReuse(model, world, all, step), commit.deadLetters, world.instance),
       isReported: world.isReported || commit.deadLetters.some(({ source }) => source === "state"),
     };
     return [outcome, next];

@@ -3,16 +3,17 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { requestWarningsOf } from "../projects/request-delivery.ts";
-import { callLabel } from "./declarations.ts";
 import { alphabetOf } from "./event-sources.ts";
-import { findEffectDefects, isSuccess } from "./find-effects.ts";
+import { findEffectDefects } from "./find-effects.ts";
 import { findEventDefects } from "./find-events.ts";
+import { findRisks } from "./find-risks.ts";
 import { findStuckStates } from "./find-stuck.ts";
 import { findingsOf, quoted } from "./findings.ts";
-import { type Model, modelOf } from "./model.ts";
+import { modelOf } from "./model.ts";
+import { notesOf } from "./notes.ts";
 import { finish, type Pausable } from "./pausable.ts";
-import type { Finding, MachineVerification } from "./report.ts";
-import { hasEnded, type Node, type SearchOptions, search, statesOf } from "./search.ts";
+import type { MachineVerification } from "./report.ts";
+import { type Node, type SearchOptions, search } from "./search.ts";
 
 /** The default limit on states searched per machine. */
 const DEFAULT_STATES_MAX = 20_000;
@@ -42,15 +43,17 @@ export function verifyProject(
 /** {@link verifyProject} as pausable work. */
 export function* verifyMachines(
   project: Project,
-  options: VerifyOptions & Pick<SearchOptions, "timeMaxMs">,
+  options: VerifyOptions & Pick<SearchOptions, "timeMaxMs" | "onProgress">,
 ): Pausable<readonly MachineVerification[]> {
-  const { machines, statesMax = DEFAULT_STATES_MAX, timeMaxMs } = options;
+  const { machines, statesMax = DEFAULT_STATES_MAX, timeMaxMs, onProgress } = options;
   if (!Number.isSafeInteger(statesMax) || statesMax < 1)
     throw new InvalidConfigError("statesMax", `must be a positive integer, got ${statesMax}`);
   const chosen = machines?.map((id) => getMachine(project, id)) ?? project.machines;
   const results: MachineVerification[] = [];
   for (const machine of chosen)
-    results.push(yield* verifyMachine(project, machine, { statesMax, timeMaxMs, isReduced: true }));
+    results.push(
+      yield* verifyMachine(project, machine, { statesMax, timeMaxMs, onProgress, isReduced: true }),
+    );
   return results;
 }
 
@@ -81,9 +84,9 @@ export function* verifyMachine(
     const ofEffects = findEffectDefects(model, nodes);
     yield;
     const ofStates = findStuckStates(model, nodes);
-    const ofEvents = yield* findEventDefects(project, model, nodes[0] as Node, alphabet);
+    const ofEvents = yield* findEventDefects(project, model, nodes, alphabet);
     const findings = findingsOf(
-      [...ofEffects, ...ofStates, ...ofEvents],
+      [...ofEffects, ...ofStates, ...findRisks(model, nodes), ...ofEvents.defects],
       declared.settings.accept ?? {},
     );
     return {
@@ -92,7 +95,11 @@ export function* verifyMachine(
       structureHash: runtime.compiled.structureHash,
       states: nodes.length,
       bounds: [...choices.bounds, ...callbackBounds(nodes)],
-      notes: [...notesOf(model, nodes, findings), ...requestWarningsOf(project, definition)],
+      notes: [
+        ...notesOf(model, nodes, findings),
+        ...ofEvents.notes,
+        ...requestWarningsOf(project, definition),
+      ],
       findings,
     };
   }
@@ -105,27 +112,4 @@ function callbackBounds(nodes: readonly Node[]): readonly string[] {
   return [...new Set(ofChildren.map(({ src }) => src))].map(
     (src) => `the events that callback '${src}' sends to its child machine were not tried`,
   );
-}
-
-function notesOf(model: Model, nodes: readonly Node[], findings: readonly Finding[]): string[] {
-  const { saga, declared } = model;
-  const notes = Object.keys(declared.settings.accept ?? {})
-    .filter((id) => !findings.some((finding) => finding.id === id))
-    .map((id) => `'verify.accept' lists '${id}', which was not found`);
-  const calls = nodes.flatMap(({ world }) => world.calls);
-  const unchecked = new Set(calls.filter((call) => !declared.nameOf(call)).map(callLabel));
-  if (unchecked.size > 0) {
-    notes.push(
-      `the effects of ${quoted([...unchecked])} were not checked: declare a call that has one in 'verify.undoes' or 'verify.once'`,
-    );
-  }
-  const successes = nodes.filter((node) => hasEnded(node) && isSuccess(model, node));
-  const states = [...new Set(successes.flatMap(statesOf))];
-  const isAssumed = saga === undefined && declared.settings.successStates === undefined;
-  if (isAssumed && declared.compensable.size > 0 && states.length > 1) {
-    notes.push(
-      `effects may remain in ${quoted(states)}: if one of them is a failure, set 'verify.successStates'`,
-    );
-  }
-  return notes;
 }

@@ -53,7 +53,8 @@ export function keyOf(model: Model, world: World): string {
   const entries = ledger
     .toSorted((one, other) => (one.name < other.name ? -1 : one.name > other.name ? 1 : 0))
     .map(
-      (one) => `${one.name} ${one.status} ${+one.isConfirmed}${+one.isReported}${+isCurrent(one)}`,
+      (one) =>
+        `${one.name} ${one.status} ${+one.isConfirmed}${+one.isReported}${+isCurrent(one)}${one.hasSucceeded ?? ""}`,
     );
   const labelOf = (ref: string) => timers.find((timer) => timer.ref === ref)?.label;
   return [

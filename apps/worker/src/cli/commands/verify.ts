@@ -3,15 +3,18 @@ import type { Finding, MachineVerification, Severity } from "@sagascope/core/int
 import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { wholeNumberOf } from "../arguments.ts";
-import { defineCommand } from "../command.ts";
+import { defineCommand, type Output } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { choice, flag, PROJECT_FILE, parsed } from "../options.ts";
 
 const THRESHOLDS = ["silent", "warning", "dead-letter"] as const;
 
+const PROGRESS_INTERVAL_MS = 3_000;
+
 const LEGEND: Readonly<Record<Severity, string>> = {
   silent: "[silent]: in production, no dead letter would report it",
-  warning: "[warning]: no dead letter would report it, but it is often intended",
+  warning:
+    "[warning]: no dead letter would report it, but it is often intended; --paths shows its path and fix",
   dead_letter: "[dead letter]: a dead letter would report it to an operator",
 };
 
@@ -19,7 +22,7 @@ export const verify = defineCommand({
   summary:
     "Explore every failure path of the project's machines, without a database or a service call. Exits with 1 if a finding is silent or a search was bounded.",
   usage:
-    "[MACHINE...] [--project FILE] [--fail-on SEVERITY] [--paths] [--states-max N] [--allow-bounded]",
+    "[MACHINE...] [--project FILE] [--fail-on SEVERITY] [--all] [--paths] [--states-max N] [--allow-bounded]",
   arguments: "any",
   options: {
     project: PROJECT_FILE,
@@ -27,7 +30,8 @@ export const verify = defineCommand({
       "the least severe finding that fails: silent (default), warning or dead-letter",
       THRESHOLDS,
     ),
-    paths: flag("print the path of every finding, not only of those that fail"),
+    all: flag("also list the findings that end in a dead letter"),
+    paths: flag("print the path and fix of every finding, not only of those that fail"),
     "states-max": parsed(
       "stop the search of a machine after this many states (default 20,000)",
       wholeNumberOf,
@@ -48,8 +52,9 @@ export const verify = defineCommand({
       throw new UsageError(`project '${project.name}' has no machines to verify`);
 
     const named = positionals.length === 0 ? undefined : positionals;
-    const work = verifyMachines(project, { machines: named, statesMax });
-    const machines = await runInSlices(work, { signal }).catch((error: unknown) => {
+    const { onProgress, onPause } = progressPrinter(output);
+    const work = verifyMachines(project, { machines: named, statesMax, onProgress });
+    const machines = await runInSlices(work, { signal, onPause }).catch((error: unknown) => {
       // Turn a misspelled machine or setting into a usage error (exit code 2), so that CI can distinguish it from a
       // finding.
       const isInvalid = error instanceof SagascopeError && error.fault === "caller";
@@ -63,6 +68,12 @@ export const verify = defineCommand({
       ...(options["allow-bounded"] ? [] : bounded.map(boundedText)),
     ];
     const hasDetails = (finding: Finding) => options.paths || fails(finding);
+    const listsAll = options.all || options.paths || failOn === "dead_letter";
+    const listed = machines.map((one) => ({
+      ...one,
+      findings: one.findings.filter(({ severity }) => listsAll || severity !== "dead_letter"),
+    }));
+    const blocks = listed.map((one) => verificationLines(one, hasDetails));
     output.result(
       {
         project: project.name,
@@ -71,14 +82,38 @@ export const verify = defineCommand({
         machines,
       },
       [
-        ...machines.map((one) => verificationLines(one, hasDetails).join("\n")),
-        ...legendOf(machines),
-        summaryOf(machines),
-      ].join("\n\n"),
+        ...blocks.map((lines) => lines.join("\n")),
+        ...legendOf(listed),
+        summaryOf(machines, listsAll),
+      ].join(blocks.every((lines) => lines.length === 1) ? "\n" : "\n\n"),
     );
     if (problems.length > 0) throw new CommandFailedError(problems.join("; "));
   },
 });
+
+/** Prints between slices, so that it also prints while the states of a finished search are analysed. */
+function progressPrinter(output: Output): {
+  onProgress(machine: string, states: number): void;
+  onPause(): void;
+} {
+  const startMs = performance.now();
+  let printedMs = 0;
+  let latest: { readonly machine: string; readonly states: number } | undefined;
+  return {
+    onProgress: (machine, states) => {
+      latest = { machine, states };
+    },
+    onPause: () => {
+      const elapsedMs = performance.now() - startMs;
+      if (latest === undefined || elapsedMs - printedMs < PROGRESS_INTERVAL_MS) return;
+      printedMs = elapsedMs;
+      const states = latest.states.toLocaleString("en-US");
+      output.note(
+        `verifying '${latest.machine}': ${states} states after ${Math.round(elapsedMs / 1_000)} s`,
+      );
+    },
+  };
+}
 
 function boundedText({ machine }: MachineVerification): string {
   return `the search of '${machine}' was bounded and may have missed findings`;
@@ -92,15 +127,16 @@ function legendOf(machines: readonly MachineVerification[]): readonly string[] {
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
-function summaryOf(machines: readonly MachineVerification[]): string {
+function summaryOf(machines: readonly MachineVerification[], listsAll: boolean): string {
   const findings = machines.flatMap((one) => one.findings);
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const count = (severity: Severity) => open.filter((one) => one.severity === severity).length;
   const accepted = findings.length - open.length;
+  const hint = listsAll || count("dead_letter") === 0 ? "" : " (list with --all)";
   return [
     `${count("silent")} silent`,
     plural(count("warning"), "warning"),
-    `${count("dead_letter")} ending in a dead letter`,
+    `${count("dead_letter")} ending in a dead letter${hint}`,
     ...(accepted === 0 ? [] : [`${accepted} accepted`]),
   ].join(", ");
 }

@@ -1,0 +1,32 @@
+import { deferredEventsOf } from "../instances/deferred-events.ts";
+import type { StepResult } from "../instances/step-result.ts";
+import type { Ledger } from "./ledger.ts";
+import type { Model } from "./model.ts";
+import type { World } from "./world.ts";
+
+/**
+ * Follow an instance that is used more than once. Effects that have reached a success state leave the ledger when the
+ * instance enters a start state, so that the next order's charge is not a second charge. Until then they still count: a
+ * paid order that is cancelled needs its refund.
+ */
+export function applyReuse(
+  { declared }: Model,
+  before: World,
+  ledger: Ledger,
+  step: StepResult | undefined,
+): Ledger {
+  const { resting, starts, settings } = declared;
+  const successes = resting.filter((path) => settings.successStates?.includes(path));
+  if (step === undefined || successes.length === 0) return ledger;
+  const enters = (paths: readonly string[]) => paths.some((path) => step.entered.includes(path));
+  const marked = enters(successes)
+    ? ledger.map((one) =>
+        one.status === "applied" && one.isConfirmed ? { ...one, hasSucceeded: true as const } : one,
+      )
+    : ledger;
+  // A deferred event, such as the second click of a double click, belongs to the use during which it arrived.
+  const usesDeferred =
+    deferredEventsOf(step.snapshot).length <
+    deferredEventsOf(before.instance?.snapshot ?? null).length;
+  return enters(starts) && !usesDeferred ? marked.filter((one) => !one.hasSucceeded) : marked;
+}
