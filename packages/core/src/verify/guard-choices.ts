@@ -21,6 +21,9 @@ export interface Branch<Result> {
 /** Maximum number of combinations of guard results explored for one step. */
 const BRANCHES_MAX = 1_024;
 
+/** Maximum number of equal results in a row for one guard in one step, which ends an `always` loop on unknown data. */
+const REPEATS_MAX = 12;
+
 /** Decides the guards that depend on unknown data, and collects what the search learns from running user code. */
 export class GuardChoices {
   /** The reasons why the search is incomplete; empty if it is complete. */
@@ -30,6 +33,7 @@ export class GuardChoices {
   readonly #passesMax: number;
   #script: boolean[] = [];
   #taken: PathStep["guards"][number][] = [];
+  readonly #streaks = new Map<string, { readonly passes: boolean; readonly count: number }>();
   #assumptions = new Map<string, Assumption>();
 
   /**
@@ -46,6 +50,7 @@ export class GuardChoices {
     this.#script = [];
     while (branches.length < BRANCHES_MAX) {
       this.#taken = [];
+      this.#streaks.clear();
       this.#assumptions = new Map(assumptions);
       const result = step();
       const lasting = [...this.#assumptions].filter(([, { lasts }]) => lasts);
@@ -63,9 +68,17 @@ export class GuardChoices {
   decide(key: string, name: string, facts: Omit<Assumption, "passes">): boolean {
     const known = this.#assumptions.get(key);
     if (known !== undefined) return known.passes;
+    const streak = this.#streaks.get(key);
+    if (streak?.count === REPEATS_MAX) {
+      this.bounds.add(
+        `a loop on guard '${name}' was followed only ${REPEATS_MAX} times in one step`,
+      );
+      return !streak.passes;
+    }
     const passed = [...this.#assumptions.values()].filter((one) => one.lasts && one.passes);
     const mayPass = !facts.lasts || passed.length < this.#passesMax;
     const passes = this.#script[this.#taken.length] ?? mayPass;
+    this.#streaks.set(key, { passes, count: streak?.passes === passes ? streak.count + 1 : 1 });
     this.#taken.push({ name, passes });
     this.#assumptions.set(key, { passes, ...facts });
     return passes;

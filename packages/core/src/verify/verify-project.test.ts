@@ -182,6 +182,24 @@ it("verify stops the search of a machine whose context grows with every event af
   expect(result?.states).toBeLessThan(1_100);
 });
 
+it("verify leaves an eventless loop on unknown data, and reports the search as bounded", () => {
+  const draining = withLogic(
+    chartOf({
+      draining: { always: [{ guard: "hasMore", actions: "drop" }, "review"] },
+      review: {},
+    }),
+    {
+      guards: { hasMore: ({ context }: LogicArgs) => context.input.length > 0 },
+      actions: { drop: assign(({ context }: LogicArgs) => ({ input: context.input.slice(1) })) },
+    },
+  );
+
+  expect(verifyProject(projectOf(draining))[0]).toMatchObject({
+    bounds: ["a loop on guard 'hasMore' was followed only 12 times in one step"],
+    findings: [{ id: "cannot_finish:review" }],
+  });
+});
+
 describe("verify's analysis of event sources", () => {
   const waiting = sagaBuilder("m").waitFor("approval", { event: "APPROVE" }).machine();
   const routes = [{ topic: "events", type: "approved", machine: "m", event: "APPROVE" }];
