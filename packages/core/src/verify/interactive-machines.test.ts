@@ -80,6 +80,7 @@ describe("verify, on an instance that is used again after a success", () => {
         ready: { on: { PAY: "charging" } },
         charging: call("charge", "paid"),
         paid: { on: { NEXT: next } },
+        refunding: call("refund", "idle", "idle"),
         cancelled: { on: { NEXT: "idle" } },
       }),
       { ...REFUNDS, successStates: ["paid"], externalEvents: ["PAY", "NEXT"], ...settings },
@@ -88,6 +89,11 @@ describe("verify, on an instance that is used again after a success", () => {
   it.each<[string, Project, readonly string[]]>([
     ["a new order from the initial state", till("idle"), []],
     ["a new order from a start state", till("ready", { startStates: ["ready"] }), []],
+    [
+      "a failed refund that returns to the initial state",
+      till("refunding", { restingStates: ["idle"] }),
+      ["silent effect_left:charge", "silent effect_twice:charge"],
+    ],
     ["a second charge for the same order", till("charging"), ["silent effect_twice:charge"]],
     [
       "a paid order that is cancelled",

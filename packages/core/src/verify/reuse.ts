@@ -1,6 +1,6 @@
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { StepResult } from "../instances/step-result.ts";
-import type { Ledger } from "./ledger.ts";
+import type { Entry, Ledger } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import type { World } from "./world.ts";
 
@@ -19,11 +19,15 @@ export function applyReuse(
   const successes = resting.filter((path) => settings.successStates?.includes(path));
   if (step === undefined || successes.length === 0) return ledger;
   const enters = (paths: readonly string[]) => paths.some((path) => step.entered.includes(path));
-  const marked = enters(successes)
-    ? ledger.map((one) =>
-        one.status === "applied" && one.isConfirmed ? { ...one, hasSucceeded: true as const } : one,
-      )
-    : ledger;
+  // An effect whose compensation has started is no longer meant to remain, even if that compensation fails.
+  const unwanted = before.calls.flatMap(
+    (call) => declared.undoes.get(declared.nameOf(call) ?? "") ?? [],
+  );
+  const marked = ledger.map((one): Entry => {
+    if (one.status !== "applied") return one;
+    if (one.isConfirmed && enters(successes)) return { ...one, hasSucceeded: true };
+    return unwanted.includes(one.name) ? { ...one, hasSucceeded: undefined } : one;
+  });
   // A deferred event, such as the second click of a double click, belongs to the use during which it arrived.
   const usesDeferred =
     deferredEventsOf(step.snapshot).length <
