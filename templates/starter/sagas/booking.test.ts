@@ -20,7 +20,7 @@ test("releases the room when the card is declined", async () => {
   assert.deepEqual((await client.get(booking, "booking-1"))?.context.compensated, ["reserve"]);
 });
 
-// Explores every failure, timeout and cancellation. `npx sagascope verify` lists all findings.
+// Explores every failure, timeout and cancellation. `npx sagascope verify --all` lists all findings.
 test("no sequence of failures leaves a booking in a wrong state without a dead letter", () => {
   assertVerified(project);
 });

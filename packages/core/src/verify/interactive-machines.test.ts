@@ -110,6 +110,13 @@ describe("verify, on an instance that is used again after a success", () => {
     );
   });
 
+  it("names the event that it took for a new order, and a declared call that never runs", () => {
+    const { notes } = verify(till("idle", { once: ["ship"] }));
+
+    expect(notes).toContain("'NEXT' was assumed to begin new work");
+    expect(notes).toContain("no searched path calls 'ship'");
+  });
+
   it("finds the second charge of a double click on a deferred button", async () => {
     const project = projectOf(
       withoutFinals(

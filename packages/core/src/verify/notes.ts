@@ -1,5 +1,5 @@
 import { callLabel } from "./declarations.ts";
-import { quoted } from "./findings.ts";
+import { quoted, stimulusName } from "./findings.ts";
 import type { Model } from "./model.ts";
 import type { Finding } from "./report.ts";
 import { canEnd, isIdle, isSettled, isSuccess, isTerminal } from "./resting.ts";
@@ -19,7 +19,9 @@ export function notesOf(
     ...stale,
     ...uncheckedCalls(model, nodes),
     ...uncheckedStates(model, nodes),
+    ...unreachedCalls(model, nodes),
     ...assumedSuccesses(model, nodes),
+    ...assumedReuse(model, nodes),
   ];
 }
 
@@ -67,6 +69,34 @@ function assumedSuccesses(model: Model, nodes: readonly Node[]): readonly string
   return [
     `effects may remain in ${quoted(states)}: if one of them is a failure, set 'verify.successStates'`,
   ];
+}
+
+function unreachedCalls({ declared }: Model, nodes: readonly Node[]): readonly string[] {
+  const reached = new Set(
+    nodes.flatMap(({ world }) => world.calls.flatMap(({ ref, src }) => [ref, src])),
+  );
+  const names = [...declared.compensable, ...(declared.settings.once ?? [])];
+  const unreached = names.filter((name) => !reached.has(name));
+  return unreached.length === 0 ? [] : [`no searched path calls ${quoted(unreached)}`];
+}
+
+/** A chart does not show whether a return to a start state begins the next order, or cancels this one without a refund. */
+function assumedReuse({ declared }: Model, nodes: readonly Node[]): readonly string[] {
+  const restarts = nodes
+    .filter(({ world }) =>
+      world.ledger.some(
+        (one) => one.hasSucceeded && one.status === "applied" && declared.compensable.has(one.name),
+      ),
+    )
+    .flatMap(({ edges = [] }) => edges)
+    .filter(
+      ({ call, entered }) =>
+        call === undefined && declared.starts.some((path) => entered.includes(path)),
+    );
+  return [...new Set(restarts.map(stimulusName))].map(
+    (name) =>
+      `after a success, ${name} was assumed to begin new work: if it cancels the work instead, a compensation is missing`,
+  );
 }
 
 function statesIn(nodes: readonly Node[]): readonly string[] {
