@@ -1,6 +1,6 @@
 // The customers, the replies of the remote service, and an operator who acts while the faults go on.
 import { setTimeout as delay } from "node:timers/promises";
-import { playOperator } from "../../packages/core/src/acceptance/simulation/operator.ts";
+import { playOperator, retryNow } from "../../packages/core/src/acceptance/simulation/operator.ts";
 import type { RemoteService } from "../../packages/core/src/acceptance/simulation/remote-service.ts";
 import type { Order } from "../../packages/core/src/acceptance/simulation/scenario.ts";
 import { playCustomer, type World } from "../../packages/core/src/acceptance/simulation/world.ts";
@@ -11,6 +11,8 @@ import { REAL_TICK_MS } from "./plan.ts";
 export const SESSIONS = ["session-a", "session-b"] as const;
 const SAY_EVERY_TICKS = 4;
 const OPERATOR_EVERY_TICKS = 8;
+/** For how long after its addition an order gets requests to retry now. */
+const RECENT_TICKS = 40;
 
 /** Traffic flows only while one of these methods runs, so a database outage between them leaves no send in doubt. */
 export interface Traffic {
@@ -56,6 +58,14 @@ export async function startTraffic(
     await sendReplies();
     if (tick % SAY_EVERY_TICKS === 0) await say();
     if (tick % OPERATOR_EVERY_TICKS === 0) await playOperator(world, watched);
+    // One order per tick, because the commands accumulate while the workers are down.
+    const recent = watched.filter(
+      (order) => tick - (firstTicks.get(order) ?? -Infinity) < RECENT_TICKS,
+    );
+    await retryNow(
+      world,
+      recent.filter((_order, at) => at === tick % recent.length),
+    );
     tick += 1;
   };
 

@@ -138,7 +138,7 @@ export {
   setApprovalRequired,
 } from "./stores/postgres/approvals/approval-setting.ts";
 export { decideApproval } from "./stores/postgres/approvals/decide-approval.ts";
-export { listApprovals } from "./stores/postgres/approvals/list-approvals.ts";
+export { type ApprovalView, listApprovals } from "./stores/postgres/approvals/list-approvals.ts";
 export { appendAudit } from "./stores/postgres/audit/append-audit.ts";
 export { type AuditRow, listAudit } from "./stores/postgres/audit/list-audit.ts";
 export { recordExport } from "./stores/postgres/audit/record-export.ts";
@@ -292,6 +292,7 @@ export {
   type InstanceSelection,
 } from "./stores/postgres/replay-jobs/freeze-instances.ts";
 export { freezeSelection } from "./stores/postgres/replay-jobs/freeze-selection.ts";
+export { freezeSucceededInstances } from "./stores/postgres/replay-jobs/freeze-succeeded.ts";
 export {
   type InstanceTargetFilter,
   listInstanceTargets,
@@ -312,6 +313,12 @@ export { listPartitions, type PartitionView } from "./stores/postgres/retention/
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
+export {
+  findRetryGroup,
+  listRetryGroups,
+  type RetryGroups,
+} from "./stores/postgres/retries/list-retry-groups.ts";
+export { RETRYING_KEYS } from "./stores/postgres/retries/retry-sql.ts";
 export {
   type FailureGroup,
   type FailureGroups,

@@ -1,4 +1,10 @@
-import { type DisplayStatus, STATUS_TEXTS } from "@sagascope/core/internal/status";
+import {
+  type DisplayStatus,
+  type Retry,
+  SHOWN_STATUS_TEXTS,
+  type ShownStatus,
+  shownStatusOf,
+} from "@sagascope/core/internal/status";
 import { ToneChip } from "./chip.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 import type { Tone } from "./state-table.ts";
@@ -10,22 +16,25 @@ export const STATUS_STYLES = {
   outcome_unknown: { tone: "red", glyph: "st-dead" },
   failed: { tone: "red", glyph: "st-failed" },
   overdue: { tone: "amber", glyph: "st-overdue" },
+  retrying: { tone: "amber", glyph: "replay" },
   compensating: { tone: "violet", glyph: "st-compensating" },
   active: { tone: "blue", glyph: "st-active" },
   terminated: { tone: "faint", glyph: "st-unreachable" },
   compensated: { tone: "violet", glyph: "st-compensated" },
   cancelled: { tone: "violet", glyph: "st-compensated" },
   completed: { tone: "green", glyph: "st-done" },
-} as const satisfies Record<DisplayStatus, { readonly tone: Tone; readonly glyph: GlyphName }>;
+} as const satisfies Record<ShownStatus, { readonly tone: Tone; readonly glyph: GlyphName }>;
 
 /** The status of an instance, a subject or a conversation, with its meaning as a tooltip. */
 export function StatusBadge(props: {
   readonly status: DisplayStatus;
+  readonly retries?: readonly Retry[] | undefined;
   readonly className?: string;
 }) {
-  const { label, meaning } = STATUS_TEXTS[props.status];
+  const status = shownStatusOf({ displayStatus: props.status, retries: props.retries });
+  const { label, meaning } = SHOWN_STATUS_TEXTS[status];
   return (
-    <ToneChip {...STATUS_STYLES[props.status]} title={meaning} className={props.className}>
+    <ToneChip {...STATUS_STYLES[status]} title={meaning} className={props.className}>
       {label}
     </ToneChip>
   );

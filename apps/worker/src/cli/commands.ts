@@ -1,4 +1,5 @@
 import type { Command } from "./command.ts";
+import { approvalsApprove, approvalsList, approvalsReject } from "./commands/approvals.ts";
 import { asyncapi } from "./commands/asyncapi.ts";
 import { asyncapiDiff } from "./commands/asyncapi-diff.ts";
 import { asyncapiDelete, asyncapiImport, asyncapiList } from "./commands/asyncapi-services.ts";
@@ -23,6 +24,7 @@ import {
   instancesMigrate,
   instancesRestart,
   instancesResume,
+  instancesRetry,
   instancesRewind,
   instancesSend,
   instancesSkip,
@@ -30,6 +32,7 @@ import {
 } from "./commands/instance-actions.ts";
 import { instancesList, instancesShow } from "./commands/instances.ts";
 import { instancesFailures } from "./commands/instances-failures.ts";
+import { instancesRetries } from "./commands/instances-retries.ts";
 import { instancesSelect } from "./commands/instances-select.ts";
 import { migrate } from "./commands/migrate.ts";
 import { outboxPurge, outboxStats } from "./commands/outbox.ts";
@@ -80,6 +83,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "instances send": instancesSend,
   "instances resume": instancesResume,
   "instances skip": instancesSkip,
+  "instances retries": instancesRetries,
+  "instances retry": instancesRetry,
   "instances failures": instancesFailures,
   "instances restart": instancesRestart,
   "instances compensate": instancesCompensate,
@@ -130,6 +135,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "erase dry-run": eraseDryRun,
   "erase run": eraseRun,
   "erase show": eraseShow,
+  "approvals list": approvalsList,
+  "approvals approve": approvalsApprove,
+  "approvals reject": approvalsReject,
   "audit list": auditList,
   "audit verify": auditVerify,
   "audit export": auditExport,

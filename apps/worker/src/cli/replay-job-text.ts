@@ -47,6 +47,7 @@ export function jobText(job: ReplayJobView): string {
     ...(job.sent && outcomes === "" ? [] : [["outcomes", outcomes || "-"] as const]),
     ...warningFields(job),
     ...leftOpenFields(job),
+    ...passedFields(job),
     ["by", job.actor],
     ...(job.approvedBy ? [["approved by", job.approvedBy] as const] : []),
     ["reason", job.reason ?? "-"],
@@ -92,6 +93,23 @@ function warningFields({ summary, letters }: ReplayJobView): readonly Field[] {
   return [
     ...summary.warnings.map(({ text, count }): Field => ["warning", `${count} of ${of}: ${text}`]),
     ...(summary.moreWarnings > 0 ? [["warning", more] as const] : []),
+  ];
+}
+
+function passedFields({
+  id,
+  machineId,
+  dryRun,
+  state,
+  succeeded,
+  failed,
+}: ReplayJobView): readonly Field[] {
+  if (!machineId || !dryRun || state !== "done" || succeeded === 0 || failed === 0) return [];
+  return [
+    [
+      "next",
+      `select the ${succeeded} that would succeed: sagascope replay-job preview --succeeded-in ${id}`,
+    ],
   ];
 }
 

@@ -68,3 +68,67 @@ export function mostUrgentStatus(
 ): DisplayStatus | undefined {
   return DISPLAY_STATUSES.find((status) => instances.some((one) => one.displayStatus === status));
 }
+
+/** A step or call that has failed, and that its instance has not given up on. */
+export interface Retry {
+  /** The saga's step. For any other machine, the service. */
+  readonly step: string;
+  readonly isCompensation: boolean;
+  /** For a `forEach`, how many items are retrying. The other fields describe one of them. */
+  readonly items?: number;
+  /** The last error with its causes, masked. */
+  readonly error: string;
+  /** The number of the running or next attempt; if `isExhausted`, of the last one. */
+  readonly attempt: number;
+  /** When the backoff ends. Absent while the attempt is running. */
+  readonly nextAt?: Date;
+  /** Whether no attempt is left, so that the step fails at `nextAt`. */
+  readonly isExhausted: boolean;
+}
+
+/** The statuses that people see and filter by. In JSON, a retrying instance stays `active` or `compensating`. */
+export const SHOWN_STATUSES = [...DISPLAY_STATUSES, "retrying"] as const;
+
+/** See {@link SHOWN_STATUSES}. */
+export type ShownStatus = (typeof SHOWN_STATUSES)[number];
+
+/** {@link STATUS_TEXTS} for every shown status. */
+export const SHOWN_STATUS_TEXTS = {
+  ...STATUS_TEXTS,
+  retrying: { label: "Retrying", meaning: "A call has failed, and its retries have not ended." },
+} as const;
+
+/** The status to show for an instance. A more urgent status takes precedence over `retrying`. */
+export function shownStatusOf({
+  displayStatus,
+  retries = [],
+}: {
+  readonly displayStatus: DisplayStatus;
+  readonly retries?: readonly Retry[] | undefined;
+}): ShownStatus {
+  const isProgressing = displayStatus === "active" || displayStatus === "compensating";
+  return isProgressing && retries.length > 0 ? "retrying" : displayStatus;
+}
+
+/** What is retried: `charge`, or `the compensation of charge`. */
+export function retriedName({
+  step,
+  isCompensation,
+}: Pick<Retry, "step" | "isCompensation">): string {
+  return isCompensation ? `the compensation of ${step}` : step;
+}
+
+/**
+ * What happens next, as a clause: `attempt 3 is due in 5 min`.
+ *
+ * @param when - formats a time together with its preposition
+ */
+export function attemptText(
+  { attempt, nextAt, isExhausted }: Retry,
+  when = (time: Date): string => `at ${time.toISOString()}`,
+): string {
+  if (nextAt === undefined) return `attempt ${attempt} is running`;
+  return isExhausted
+    ? `attempt ${attempt} was the last, so the step fails ${when(nextAt)}`
+    : `attempt ${attempt} is due ${when(nextAt)}`;
+}

@@ -14,6 +14,7 @@ export const INSTANCE_ACTIONS = [
   "migrate",
   "compensate",
   "restart",
+  "retry",
 ] as const;
 
 export type InstanceActionKind = (typeof INSTANCE_ACTIONS)[number];
@@ -26,6 +27,8 @@ export type InstanceAction =
   | SkipAction
   /** Retry the work that failed. */
   | ResumeAction
+  /** End the backoff of every step and call that waits for its next attempt. */
+  | RetryAction
   /** Terminate the instance in its current state, without compensation. */
   | CancelAction
   /** Cancel the instance with compensation. */
@@ -66,6 +69,10 @@ export interface ResumeAction extends Guarded {
   readonly revision?: number;
 }
 
+interface RetryAction extends Guarded {
+  readonly kind: "retry";
+}
+
 export interface CancelAction extends Guarded {
   readonly kind: "cancel";
 }
@@ -102,6 +109,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   skip: ["call", "output"],
   resume: ["letterId", "call", "revision"],
   cancel: [],
+  retry: [],
   compensate: [],
   rewind: ["revision"],
   restart: ["repeat"],
@@ -149,6 +157,7 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         ...optional("revision", readRevision),
         ...guarded,
       };
+    case "retry":
     case "cancel":
     case "compensate":
       return { kind, ...guarded };

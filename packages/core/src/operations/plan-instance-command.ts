@@ -22,6 +22,7 @@ import { planCancel } from "./plan-cancel.ts";
 import { planCompensate } from "./plan-compensate.ts";
 import { type Migration, planMigrate } from "./plan-migrate.ts";
 import { planResume } from "./plan-resume.ts";
+import { planRetry } from "./plan-retry.ts";
 import { type EarlierStep, planRewind } from "./plan-rewind.ts";
 import { planSend } from "./plan-send.ts";
 import { planSkip } from "./plan-skip.ts";
@@ -77,6 +78,8 @@ async function planAction(
       const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
       return now(() => planSkip({ ...situation, action }, step));
     }
+    case "retry":
+      return planRetry({ ...situation, action });
     case "cancel":
       return planCancel({ ...situation, action });
     case "compensate": {

@@ -173,6 +173,8 @@ export interface CommandTarget {
 /** An unfinished service call or side effect: running, waiting for a retry, or dead-lettered. */
 export interface OpenCall extends EffectRecord {
   readonly status: "pending" | "dead";
+  /** Set if an attempt has failed, and the next one is not due yet. */
+  readonly isInBackoff?: true;
 }
 
 /** A service call as it was at an earlier revision. */

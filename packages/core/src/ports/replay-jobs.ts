@@ -35,6 +35,7 @@ export const BULK_ACTIONS = [
   "migrate",
   "compensate",
   "restart",
+  "retry",
 ] as const;
 export type BulkActionKind = (typeof BULK_ACTIONS)[number];
 

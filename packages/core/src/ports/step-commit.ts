@@ -71,6 +71,18 @@ export type Settlement =
       readonly kind: "effect-withdrawn";
       readonly ref: string;
     }
+  | {
+      /** Makes a pending call due, unless a worker has claimed it since it had this token. */
+      readonly kind: "effect-due";
+      readonly effectId: string;
+      readonly token: string;
+    }
+  | {
+      /** Makes a timer due, unless it has fired or was set again. */
+      readonly kind: "timer-due";
+      readonly ref: string;
+      readonly revision: number;
+    }
   | { readonly kind: "timer-fired"; readonly ref: string; readonly revision: number }
   | {
       readonly kind: "command-finished";

@@ -150,6 +150,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     async runCommand({ command }) {
       const outcome = await runCommand(operations, command);
       wakeJob(command);
+      if (outcome.commit?.settlements.some(({ kind }) => kind === "effect-due")) claims.runIn(0);
       return abortEnded(effects, outcome).effects;
     },
     onResult(result) {

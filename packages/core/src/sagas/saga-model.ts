@@ -44,6 +44,8 @@ interface StepBase {
   readonly state: string;
   /** Path of the state that waits between attempts; absent without `retry`. */
   readonly retryState?: string;
+  /** The ref of the timer of `retryState`. */
+  readonly retryTimer?: string;
   /** Path of the state that evaluates `when`; absent without `when`. */
   readonly choiceState?: string;
   /** The step's timeout, or the end of a sleep. */
@@ -200,7 +202,8 @@ function readStep(
     const failed = targetOf(source, at, invoke.onError?.[0]);
     const isRetry = failed?.parent === parent && failed?.state.after !== undefined;
     const kind = serviceOfGroup(invoke.src) === name ? "forEach" : "call";
-    return { ...step, kind, src: invoke.src, retryState: isRetry ? failed.path : undefined };
+    const retry = isRetry && { retryState: failed.path, retryTimer: timerOf(failed)?.ref };
+    return { ...step, kind, src: invoke.src, ...retry };
   }
   const request = requestOf(source, at);
   if (request !== undefined) return { ...step, kind: "request", request };

@@ -34,3 +34,9 @@ export const COMPENSATION_PREFIX = "compensate_";
 export function stepOfCompensation(ref: string): string | undefined {
   return ref.startsWith(COMPENSATION_PREFIX) ? ref.slice(COMPENSATION_PREFIX.length) : undefined;
 }
+
+/** A `LIKE` pattern for the label of the timer between a step's attempts. */
+export const BACKOFF_LABEL = "after.%RetryDelay";
+
+/** A PostgreSQL regular expression that captures the step's name in the path of its `retryState`. */
+export const STEP_OF_RETRY_STATE = `^${SAGA_STATES.steps}[.](?:[^.]+[.])?([^.]+)(?:Retrying|[.]retrying)$`;

@@ -3,7 +3,7 @@ export const PERMISSIONS = [
   "dryRun", // preview a replay
   "replay", // replay for real
   "resolve", // close a dead letter without a replay
-  "operate", // act on an instance (send, resume, skip, compensate, terminate, restart, rewind, migrate), including dry runs
+  "operate", // act on an instance (send, retry, resume, skip, compensate, terminate, restart, rewind, migrate), including dry runs
   "readAudit",
   "unseal", // see the original values of a dead letter's masked fields
   "replayEdited", // replay with edited data

@@ -10,6 +10,7 @@ import {
   type InstanceTarget,
   isBulkAction,
   type JobRequest,
+  RETRYING_KEYS,
   type ReplayJobView,
   SELECTED_INSTANCES_MAX,
   startReplayJob,
@@ -72,7 +73,11 @@ async function listTargets(
   const applies = isRestart
     ? Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`
     : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
-  const condition = Prisma.sql`${source.condition} ${named} AND ${applies}`;
+  const retrying =
+    action.kind === "retry"
+      ? Prisma.raw(`AND (i.machine_id, i.subject) IN (${RETRYING_KEYS})`)
+      : Prisma.empty;
+  const condition = Prisma.sql`${source.condition} ${named} ${retrying} AND ${applies}`;
   const place = source.place && {
     ...source.place,
     phases: source.place.phases.filter((phase) => isRestart || !SETTLED_PHASES.includes(phase)),

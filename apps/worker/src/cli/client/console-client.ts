@@ -12,6 +12,12 @@ import type {
 
 const PAGE_ROWS = 100;
 const POLL_INTERVAL_MS = 200;
+const DECIDE = {
+  replay: "decideReplay",
+  resolve: "decideResolve",
+  operate: "decideOperate",
+  erase: "decideErase",
+} as const;
 
 /** An `OperatorClient` that calls a console's API. The console derives the actor and its permissions from the token. */
 export function consoleClient(api: ConsoleApi): OperatorClient {
@@ -61,6 +67,14 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
     listFailureGroups: (machine) => api.failedSagas.groups.query({ machine }),
     selectInstances: (filter, action) =>
       instanceJobs.preview.mutate({ ...writable(filter), action: writable(action) }),
+    listRetryGroups: (machine) => api.failedSagas.retrying.query({ machine }),
+    selectSucceeded: (id) => instanceJobs.selectSucceeded.mutate({ id }),
+    listApprovals: async () =>
+      (await api.approvals.list.query()).map(
+        ({ isOwn: _own, isPermitted: _permitted, ...request }) => request,
+      ),
+    decideApproval: ({ id, permission }, decision, reason) =>
+      api.approvals[DECIDE[permission]].mutate({ id, decision, reason }),
     async startJob({ dryRun = true, reason = "", ...settings }) {
       const request = { ...settings, reason };
       if (await instanceJobs.selection.query({ id: request.selectionId })) {

@@ -12,6 +12,8 @@ import {
   forgetFeed,
   freezeInstances,
   freezeSelection,
+  freezeSucceededInstances,
+  listApprovals,
   listFailureGroups,
   listFeedHolders,
   listFeeds,
@@ -22,6 +24,7 @@ import {
   listLetterSources,
   listReplayItems,
   listReplayJobs,
+  listRetryGroups,
   maskLetter,
   moveFeedCursor,
   noteLetterGroup,
@@ -112,6 +115,15 @@ export function databaseClient(
         filter: kept,
         actor,
       });
+    },
+    listRetryGroups: (machine) => listRetryGroups(sql, machine),
+    selectSucceeded: (jobId) => freezeSucceededInstances(sql, { jobId, actor }),
+    listApprovals: async () =>
+      (await listApprovals(sql, true)).map(({ requesterIds: _ids, ...request }) => request),
+    async decideApproval() {
+      throw new UsageError(
+        "a database connection does not identify a person: use --console with your token in SAGASCOPE_TOKEN",
+      );
     },
     async startJob(request) {
       return getJob(sql, await startReplayJob(sql, { ...request, actor }));

@@ -1,5 +1,6 @@
 import type { EditStep, InstanceAction, InstanceReport, ReplayReport } from "@sagascope/core";
 import type {
+  ApprovalView,
   AuditFilter,
   AuditView,
   BulkAction,
@@ -23,12 +24,13 @@ import type {
   PurgedLetters,
   ReplayItemView,
   ReplayJobView,
+  RetryGroups,
   ShownInstance,
   SubjectReport,
   UnsealedField,
   UnsealRequest,
 } from "@sagascope/core/internal";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { ShownStatus } from "@sagascope/core/internal/status";
 import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
 
 export interface InstanceAct {
@@ -72,6 +74,8 @@ export interface ShownLetter
   readonly envelope: unknown;
 }
 
+export type ListedApproval = Omit<ApprovalView, "requesterIds">;
+
 export type FeedTarget =
   | "earliest"
   | "latest"
@@ -110,7 +114,7 @@ export interface OperatorClient {
   listInstances(filter: {
     readonly machineId?: string;
     readonly phase?: InstanceSummary["phase"];
-    readonly is?: DisplayStatus;
+    readonly is?: ShownStatus;
     readonly limit: number;
   }): Promise<readonly ListedInstance[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
@@ -151,6 +155,16 @@ export interface OperatorClient {
   preview(project: string | undefined, filter: LetterFilter): Promise<LetterSelection>;
   listFailureGroups(machine: string | undefined): Promise<FailureGroups>;
   selectInstances(filter: InstanceTargetFilter, action: BulkAction): Promise<InstanceSelection>;
+  listRetryGroups(machine: string | undefined): Promise<RetryGroups>;
+  /** Select the instances that passed a dry run. */
+  selectSucceeded(jobId: string): Promise<InstanceSelection>;
+  listApprovals(): Promise<readonly ListedApproval[]>;
+  /** @throws {UsageError} without a console */
+  decideApproval(
+    request: ListedApproval,
+    decision: "approved" | "rejected",
+    reason: string | undefined,
+  ): Promise<void>;
   startJob(request: Omit<JobRequest, "actor">): Promise<ReplayJobView>;
   changeJob(id: string, change: JobChange, reason: string | undefined): Promise<ReplayJobView>;
   listJobs(limit: number): Promise<readonly ReplayJobView[]>;

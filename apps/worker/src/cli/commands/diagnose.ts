@@ -1,5 +1,5 @@
 import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { type DisplayStatus, type Retry, shownStatusOf } from "@sagascope/core/internal/status";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
@@ -16,7 +16,9 @@ export const diagnose = defineCommand({
     if (found.diagnosis === undefined) {
       throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
     }
-    const status = found.displayStatus ? `${found.displayStatus}: ` : "";
+    const { displayStatus } = found;
+    const retries = found.instances.flatMap((one) => one.retries ?? []);
+    const status = displayStatus ? `${shownStatusOf({ displayStatus, retries })}: ` : "";
     invocation.output.result(
       found,
       `${status}${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`,
@@ -25,11 +27,16 @@ export const diagnose = defineCommand({
 });
 
 /** An instance's display status, or its phase if an older console sent no status. */
-export function statusText(instance: {
+export function statusText({
+  displayStatus,
+  retries,
+  phase,
+}: {
+  readonly retries?: readonly Retry[] | undefined;
   readonly displayStatus?: DisplayStatus | undefined;
   readonly phase: string;
 }): string {
-  return instance.displayStatus ?? instance.phase;
+  return displayStatus ? shownStatusOf({ displayStatus, retries }) : phase;
 }
 
 /** Format a diagnosis, followed by a `dlq show` command for each dead letter that it names. */

@@ -68,6 +68,14 @@ export const instancesResume = defineCommand({
   },
 });
 
+export const instancesRetry = defineCommand({
+  summary: "Make a retrying instance's next attempt now, instead of after its backoff.",
+  usage: `KEY ${CONSENT}`,
+  arguments: ["KEY"],
+  options: OPTIONS,
+  run: (invocation) => act(invocation, { kind: "retry" }),
+});
+
 export const instancesCompensate = defineCommand({
   summary:
     "Cancel an instance with compensation: a saga lets running calls settle, then compensates in reverse.",

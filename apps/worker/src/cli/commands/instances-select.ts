@@ -18,6 +18,7 @@ const FILTER_OPTIONS = {
   subjects: text("only these, comma-separated"),
   preview: text("only those that project check --save stored under this id"),
   failure: text("only the failed sagas of this group; see instances failures"),
+  retrying: text("only the retrying instances of this group; see instances retries"),
   from: text("only those that started at or after this time"),
 };
 
@@ -29,6 +30,7 @@ const ACTIONS = [
   "cancel",
   "migrate",
   "restart",
+  "retry",
 ] as const;
 
 /** The options that each action takes. */
@@ -41,6 +43,7 @@ const ACTION_OPTIONS = {
   resume: { call: text("resume: the call to retry, if several failed") },
   compensate: {},
   cancel: {},
+  retry: {},
   restart: { repeat: commaList(`restart: ${REPEAT_HELP}`) },
   migrate: {
     to: text("migrate: the target version (default: the current one)"),
@@ -63,7 +66,7 @@ export const instancesSelect = defineCommand({
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start. cancel is the same as terminate: it does not compensate.",
   usage:
-    "send|resume|compensate|terminate|cancel|migrate|restart --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
+    "send|resume|compensate|terminate|cancel|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
   arguments: ["ACTION"],
   options: OPTIONS,
   run: async (invocation) => {
@@ -72,7 +75,7 @@ export const instancesSelect = defineCommand({
     const selection = await withClient(invocation, (client) =>
       client.selectInstances(filter, action),
     );
-    invocation.output.result(selection, selectionText(selection));
+    invocation.output.result(selection, instanceSelectionText(selection));
   },
 });
 
@@ -91,6 +94,7 @@ async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promi
       return { kind, call: options.call };
     case "compensate":
     case "cancel":
+    case "retry":
       return { kind };
     case "restart":
       return { kind, repeat: options.repeat };
@@ -117,6 +121,7 @@ function filterOf(options: Options): InstanceTargetFilter {
     subjects: options.subjects?.split(","),
     preview: options.preview,
     failure: options.failure,
+    retrying: options.retrying,
     from: from === undefined ? undefined : parseInstantOption("--from", from).toISOString(),
   };
 }
@@ -127,7 +132,7 @@ function required(options: Options, name: "event" | "machine"): string {
   return value;
 }
 
-function selectionText({
+export function instanceSelectionText({
   id,
   hash,
   machineId,

@@ -1,5 +1,10 @@
 import type { ListedInstance, ShownInstance } from "@sagascope/core/internal";
-import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
+import {
+  attemptText,
+  retriedName,
+  SHOWN_STATUSES,
+  type ShownStatus,
+} from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
@@ -44,7 +49,7 @@ export const instancesShow = defineCommand({
       return { instance, own: instances.find((one) => one.machineId === machineId) };
     });
     const diagnosis = found.own?.diagnosis;
-    const shown = toShown(found.instance, found.own?.displayStatus);
+    const shown = toShown(found.instance, found.own);
     const why = diagnosis === undefined ? "" : `\n${diagnosisText(diagnosis)}`;
     invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown)}${why}`);
   },
@@ -56,7 +61,7 @@ export const instancesList = defineCommand({
   options: {
     ...CLIENT_OPTIONS,
     machine: text("filter by machine"),
-    status: choice(DISPLAY_STATUSES.join(", "), DISPLAY_STATUSES),
+    status: choice(SHOWN_STATUSES.join(", "), SHOWN_STATUSES),
     phase: choice(`the stored phase: ${PHASES.join(", ")}`, PHASES),
     limit: rowLimit(LIST_LIMIT),
   },
@@ -91,6 +96,7 @@ function toSummary(instance: ListedInstance) {
     subject,
     state,
     displayStatus: instance.displayStatus,
+    retries: instance.retries,
     status,
     phase,
     revision,
@@ -101,12 +107,16 @@ function toSummary(instance: ListedInstance) {
   };
 }
 
-function toShown(instance: ShownInstance, displayStatus: DisplayStatus | undefined) {
+function toShown(
+  instance: ShownInstance,
+  { displayStatus, retries }: Partial<Pick<ListedInstance, "displayStatus" | "retries">> = {},
+) {
   return {
     machine: instance.machineId,
     subject: instance.subject,
     state: stateOf(instance.states),
     displayStatus,
+    retries,
     status: instance.status,
     revision: instance.revision,
     context: instance.context,
@@ -143,9 +153,19 @@ function versionText(version: string | undefined): string {
   return version ?? "-";
 }
 
-function listText(instances: readonly ListedInstance[], status: DisplayStatus | undefined): string {
+function listText(instances: readonly ListedInstance[], status: ShownStatus | undefined): string {
+  const hasRetries = instances.some(({ retries }) => retries);
   return tableText(
-    ["MACHINE", "SUBJECT", "STATE", "STATUS", "REVISION", "STARTED", "VERSION"],
+    [
+      "MACHINE",
+      "SUBJECT",
+      "STATE",
+      "STATUS",
+      "REVISION",
+      "STARTED",
+      "VERSION",
+      ...(hasRetries ? ["RETRY", "ERROR"] : []),
+    ],
     instances.map((instance) => [
       instance.machineId,
       instance.subject,
@@ -154,7 +174,16 @@ function listText(instances: readonly ListedInstance[], status: DisplayStatus | 
       String(instance.revision),
       timeText(instance.startedAt),
       versionText(instance.version),
+      ...(hasRetries ? retryCells(instance) : []),
     ]),
     status === "failed" ? NONE_FAILED : "no instances",
   );
+}
+
+function retryCells({ retries: [retry] = [] }: ListedInstance): readonly string[] {
+  if (retry === undefined) return ["-", "-"];
+  return [
+    `${retriedName(retry)}: ${attemptText(retry, (time) => `at ${timeText(time)}`)}`,
+    retry.error,
+  ];
 }

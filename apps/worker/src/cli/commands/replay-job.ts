@@ -9,6 +9,7 @@ import { type Command, defineCommand, type Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { commaList, decimal, flag, parsed, rowLimit, text } from "../options.ts";
 import { itemsText, jobsText, jobText, selectionText, shortfallText } from "../replay-job-text.ts";
+import { instanceSelectionText } from "./instances-select.ts";
 
 const LIST_LIMIT = 50;
 const ITEMS_LIMIT = 100;
@@ -29,7 +30,9 @@ export const replayJobPreview = defineCommand({
     subject: text("filter by part of the subject"),
     id: commaList("select only these ids"),
     except: commaList("exclude the dead letters with these ids"),
-    "succeeded-in": text("select only those that this bulk dry run predicts to succeed"),
+    "succeeded-in": text(
+      "select only the dead letters or instances that this bulk dry run predicts to succeed",
+    ),
     "captured-from": parsed(
       "captured at this time or later, such as 2026-11-30T06:00:00Z",
       parseInstantOption,
@@ -51,10 +54,17 @@ export const replayJobPreview = defineCommand({
       capturedBefore: options["captured-before"],
     };
 
-    const selection = await withClient(invocation, (client) =>
-      client.preview(options.project, filter),
-    );
-    output.result(selection, selectionText(selection));
+    await withClient(invocation, async (client) => {
+      const { succeededIn, ...others } = filter;
+      if (succeededIn === undefined || !(await client.findJob(succeededIn))?.machineId) {
+        const selection = await client.preview(options.project, filter);
+        return output.result(selection, selectionText(selection));
+      }
+      if (Object.values(others).some((value) => value !== undefined))
+        throw new UsageError("--succeeded-in takes no other filter for a dry run on instances");
+      const selection = await client.selectSucceeded(succeededIn);
+      output.result(selection, instanceSelectionText(selection));
+    });
   },
 });
 

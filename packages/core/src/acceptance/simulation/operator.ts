@@ -85,6 +85,14 @@ export async function playOperator(world: World, orders: readonly Order[]): Prom
   return hasActed;
 }
 
+/** Request Retry now for these orders, whatever they are doing. The oracle checks that no deadline moves and no effect repeats. */
+export async function retryNow(world: World, orders: readonly Order[]): Promise<void> {
+  for (const order of orders) {
+    const state = await world.backend.client.get(order.saga.name, order.subject);
+    if (state?.status === "active") await act(world, order, { kind: "retry" });
+  }
+}
+
 export function needsAction(order: Order, { source, reason }: Letter): boolean {
   return reason === "unknown_outcome" ? order.operator !== "neglects" : source !== "envelope";
 }

@@ -13,7 +13,7 @@ import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
 import type { ManualClock } from "../../testing/kit/manual-clock.ts";
 import { createMortality } from "../mortal-engine.ts";
 import { readAnswer } from "./behaviours.ts";
-import { playOperator, type Reports, repair } from "./operator.ts";
+import { playOperator, type Reports, repair, retryNow } from "./operator.ts";
 import { describeProject, PROJECT, type Release } from "./project.ts";
 import { type Caller, createProviders, type Request } from "./providers.ts";
 import { createRemoteService, type RemoteService } from "./remote-service.ts";
@@ -106,6 +106,7 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
     const replies = remote.takeReplies();
     if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
     if (tick % 2 === 0 && tick <= scenario.lastTick) await playOperator(world, watched);
+    if (tick % 2 === 1 && tick <= scenario.lastTick) await retryNow(world, watched);
     if (tick === restartTick) worker = await startWorker(world, release);
     const outage = scenario.outages.find((one) => one.tick === tick);
     const wasBusy = (await worker?.run(outage)) ?? false;

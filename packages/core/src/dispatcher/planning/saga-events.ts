@@ -30,7 +30,7 @@ export function publicationsOfStep(
 export function willRetry(
   { compiled }: MachineRuntime,
   failed: ModelStep,
-  { states, context }: StepResult,
+  { states, context }: Pick<StepResult, "states" | "context">,
 ): boolean {
   if (failed.retryState === undefined || !states.includes(failed.retryState)) return false;
   const canRetry = compiled.logic.guards?.[`${retryPrefix(failed)}CanRetry`];

@@ -169,13 +169,16 @@ function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: Rou
 }
 
 function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCause {
-  const { status, clause, ...rest } = own;
+  const { status, clause, namesSteps, ...rest } = own;
   const name = nameOf(facts, visit);
   const where = statesText(visit.instance?.states ?? []);
+  const position = namesSteps
+    ? `is ${status}`
+    : `${status === "blocked" ? "has stopped" : "is"} in ${where}`;
   const lead =
     visit.wanted !== undefined
       ? `${name} ${status === "blocked" ? "cannot publish it" : "has not published it yet"}`
-      : `${name} ${status === "blocked" ? "has stopped" : "is"} in ${where}`;
+      : `${name} ${position}`;
   return { ...causeOf(visit, status, `${lead}: ${clause}.${cancellationNote(visit)}`), ...rest };
 }
 

@@ -3,6 +3,7 @@ import { isOutcomeReport } from "../../dead-letters/saga-errors.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { awaitedLimits } from "./awaited-limits.ts";
 import type { DiagnosisStatus } from "./diagnosis.ts";
+import { retryClause } from "./retry-clause.ts";
 import type {
   CallFacts,
   DeliveryFacts,
@@ -18,6 +19,8 @@ export interface OwnCause {
   readonly clause: string;
   readonly root: string;
   readonly letterId?: string;
+  /** Set if the clause names the steps, so that the states need not be named. */
+  readonly namesSteps?: true;
 }
 
 /**
@@ -39,7 +42,9 @@ export function ownCauses(
   const isOver = instance !== undefined && instance.status !== "active";
   const causes = [
     ...blocking.map(letterCause),
-    ...callCauses(isOver ? [] : (instance?.calls ?? []), letters),
+    ...(isOver || instance === undefined
+      ? []
+      : withRetries(instance, callCauses(instance.calls, letters))),
     ...(isOver ? [] : facts.deliveries.filter(isOwn)).map(deliveryCause),
   ];
   const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
@@ -124,6 +129,21 @@ function callCauses(calls: readonly CallFacts[], letters: readonly LetterFacts[]
   return causes
     .filter(({ status }, at) => causes.findIndex((other) => other.status === status) === at)
     .map((cause) => ({ ...cause, clause: `${progress}, and ${cause.clause}` }));
+}
+
+/** Replace the causes of retried calls with one for all of the instance's retries, including steps that are between attempts. */
+function withRetries(
+  { retries, calls, machineId, subject }: InstanceFacts,
+  causes: OwnCause[],
+): OwnCause[] {
+  if (retries === undefined) return causes;
+  const retrying: OwnCause = {
+    status: retries.every(({ isExhausted }) => isExhausted) ? "waiting" : "retrying",
+    clause: retries.map((retry) => retryClause(retry, calls)).join("; "),
+    root: `retries ${machineId} ${subject}`,
+    namesSteps: true,
+  };
+  return [retrying, ...causes.filter(({ status }) => status !== "retrying")];
 }
 
 function callCause(call: CallFacts, letters: readonly LetterFacts[]): OwnCause {

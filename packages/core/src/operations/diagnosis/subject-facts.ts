@@ -1,4 +1,5 @@
 import type { Chart } from "../../charts/chart.ts";
+import type { Retry } from "../../kernel/display-status.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
@@ -22,6 +23,8 @@ export interface InstanceFacts extends Position {
   readonly updatedAt: Date;
   /** The instance's pending and dead-lettered service calls. */
   readonly calls: readonly CallFacts[];
+  /** The steps and calls that are being retried; absent if there are none. */
+  readonly retries?: readonly Retry[] | undefined;
   /** The labels of the instance's running timers, such as `after.5000`. */
   readonly timers: readonly string[];
   /** When the earliest timer is due. */
@@ -61,6 +64,7 @@ export interface FailureFacts extends LedgerSummary {
 /** A service call that has not returned. */
 export interface CallFacts {
   readonly id: string;
+  readonly ref?: string | undefined;
   readonly src: string;
   readonly isDead: boolean;
   readonly attempts: number;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { failureTitle, groupFailure } from "./failure-group.ts";
+import { failurePattern, groupFailure } from "./failure-group.ts";
 import { minutesSinceRise, RISE_MINUTES } from "./failure-rise.ts";
-import type { StepFailure } from "./step-failure.ts";
+import { rootFailureIn, type StepFailure } from "./step-failure.ts";
 
 const group = (message: string, more: Partial<StepFailure> = {}) =>
   groupFailure(
@@ -11,10 +11,10 @@ const group = (message: string, more: Partial<StepFailure> = {}) =>
   );
 
 describe("groupFailure", () => {
-  it("groups saga failures that differ only in ids and amounts, and omits those from the group's title", () => {
+  it("groups saga failures that differ only in ids and amounts, and omits those from the group's pattern", () => {
     const one = group("card answered 503 for order-42 of 12.90");
     expect(group("card answered 503 for order-43 of 7").fingerprint).toBe(one.fingerprint);
-    expect(failureTitle(one)).toBe("card answered 503 for <id> of <n>");
+    expect(failurePattern(one)).toBe("card answered 503 for <id> of <n>");
   });
 
   it("separates saga failures that differ in step, status code, underlying error, or whether a compensation failed", () => {
@@ -31,10 +31,16 @@ describe("groupFailure", () => {
   });
 
   it("puts forEach failures in the same group however many items failed", () => {
-    const items = { type: "ItemsFailedError", causes: [{ name: "Error", message: "sold out" }] };
-    expect(group("1 of 3 items failed: a[0]: sold out", items)).toEqual(
-      group("2 of 3 items failed: a[0]: sold out; a[1]: sold out", items),
-    );
+    const thrown = (message: string) => [{ name: "Error", message, at: "", attempt: 1 }];
+    const groups = [
+      "1 of 1 item failed: charge[0]: sold out",
+      "2 of 3 items failed: charge[0]: sold out; charge[1]: sold out",
+    ].map((message) => {
+      const error = { step: "charge", reason: "error", type: "Error", message };
+      const calls = [{ ref: "charge", errors: thrown(message), itemErrors: thrown("sold out") }];
+      return group(message, rootFailureIn({ context: { error, compensated: [] } }, calls));
+    });
+    expect(groups).toEqual([group("sold out"), group("sold out")]);
   });
 });
 

@@ -16,27 +16,27 @@ export interface GroupedFailure extends Pick<StepFailure, "step" | "reason"> {
   readonly error: string;
 }
 
-/**
- * Assign a saga's failure to a group. A `forEach` is grouped by the error of its first failed item, because its own
- * message lists the items and so differs between sagas.
- */
+/** Assign a saga's failure to a group. */
 export function groupFailure(
   machineId: string,
   { step, reason, type, message, causes = [] }: StepFailure,
   mask: (text: string) => string,
 ): GroupedFailure {
   const chain = [{ name: type, message }, ...causes];
-  const isOfItems = type === "ItemsFailedError" && causes.length > 0;
-  const [first = { name: type, message: "" }, ...rest] = chain
-    .slice(isOfItems ? 1 : 0)
-    .map((one) => ({ name: one.name, message: mask(one.message) }));
+  const [first = { name: type, message: "" }, ...rest] = chain.map((one) => ({
+    name: one.name,
+    message: mask(one.message),
+  }));
   const error = { ...first, causes: rest };
   const { fingerprint } = causeOf({ consumer: machineId, reason, eventType: step, error });
   return { fingerprint, step, reason, error: errorChainText(error, (text) => text) };
 }
 
-/** The title of a failure group: one of its errors without ids, quoted values and numbers, but with status codes. */
-export function failureTitle({ reason, error }: Pick<GroupedFailure, "reason" | "error">): string {
+/** What the errors of a group share: one of them without ids, quoted values and numbers, but with status codes. */
+export function failurePattern({
+  reason,
+  error,
+}: Pick<GroupedFailure, "reason" | "error">): string {
   if (reason === "timeout") return "timed out";
   const codes = error.split(": ").flatMap((part) => statusCodesOf(part));
   const spelled = (code: string) =>

@@ -19,7 +19,27 @@ export function failureIn(
   const { step } = error;
   const reason = String(error.reason ?? "error") as SagaFailure["reason"];
   const failure = { step, reason, type: String(error.type), message: String(error.message ?? "") };
-  const ref = reason === "compensation" ? COMPENSATION_PREFIX + step : step;
-  const thrown = calls.findLast((call) => call.ref === ref)?.errors.at(-1);
+  const thrown = calls.findLast((call) => call.ref === refOf(failure))?.errors.at(-1);
   return thrown?.message === failure.message ? { ...failure, causes: thrown.causes } : failure;
+}
+
+/** A failed call. For a `forEach`, it has the errors of the item that failed first. */
+export interface FailedCall extends Pick<PastCall, "ref" | "errors"> {
+  readonly itemErrors: PastCall["errors"] | null;
+}
+
+/** Like {@link failureIn}, but with an item's error for a `forEach`, whose own message lists the items and so differs between sagas. */
+export function rootFailureIn(
+  snapshot: unknown,
+  calls: readonly FailedCall[],
+): StepFailure | undefined {
+  const failure = failureIn(snapshot, calls);
+  const item = failure && calls.findLast(({ ref }) => ref === refOf(failure))?.itemErrors?.at(-1);
+  return item
+    ? { ...failure, type: item.name, message: item.message, causes: item.causes }
+    : failure;
+}
+
+function refOf({ step, reason }: SagaFailure): string {
+  return reason === "compensation" ? COMPENSATION_PREFIX + step : step;
 }

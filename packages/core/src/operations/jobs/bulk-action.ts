@@ -16,6 +16,7 @@ export const SELECTED_INSTANCES_MAX = 100_000;
 export type BulkAction =
   | { readonly kind: "send"; readonly event: string; readonly payload?: JsonValue }
   | { readonly kind: "resume"; readonly call?: string }
+  | { readonly kind: "retry" }
   | { readonly kind: "cancel" }
   | { readonly kind: "compensate" }
   | { readonly kind: "restart"; readonly repeat?: readonly string[] }

@@ -14,11 +14,21 @@ export interface EndedLetter {
  * dry run `retrying` also counts, because the service's response cannot be predicted.
  */
 export function isSuccess(
-  { dryRun }: Pick<ReplayJobRecord, "dryRun">,
+  { dryRun, kind }: Pick<ReplayJobRecord, "dryRun" | "kind">,
   { status, outcome }: EndedLetter,
 ): boolean {
   if (status !== "done") return false;
+  if (kind === "retry" && outcome === "ignored") return true;
   return SUCCESSES.includes(outcome) || (dryRun && outcome === "retrying");
+}
+
+/**
+ * The outcome of the items for which a job calls no service. They say nothing about whether an outage is over, so they
+ * count towards neither the canary nor the failure limit.
+ */
+export function untriedOutcomeOf({ kind }: Pick<ReplayJobRecord, "kind">): string | undefined {
+  if (kind === "restart") return "refused";
+  return kind === "retry" ? "ignored" : undefined;
 }
 
 /**
@@ -32,6 +42,7 @@ export function withEnded(
   held: number,
 ): ReplayJobRecord {
   const failed = ended.filter((letter) => !isSuccess(job, letter)).length;
+  const tried = ended.filter(({ outcome }) => outcome !== untriedOutcomeOf(job));
   const outcomes: Record<string, number> = { ...job.outcomes };
   for (const { outcome } of ended) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   return {
@@ -44,7 +55,10 @@ export function withEnded(
       failed: job.counts.failed + failed,
       held: job.counts.held + held,
     },
-    lately: { ended: job.lately.ended + ended.length, failed: job.lately.failed + failed },
+    lately: {
+      ended: job.lately.ended + tried.length,
+      failed: job.lately.failed + tried.filter((one) => !isSuccess(job, one)).length,
+    },
   };
 }
 

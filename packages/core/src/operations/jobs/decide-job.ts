@@ -1,4 +1,5 @@
 import type { JobDecision, ReplayJobRecord } from "../../ports/replay-jobs.ts";
+import { untriedOutcomeOf } from "./count-job.ts";
 
 /** The number of dead letters that must have finished before the failure share is meaningful. */
 export const PAUSE_SAMPLE_MIN = 10;
@@ -27,14 +28,17 @@ export function decideJob(job: ReplayJobRecord): JobDecision {
  */
 function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision {
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
-  if (counts.failed > 0 && counts.open === 0) {
-    const of = counts.succeeded + counts.failed;
-    return { ...unchanged, state: "paused", why: `${counts.failed} of the first ${of} failed` };
+  const outcome = untriedOutcomeOf(job);
+  const untried = job.outcomes[outcome ?? ""] ?? 0;
+  const failed = counts.failed - (outcome === "refused" ? untried : 0);
+  if (failed > 0 && counts.open === 0) {
+    const of = counts.succeeded + counts.failed - untried;
+    return { ...unchanged, state: "paused", why: `${failed} of the first ${of} failed` };
   }
   if (sends !== undefined && sends.failedAgain > 0)
     return { ...unchanged, state: "paused", why: "the canary failed again after it was sent" };
-  const left = Math.min(canary, letters) - handedOut;
-  if (left > 0 && counts.failed === 0)
+  const left = Math.min(canary + untried, letters) - handedOut;
+  if (left > 0 && failed === 0)
     return { ...unchanged, handOut: Math.min(left, dispatchCapacity(job)) };
   if (counts.open > 0) return unchanged;
   if (sends?.withoutConsumer && canaryWaitMs > 0)

@@ -11,7 +11,7 @@ import { appRouter } from "../../trpc/router.ts";
 import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
 
 const OUTAGE = Array.from({ length: 12 }, (_, n) => `order-${n + 1}`);
-const TITLE = "fetch failed for <id>: carrier answered 503";
+const TITLE = /fetch failed for order-\d+: carrier answered 503/;
 
 /**
  * The state of the fake external services. The bank returns its cached response for a known idempotency key, even after
@@ -127,19 +127,19 @@ describe("failed sagas", () => {
       ["charge", "error", 1],
       ["ship", "error", OUTAGE.length],
     ]);
-    expect(found[0]).toMatchObject({ title: TITLE, hasRisen: true });
+    expect(found[0]).toMatchObject({ title: expect.stringMatching(TITLE), hasRisen: true });
     expect(JSON.stringify(await database.prisma.sagaFailure.findMany())).not.toContain("hunter22");
     for (const { fingerprint: failure, count } of found) {
       const filter = { machine: "fulfil", failure, ended: "1h" } as const;
       expect((await api().instances.list({ filter })).rows).toHaveLength(count);
     }
     const { stdout } = await runHere({ DATABASE_URL: database.url }, ["instances", "failures"]);
-    expect(stdout).toContain(TITLE);
+    expect(stdout).toMatch(TITLE);
   });
 
   it("appear on the Overview page, raise an alert, and can be found by searching for their error", async () => {
     expect((await api().overview.get({})).risenFailures).toMatchObject([
-      { title: TITLE, count: OUTAGE.length },
+      { title: expect.stringMatching(TITLE), count: OUTAGE.length },
     ]);
     expect(await createSignalReader(fromPgPool(database.pool))()).toContainEqual({
       signal: "failed-sagas",
@@ -265,7 +265,8 @@ describe("failed sagas", () => {
     const run = { ...(await selectOutage()), reason: "too early", canary: 0, parallel: 1 };
     const { id } = await api().instanceJobs.start(run);
     const job = await ended({ id });
-    expect(job).toMatchObject({ state: "paused", succeeded: 0, failed: 10, waiting: 2 });
+    expect(job).toMatchObject({ state: "paused", succeeded: 0, outcomes: { failed_again: 10 } });
+    expect(job.waiting + (job.outcomes.refused ?? 0)).toBe(2);
     await api().instanceJobs.change({ id, change: "cancel", reason: run.reason });
     await grouped(OUTAGE.length + 2);
   });
@@ -287,6 +288,10 @@ describe("failed sagas", () => {
     expect(JSON.stringify(await api().replayJobs.items({ id: dryRun.id }))).toContain(
       "step 'ship' may have taken effect",
     );
+    const passed = await api().instanceJobs.selectSucceeded({ id: dryRun.id });
+    expect(passed).toMatchObject({ instances: 11, action: { kind: "restart" } });
+    const preview = ["replay-job", "preview", "--succeeded-in", dryRun.id];
+    expect((await runHere({ DATABASE_URL: database.url }, preview)).stdout).toContain(passed.hash);
     const charges = () => [...world.charged].map((key) => key.split("/")[1]).sort();
     expect(charges()).toEqual(["closed"]);
 

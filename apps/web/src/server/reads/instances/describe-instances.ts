@@ -1,5 +1,5 @@
 import { PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
@@ -29,6 +29,7 @@ export interface InstanceRow {
   readonly version: string;
   readonly revision: number;
   readonly displayStatus: DisplayStatus;
+  readonly retries?: readonly Retry[];
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;

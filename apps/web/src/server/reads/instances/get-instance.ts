@@ -6,7 +6,7 @@ import {
   withDisplayStatus,
 } from "@sagascope/core/internal";
 import { hasAcceptedCancellation, sagaModelOf } from "@sagascope/core/internal/sagas";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
@@ -43,6 +43,7 @@ export interface InstanceView {
   readonly newerVersion: { readonly version: string; readonly sameStructure: boolean } | undefined;
   readonly revision: number;
   readonly displayStatus: DisplayStatus;
+  readonly retries?: readonly Retry[];
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;

@@ -1,5 +1,5 @@
 import { STORED_AS } from "@sagascope/core/internal";
-import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
+import { SHOWN_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
 import { instantSchema } from "../instant-schema.ts";
@@ -35,7 +35,7 @@ export const instanceFilterSchema = z.object({
   /** A state that the instance is in, or ended in. With a machine, a state includes the states inside it. */
   state: z.string().max(1_000).optional(),
   /** Filter by display status. The `phase` and `status` filters match the stored columns instead. */
-  is: z.enum(DISPLAY_STATUSES).optional(),
+  is: z.enum(SHOWN_STATUSES).optional(),
   phase: z.enum(PHASES).optional(),
   status: z.enum(STATUSES).optional(),
   /** How long ago the instance started. */
@@ -60,6 +60,8 @@ export const instanceFilterSchema = z.object({
   preview: z.string().max(200).optional(),
   /** The fingerprint of a group of failed sagas. */
   failure: z.string().max(200).optional(),
+  /** The fingerprint of a group of retrying instances. */
+  retrying: z.string().max(200).optional(),
 });
 
 export type InstanceFilter = z.infer<typeof instanceFilterSchema>;
@@ -103,11 +105,12 @@ export function isConditional({
   value,
   preview,
   failure,
+  retrying,
 }: InstanceFilter): boolean {
   return (
     age !== undefined ||
     ended !== undefined ||
-    Boolean(from || before || state || q || value || preview || failure)
+    Boolean(from || before || state || q || value || preview || failure || retrying)
   );
 }
 

@@ -1,4 +1,5 @@
-import { UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
+import { findRetryGroup, RETRYING_KEYS, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { attentionKeys, KEYS_MAX } from "../attention/attention-keys.ts";
 import { OVERDUE_INSTANCES } from "../attention/count-overdue.ts";
@@ -51,11 +52,15 @@ export async function chooseSource(
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
   const place = placeOf(filter, charts);
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
-  const others = conditionOf(filter, patterns, states);
+  const retrying = await retryingKeys(prisma, filter);
+  const plain = conditionOf(filter, patterns, states);
+  const others = retrying
+    ? Prisma.sql`${plain} AND (i.machine_id, i.subject) IN (${retrying})`
+    : plain;
   // `completed` needs no extra condition: the columns of `Place` determine it, so it can be counted from the index
   // alone.
   const condition =
-    filter.is && filter.is !== "completed"
+    filter.is && filter.is !== "completed" && filter.is !== "retrying"
       ? Prisma.sql`${others} AND ${await readStatusSql(prisma)} = ${filter.is}`
       : others;
   const source = { place, states, condition };
@@ -63,6 +68,7 @@ export async function chooseSource(
     return { ...source, by: "keys", keys: await attentionKeys(prisma, filter.attention) };
   }
   if (filter.preview) return { ...source, by: "field", fieldKeys: previewKeys(filter.preview) };
+  if (retrying) return { ...source, by: "field", fieldKeys: retrying };
   const candidates = await candidateKeys(prisma, filter);
   if (candidates) return { ...source, by: "field", fieldKeys: candidates };
   for (const keys of [
@@ -83,6 +89,17 @@ export async function chooseSource(
     return { ...source, by: "state" };
   }
   return { ...source, by: place ? "place" : "order" };
+}
+
+/** A query for the keys of the retrying instances that the filter asks for, if it does. */
+async function retryingKeys(
+  prisma: PrismaClient,
+  { is, retrying, machine }: InstanceFilter,
+): Promise<Prisma.Sql | undefined> {
+  if (retrying === undefined) return is === "retrying" ? Prisma.raw(RETRYING_KEYS) : undefined;
+  const { machineId = "", subjects = [] } =
+    (await findRetryGroup(fromPrisma(prisma), retrying, machine)) ?? {};
+  return Prisma.sql`SELECT ${machineId}::text AS machine_id, subject FROM unnest(${[...subjects]}::text[]) AS subject`;
 }
 
 /**

@@ -7,7 +7,7 @@ import {
   listInstancesOfSubject,
   moveFeedCursor,
 } from "@sagascope/core/internal";
-import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
+import { SHOWN_STATUSES } from "@sagascope/core/internal/status";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
@@ -39,7 +39,7 @@ export const commandLineRouter = router({
     .input(
       z.object({
         machineId: name.optional(),
-        is: z.enum(DISPLAY_STATUSES).optional(),
+        is: z.enum(SHOWN_STATUSES).optional(),
         phase: z.enum(PHASES).optional(),
         limit: z.int().min(1).max(ROWS_MAX),
       }),

@@ -2,6 +2,7 @@ import {
   type BulkAction,
   findInstanceSelection,
   freezeFailedInstances,
+  freezeSucceededInstances,
   JOB_CHANGES,
 } from "@sagascope/core/internal";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
@@ -20,6 +21,7 @@ const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("resume"), call: name.optional() }),
   z.strictObject({ kind: z.literal("compensate") }),
   z.strictObject({ kind: z.literal("cancel") }),
+  z.strictObject({ kind: z.literal("retry") }),
   z.strictObject({ kind: z.literal("restart"), repeat: z.array(name).max(STEPS_MAX).optional() }),
   z.strictObject({
     kind: z.literal("migrate"),
@@ -44,7 +46,7 @@ const startInput = z.object({
 });
 
 /**
- * Bulk actions on instances: send an event, resume, compensate, terminate, restart or migrate. These jobs are read
+ * Bulk actions on instances: send an event, retry, resume, compensate, terminate, restart or migrate. These jobs are read
  * through `replayJobs.get`, `replayJobs.list` and `replayJobs.items`.
  */
 export const instanceJobsRouter = router({
@@ -64,6 +66,13 @@ export const instanceJobsRouter = router({
     .input(z.object({ id }))
     .mutation(({ ctx, input }) =>
       freezeFailedInstances(fromPgPool(ctx.pool), { jobId: input.id, actor: ctx.actor.email }),
+    ),
+
+  /** Create a frozen selection of the instances that passed a dry run, with the same action. Changes no instance. */
+  selectSucceeded: protectedProcedure("operate")
+    .input(z.object({ id }))
+    .mutation(({ ctx, input }) =>
+      freezeSucceededInstances(fromPgPool(ctx.pool), { jobId: input.id, actor: ctx.actor.email }),
     ),
 
   /** A frozen selection of instances; null for an unknown id. */

@@ -85,6 +85,13 @@ export const operationsRouter = router({
       }),
     ),
 
+  /** End the backoff of the steps and calls that wait for their next attempt. */
+  retry: protectedProcedure("operate")
+    .input(orderInput)
+    .mutation(({ ctx, input: { ifRevision, ...order } }) =>
+      runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "retry", ifRevision } }),
+    ),
+
   /** Cancel the instance with compensation. */
   compensate: protectedProcedure("operate")
     .input(orderInput)

@@ -7,6 +7,7 @@ import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { insertStepEvents } from "../outbox/publish-events.ts";
+import { endBackoffs } from "./end-backoffs.ts";
 import { concludeCommand, finishCommand, noteCommandProgress } from "./finish-commands.ts";
 import { requireAll } from "./require-all.ts";
 import { endDelivery, putDeliveryBack } from "./settle-deliveries.ts";
@@ -60,6 +61,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   requireAll("service call", again, (settlement) => startEffectAgain(db, settlement));
   requireAll("service call", ofKind(all, "effect-cut"), (cut) => cutEffect(db, cut));
   requireAll("timer", ofKind(all, "timer-fired"), (timer) => endFiredTimer(db, commit, timer));
+  endBackoffs(db, commit);
   const finished = ofKind(all, "command-finished");
   requireAll("operator command", finished, (command) => finishCommand(db, command));
   const waiting = [...again, ...ofKind(all, "command-waits")];

@@ -9,6 +9,7 @@ import type {
   SagaRecords,
 } from "../../../ports/records.ts";
 import { stepOfCompensation } from "../../../sagas/saga-names.ts";
+import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -24,7 +25,11 @@ export function findWork(db: MemoryDatabase, project: string, key: InstanceKey):
     .rows()
     .filter(isOurs)
     .sort((first, second) => first.id - second.id)
-    .map((row) => ({ ...toEffectRecord(db, row), status: row.status as OpenCall["status"] }));
+    .map((row) => ({
+      ...toEffectRecord(db, row),
+      status: row.status as OpenCall["status"],
+      ...(isInBackoff(db, row) && { isInBackoff: true as const }),
+    }));
   const letters = db.letters
     .rows()
     .filter(
@@ -135,4 +140,12 @@ export function findSagaRecords(
       return { id, workKey, source, effectId, errorName, resolution };
     });
   return { calls, letters };
+}
+
+function isInBackoff(
+  db: MemoryDatabase,
+  { status, leasedBy, dueAtMs, errors }: EffectRow,
+): boolean {
+  const isDelayed = dueAtMs > db.nowMs() && dueAtMs < PAUSED_DUE_AT_MS;
+  return status === "pending" && leasedBy === undefined && isDelayed && errors.length > 0;
 }

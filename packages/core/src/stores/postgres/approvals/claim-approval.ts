@@ -96,6 +96,6 @@ export async function claimApproval(
     ]);
   }
   return new ApprovalRequestedError(
-    `nothing was started: request ${id} needs approval by another person with the '${permission}' permission, on the console's Jobs page. Once it is approved, repeat this with the same options and reason`,
+    `nothing was started: request ${id} needs approval by another person with the '${permission}' permission, on the console's Jobs page or with 'sagascope approvals approve'. Once it is approved, repeat this with the same options and reason`,
   );
 }

@@ -3,6 +3,7 @@ import { groupBy } from "../../../kernel/group-by.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
+import { makeEffectsDue, makeTimersDue } from "./end-backoffs.ts";
 import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";
 import { endDeliveries, rescheduleDeliveries } from "./settle-deliveries.ts";
 import {
@@ -69,7 +70,9 @@ function settleCauses(
     ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
     ...restartDeadEffects(ofKind("effect-again")),
     ...cutEffects(ofKind("effect-cut")),
-    ...endFiredTimers(ofKind("timer-fired").length === 0 ? [] : firedTimersOf(commits)),
+    ...endFiredTimers(ofKind("timer-fired").length === 0 ? [] : timersOf(commits, "timer-fired")),
+    ...makeEffectsDue(ofKind("effect-due")),
+    ...makeTimersDue(ofKind("timer-due").length === 0 ? [] : timersOf(commits, "timer-due")),
     ...finishCommands(ofKind("command-finished")),
     ...noteCommandProgress([...ofKind("effect-again"), ...ofKind("command-waits")]),
     ...concludeCommands(ofKind("command-concluded")),
@@ -99,11 +102,9 @@ function byKind(settlements: readonly Settlement[]) {
     (kinds.get(kind) ?? []) as Extract<Settlement, { readonly kind: Kind }>[];
 }
 
-function firedTimersOf(commits: readonly StepCommit[]) {
+function timersOf(commits: readonly StepCommit[], kind: "timer-fired" | "timer-due") {
   return gather(commits, ({ machineId, subject, settlements }) =>
-    settlements
-      .filter((settlement) => settlement.kind === "timer-fired")
-      .map((timer) => ({ machineId, subject, ...timer })),
+    settlements.flatMap((one) => (one.kind === kind ? [{ machineId, subject, ...one }] : [])),
   );
 }
 

@@ -1,5 +1,5 @@
 import { LATE_MS } from "../../../alerts/raised-within.ts";
-import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, ShownStatus } from "../../../kernel/display-status.ts";
 import { PAUSED_DUE_AT } from "../../../ports/call-limits.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 
@@ -134,8 +134,9 @@ export const STORED_AS = {
   overdue: { statuses: ["active"], phases: ["running", "compensating"] },
   compensating: { statuses: ["active"], phases: ["compensating"] },
   active: { statuses: ["active"], phases: ["running"] },
+  retrying: { statuses: ["active"], phases: ["running", "compensating", "failed"] },
   terminated: { statuses: ["cancelled"], phases: ["cancelled"] },
   compensated: { statuses: ["done"], phases: ["compensated"] },
   cancelled: { statuses: ["cancelled"], phases: ["cancelled"] },
   completed: { statuses: ["done"], phases: ["completed"] },
-} as const satisfies Record<DisplayStatus, { statuses: string[]; phases: string[] }>;
+} as const satisfies Record<ShownStatus, { statuses: string[]; phases: string[] }>;

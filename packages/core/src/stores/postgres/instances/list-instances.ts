@@ -1,5 +1,7 @@
-import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, Retry, ShownStatus } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
+import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
+import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
 import { displayStatusSql, STORED_AS } from "./display-status-sql.ts";
@@ -11,12 +13,15 @@ const COLUMNS = `
 
 const DISPLAY_STATUS = displayStatusSql("$6::jsonb");
 
-const LIST_INSTANCES = `
-  SELECT ${COLUMNS}, ${DISPLAY_STATUS} AS "displayStatus"
-  FROM sagascope.instance i
+const listText = (join: string): string => `
+  SELECT ${COLUMNS}, ${DISPLAY_STATUS} AS "displayStatus", ${retriesOfInstance()} AS retries
+  FROM sagascope.instance i ${join}
   WHERE ($1::text IS NULL OR machine_id = $1) AND ($2::text IS NULL OR phase = $2)
     AND ($4::text IS NULL OR (phase = ANY ($5::text[]) AND ${DISPLAY_STATUS} = $4))
   ORDER BY started_at DESC, machine_id, subject LIMIT $3`;
+
+const LIST_INSTANCES = listText("");
+const LIST_RETRYING = listText(`JOIN (${RETRYING_KEYS}) k USING (machine_id, subject)`);
 
 const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
 
@@ -41,6 +46,7 @@ export interface InstanceSummary {
 /** A row of {@link listInstances}. */
 export interface ListedInstance extends InstanceSummary {
   readonly displayStatus: DisplayStatus;
+  readonly retries?: readonly Retry[];
 }
 
 /** Instances, most recently started first. */
@@ -49,18 +55,24 @@ export async function listInstances(
   filter: {
     readonly machineId?: string;
     readonly phase?: InstancePhase;
-    readonly is?: DisplayStatus;
+    readonly is?: ShownStatus;
     readonly limit: number;
   },
 ): Promise<readonly ListedInstance[]> {
-  return sql.query<ListedInstance>("list instances", LIST_INSTANCES, [
-    filter.machineId ?? null,
-    filter.phase ?? null,
-    filter.limit,
-    filter.is ?? null,
-    filter.is ? STORED_AS[filter.is].phases : [],
-    await readChartTraits(sql),
-  ]);
+  const [text, is] = filter.is === "retrying" ? [LIST_RETRYING] : [LIST_INSTANCES, filter.is];
+  const rows = await sql.query<Omit<ListedInstance, "retries"> & WithStoredRetries>(
+    "list instances",
+    text,
+    [
+      filter.machineId ?? null,
+      filter.phase ?? null,
+      filter.limit,
+      is ?? null,
+      is ? STORED_AS[is].phases : [],
+      await readChartTraits(sql),
+    ],
+  );
+  return maskRetries(sql, rows);
 }
 
 /** The instances of all machines for one subject. */

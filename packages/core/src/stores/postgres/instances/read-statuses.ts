@@ -1,27 +1,40 @@
-import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, Retry } from "../../../kernel/display-status.ts";
+import { retriesOfInstance } from "../retries/retry-sql.ts";
+import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
 import { displayStatusSql } from "./display-status-sql.ts";
 
 const READ = `
-  SELECT k.n::int, found.status FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
+  SELECT k.n::int, k.machine_id AS "machineId", found.* FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
   CROSS JOIN LATERAL (
-    SELECT ${displayStatusSql("$3::jsonb")} AS status FROM sagascope.instance i
+    SELECT ${displayStatusSql("$3::jsonb")} AS "displayStatus", ${retriesOfInstance()} AS retries FROM sagascope.instance i
     WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS found`;
 
-/** Add each instance's status to its row, keeping the order. A row whose instance does not exist is dropped. */
+interface Status {
+  readonly displayStatus: DisplayStatus;
+  readonly retries?: readonly Retry[];
+}
+
+/** Add each instance's status and retries to its row, keeping the order. A row whose instance does not exist is dropped. */
 export async function withDisplayStatus<
   Row extends { readonly machineId: string; readonly subject: string },
->(sql: Sql, rows: readonly Row[]): Promise<(Row & { readonly displayStatus: DisplayStatus })[]> {
+>(sql: Sql, rows: readonly Row[]): Promise<(Row & Status)[]> {
   if (rows.length === 0) return [];
-  const found = await sql.query<{ n: number; status: DisplayStatus }>("read statuses", READ, [
-    rows.map(({ machineId }) => machineId),
-    rows.map(({ subject }) => subject),
-    await readChartTraits(sql),
-  ]);
-  const statuses = new Map(found.map(({ n, status }) => [n - 1, status]));
+  const found = await sql.query<WithStoredRetries & { n: number; displayStatus: DisplayStatus }>(
+    "read statuses",
+    READ,
+    [
+      rows.map(({ machineId }) => machineId),
+      rows.map(({ subject }) => subject),
+      await readChartTraits(sql),
+    ],
+  );
+  const statuses = new Map(
+    (await maskRetries(sql, found)).map(({ n, ...status }) => [n - 1, status]),
+  );
   return rows.flatMap((row, at) => {
-    const displayStatus = statuses.get(at);
-    return displayStatus === undefined ? [] : [{ ...row, displayStatus }];
+    const status = statuses.get(at);
+    return status === undefined ? [] : [{ ...row, ...status }];
   });
 }

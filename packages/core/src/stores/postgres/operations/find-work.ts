@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../../kernel/json.ts";
+import { PAUSED_DUE_AT } from "../../../ports/call-limits.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
@@ -8,7 +9,9 @@ import type { Sql } from "../sql.ts";
 import { listTimers } from "../timers/due-timers.ts";
 
 const OPEN_CALLS = `
-  SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e
+  SELECT ${EFFECT_COLUMNS},
+         status = 'pending' AND leased_by IS NULL AND due_at > clock_timestamp() AND due_at < '${PAUSED_DUE_AT}' AS is_delayed
+  FROM sagascope.effect e
   WHERE machine_id = $1 AND subject = $2 AND status IN ('pending', 'dead') ORDER BY id`;
 
 const LAST_CAUSE = `
@@ -41,13 +44,17 @@ interface EarlierRow extends EffectRow {
 export async function findWork(sql: Sql, project: string, key: InstanceKey): Promise<InstanceWork> {
   const names = [key.machineId, key.subject];
   const [calls, timers, letters, [cause]] = await Promise.all([
-    sql.query<EffectRow>("list open service calls", OPEN_CALLS, names),
+    sql.query<EffectRow & { is_delayed: boolean }>("list open service calls", OPEN_CALLS, names),
     listTimers(sql, key),
     listOpenLetters(sql, project, key),
     sql.query<{ cause_id: string }>("find the last cause", LAST_CAUSE, names),
   ]);
   return {
-    calls: calls.map((row) => ({ ...toEffect(row), status: row.status as OpenCall["status"] })),
+    calls: calls.map((row) => ({
+      ...toEffect(row),
+      status: row.status as OpenCall["status"],
+      ...(row.is_delayed && row.errors.length > 0 && { isInBackoff: true }),
+    })),
     timers,
     letters,
     ...(cause === undefined ? {} : { causeEventId: cause.cause_id }),

@@ -3,6 +3,7 @@ import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { judgeRestarts } from "./judge-restarts.ts";
+import { judgeRetries } from "./judge-retries.ts";
 import { holdBack, releaseNextItems } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
 
@@ -45,17 +46,14 @@ export async function endItems(
   readonly job: ReplayJobRecord;
   readonly ended: number;
   readonly sources: readonly string[];
-  /** Whether every in-flight item is a restarted saga whose outcome has been unknown for several seconds. */
+  /** Whether every in-flight item is an instance whose outcome has been unknown for several seconds. */
   readonly isWaiting?: boolean;
 }> {
   const found =
     job.counts.open === 0
       ? []
       : await sql.query<EndedRow>("list finished items of job", LIST_ENDED, [jobNo]);
-  const { ended: rows, isWaiting } =
-    job.kind === "restart" && !job.dryRun
-      ? await judgeRestarts(sql, jobNo, found)
-      : { ended: found, isWaiting: false };
+  const { ended: rows, isWaiting } = await withOutcomes(sql, jobNo, job, found);
   if (rows.length === 0)
     return { job, ended: 0, sources: [], isWaiting: isWaiting && found.length === job.counts.open };
   const ended = rows.map((row) => ({
@@ -81,4 +79,31 @@ export async function endItems(
     ended: ended.length,
     sources,
   };
+}
+
+/**
+ * Of the items whose command has ended, keep those that have an outcome. A restarted or retried instance stays in flight
+ * until then, like a replayed service call, so the canary, the failure limit and the concurrency limit all wait for it.
+ */
+async function withOutcomes(
+  sql: Sql,
+  jobNo: number,
+  { kind, dryRun }: ReplayJobRecord,
+  items: readonly EndedRow[],
+): Promise<{ readonly ended: readonly EndedRow[]; readonly isWaiting: boolean }> {
+  const isJudged = !dryRun && (kind === "restart" || kind === "retry");
+  const started = items.filter(({ outcome }) => isJudged && outcome === "processed");
+  if (started.length === 0) return { ended: items, isWaiting: false };
+  const judge = kind === "restart" ? judgeRestarts : judgeRetries;
+  const judged = await judge(
+    sql,
+    jobNo,
+    started.map(({ ordinal }) => ordinal),
+  );
+  const outcomes = new Map(judged.map(({ ordinal, outcome }) => [ordinal, outcome]));
+  const ended = items.flatMap((item) => {
+    const outcome = item.outcome === "processed" ? outcomes.get(item.ordinal) : item.outcome;
+    return outcome === undefined ? [] : [{ ...item, outcome }];
+  });
+  return { ended, isWaiting: ended.length === 0 && !judged.some(({ isRecent }) => isRecent) };
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { newId } from "../../../kernel/ids.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
+import { failurePattern } from "../../../operations/failures/failure-group.ts";
 import {
   type BulkAction,
   type InstanceTarget,
@@ -11,6 +12,7 @@ import {
 import type { BulkActionKind } from "../../../ports/replay-jobs.ts";
 import { requireVersion } from "../projects/find-chart.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import { listRetryGroups } from "../retries/list-retry-groups.ts";
 import { listFailureGroups } from "../saga-failures/list-failure-groups.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
@@ -94,6 +96,7 @@ export async function freezeInstances(
     .digest("hex");
   const described = {
     ...request.filter,
+    ...(await describeRetries(sql, machineId, request.filter)),
     ...(await describeFailure(sql, machineId, request.filter)),
   };
   const filter = JSON.stringify(redactor.redact(JSON.parse(JSON.stringify(described))).value);
@@ -119,7 +122,17 @@ async function describeFailure(sql: Sql, machine: string, filter: object): Promi
   const [group] = groups;
   if (group === undefined) return {};
   const stepKey = group.reason === "compensation" ? "failedCompensation" : "failedStep";
-  return { [stepKey]: group.step, failedWith: group.title };
+  return { [stepKey]: group.step, failedWith: group.pattern };
+}
+
+/** Like {@link describeFailure}, for a group of retrying instances. */
+async function describeRetries(sql: Sql, machine: string, filter: object): Promise<JsonObject> {
+  if (!("retrying" in filter) || typeof filter.retrying !== "string") return {};
+  const { groups } = await listRetryGroups(sql, machine);
+  const group = groups.find(({ fingerprint }) => fingerprint === filter.retrying);
+  if (group === undefined) return {};
+  const stepKey = group.isCompensation ? "failedCompensation" : "failedStep";
+  return { [stepKey]: group.step, failedWith: failurePattern({ ...group, reason: "error" }) };
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Sql } from "../sql.ts";
 /**
  * A restarted saga without an outcome after this many seconds is probably waiting, so its job need not be polled often.
  */
-const RECENT_SECONDS = 5;
+export const RECENT_SECONDS = 5;
 
 /**
  * Reads each restarted saga's outcome from the history, which shows a failure even if the saga has been restarted again
@@ -24,36 +24,22 @@ const LIST_RUNS = `
   LEFT JOIN sagascope.instance n ON n.machine_id = c.target ->> 'machineId' AND n.subject = i.subject AND n.revision > i.revision
   WHERE i.job_no = $1 AND i.state = 'open' AND i.ordinal = ANY ($2::int[])`;
 
-interface RunRow extends RestartedRun {
+/** What became of an instance after a job's command. */
+export interface Judged {
   readonly ordinal: number;
+  /** Undefined while it is not known yet. */
+  readonly outcome: string | undefined;
   readonly isRecent: boolean;
 }
 
-/**
- * Of the items whose restart command has ended, keep those whose saga has an outcome. A saga that was restarted but is
- * still running stays in flight, like a replayed service call, so the canary, the failure limit and the concurrency
- * limit all wait for it.
- *
- * @returns the items, and whether all the sagas have had no outcome for `RECENT_SECONDS`
- */
-export async function judgeRestarts<
-  Item extends { readonly ordinal: number; readonly outcome: string },
->(
+type RunRow = RestartedRun & Omit<Judged, "outcome">;
+
+/** The outcomes of restarted sagas. */
+export async function judgeRestarts(
   sql: Sql,
   jobNo: number,
-  items: readonly Item[],
-): Promise<{ readonly ended: readonly Item[]; readonly isWaiting: boolean }> {
-  const restarted = items.filter(({ outcome }) => outcome === "processed");
-  if (restarted.length === 0) return { ended: items, isWaiting: false };
-  const runs = await sql.query<RunRow>("list restarted sagas", LIST_RUNS, [
-    jobNo,
-    restarted.map(({ ordinal }) => ordinal),
-  ]);
-  const outcomes = new Map(runs.map((run) => [run.ordinal, restartOutcomeOf(run)]));
-  const ended = items.flatMap((item): readonly Item[] => {
-    if (item.outcome !== "processed") return [item];
-    const outcome = outcomes.get(item.ordinal);
-    return outcome === undefined ? [] : [{ ...item, outcome }];
-  });
-  return { ended, isWaiting: ended.length === 0 && !runs.some(({ isRecent }) => isRecent) };
+  ordinals: readonly number[],
+): Promise<readonly Judged[]> {
+  const runs = await sql.query<RunRow>("list restarted sagas", LIST_RUNS, [jobNo, ordinals]);
+  return runs.map((run) => ({ ...run, outcome: restartOutcomeOf(run) }));
 }

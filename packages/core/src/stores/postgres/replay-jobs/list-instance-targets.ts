@@ -6,6 +6,8 @@ import {
 } from "../../../operations/jobs/bulk-action.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import { findRetryGroup } from "../retries/list-retry-groups.ts";
+import { RETRYING_KEYS } from "../retries/retry-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** The instances of a machine that a bulk action applies to; omitted fields match everything. */
@@ -23,6 +25,8 @@ export interface InstanceTargetFilter {
   readonly preview?: string;
   /** The fingerprint of a group of failed sagas. */
   readonly failure?: string;
+  /** The fingerprint of a group of retrying instances. */
+  readonly retrying?: string;
   /** Only instances that started at or after this instant, in ISO 8601. */
   readonly from?: string;
 }
@@ -36,6 +40,8 @@ const LIST_TARGETS = `
     AND ((NOT $10 AND $11::text IS NULL) OR i.subject IN (
       SELECT f.subject FROM sagascope.saga_failure f
       WHERE f.machine_id = $1 AND ($11::text IS NULL OR f.fingerprint = $11)))
+    AND (NOT $13 OR i.subject IN (SELECT subject FROM (${RETRYING_KEYS}) k WHERE k.machine_id = $1))
+    AND ($14::text[] IS NULL OR i.subject IN (SELECT unnest($14::text[])))
     AND ($12::timestamptz IS NULL OR i.started_at >= $12)
     AND ($4::text IS NULL OR EXISTS (SELECT FROM unnest(i.states) s WHERE s = $4 OR starts_with(s, $4 || '.')))
     AND ($5::text IS NULL OR i.phase = $5) AND ($6::text[] IS NULL OR i.subject = ANY ($6))
@@ -48,12 +54,12 @@ const LIST_TARGETS = `
   ORDER BY i.started_at, i.subject LIMIT ${SELECTED_INSTANCES_MAX + 1}`;
 
 /** The instances that match a filter and that an action can apply to, oldest first. */
-export function listInstanceTargets(
+export async function listInstanceTargets(
   sql: Sql,
   filter: InstanceTargetFilter,
   action: Pick<BulkAction, "kind">,
 ): Promise<readonly InstanceTarget[]> {
-  const { machine, version, state, phase, subjects, field, value, preview } = filter;
+  const { machine, version, state, phase, subjects, field, value, preview, retrying } = filter;
   const key = value === undefined ? undefined : fieldKeyOf(value);
   const values = [
     machine,
@@ -68,6 +74,10 @@ export function listInstanceTargets(
     action.kind === "restart",
     filter.failure,
     filter.from,
+    action.kind === "retry",
+    retrying === undefined
+      ? undefined
+      : ((await findRetryGroup(sql, retrying, machine))?.subjects ?? []),
   ];
   return sql.query<InstanceTarget>(
     "list instances to select",

@@ -7,6 +7,7 @@ const WRITE_JOB = `
   UPDATE sagascope.replay_job
   SET looked_at = clock_timestamp(), state = $2, why = $3, canary_passed = $4, open = $5, succeeded = $6, failed = $7,
       held = $8, skipped = $9, handed_out = $10, outcomes = $11::json, sent = $14, failed_again = $15, base_failed = $16,
+      base_ended = $18,
       last_sent_at = CASE WHEN $14 > sent THEN clock_timestamp() ELSE last_sent_at END,
       sent_sources = CASE WHEN $14 > sent THEN ARRAY(SELECT DISTINCT unnest(sent_sources || $17::text[])) ELSE sent_sources END,
       rate_at = CASE WHEN rate IS NULL THEN rate_at ELSE
@@ -43,5 +44,6 @@ export async function writeJob(
     failedAgain,
     counts.failed + failedAgain - job.lately.failed,
     sources,
+    counts.succeeded + counts.failed - job.lately.ended,
   ]);
 }

@@ -1,6 +1,5 @@
 import { groupFailure } from "../../../operations/failures/failure-group.ts";
-import { failureIn } from "../../../operations/failures/step-failure.ts";
-import type { PastCall } from "../../../ports/records.ts";
+import { type FailedCall, rootFailureIn } from "../../../operations/failures/step-failure.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
@@ -14,7 +13,12 @@ const BATCH = 200;
 const LIST_UNGROUPED = `
   SELECT f.machine_id AS "machineId", f.subject, f.revision, i.snapshot,
          (SELECT coalesce(json_agg(c), '[]') FROM (
-            SELECT DISTINCT ON (e.ref) e.ref, e.errors FROM sagascope.effect e
+            SELECT DISTINCT ON (e.ref) e.ref, e.errors, (
+              SELECT item.errors FROM sagascope.effect item
+              WHERE e.items IS NOT NULL AND item.machine_id = e.machine_id AND item.subject = e.subject AND item.revision = e.revision
+                AND item.status = 'failed' AND starts_with(item.ref, e.ref || '[')
+              ORDER BY item.finished_at, item.id LIMIT 1) AS "itemErrors"
+            FROM sagascope.effect e
             WHERE e.machine_id = f.machine_id AND e.subject = f.subject AND e.status = 'failed' AND e.ref NOT LIKE '%]'
             ORDER BY e.ref, e.revision DESC) c) AS calls
   FROM (SELECT * FROM sagascope.saga_failure WHERE fingerprint IS NULL ORDER BY fingerprint DESC, failed_at DESC LIMIT ${BATCH}) f
@@ -44,7 +48,7 @@ interface Row {
   readonly subject: string;
   readonly revision: number;
   readonly snapshot: unknown;
-  readonly calls: readonly Pick<PastCall, "ref" | "errors">[];
+  readonly calls: readonly FailedCall[];
 }
 
 /**
@@ -57,7 +61,7 @@ export async function groupFailures(sql: Sql): Promise<boolean> {
   if (rows.length === 0) return false;
   const redaction = await readDisplayRedaction(sql);
   const groups = rows.map(({ machineId, snapshot, calls }) => {
-    const failure = failureIn(snapshot, calls);
+    const failure = rootFailureIn(snapshot, calls);
     const mask = (text: string) => redaction.of(machineId).redactErrorText(text, snapshot);
     return failure && groupFailure(machineId, failure, mask);
   });

@@ -1,4 +1,4 @@
-import { failureTitle, type GroupedFailure } from "../../../operations/failures/failure-group.ts";
+import { failurePattern, type GroupedFailure } from "../../../operations/failures/failure-group.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
@@ -7,8 +7,10 @@ const GROUPS_MAX = 200;
 /** The sagas of one machine that failed at one step with one kind of error, and have not been restarted since. */
 export interface FailureGroup extends GroupedFailure {
   readonly machineId: string;
-  /** The error without ids and values. `error` is that of the latest saga. */
+  /** The latest saga's error. */
   readonly title: string;
+  /** The error without ids and values. */
+  readonly pattern: string;
   readonly count: number;
   readonly firstAt: Date;
   readonly lastAt: Date;
@@ -52,7 +54,8 @@ const COUNT_UNGROUPED = `
   SELECT count(*)::int AS count FROM sagascope.saga_failure
   WHERE fingerprint IS NULL AND ($1::text IS NULL OR machine_id = $1) AND failed_at >= coalesce($2::timestamptz, '-infinity')`;
 
-type Row = Omit<FailureGroup, "title"> & Pick<FailureGroups, "groupCount" | "sagaCount">;
+type Row = Omit<FailureGroup, "title" | "pattern"> &
+  Pick<FailureGroups, "groupCount" | "sagaCount">;
 
 /** Failed sagas by failed step and error. Errors are masked by the current rules, which may be stricter than when they were grouped. */
 export async function listFailureGroups(
@@ -74,7 +77,12 @@ export async function listFailureGroups(
   return {
     groups: rows.map(({ groupCount: _groups, sagaCount: _sagas, ...group }) => {
       const error = redaction.of(group.machineId).redactText(group.error);
-      return { ...group, error, title: failureTitle({ reason: group.reason, error }) };
+      return {
+        ...group,
+        error,
+        title: error,
+        pattern: failurePattern({ reason: group.reason, error }),
+      };
     }),
     groupCount: rows[0]?.groupCount ?? 0,
     sagaCount: rows[0]?.sagaCount ?? 0,

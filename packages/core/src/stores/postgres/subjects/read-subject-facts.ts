@@ -16,6 +16,7 @@ import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { type FailedInstance, readFailureFacts } from "./read-failure-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
@@ -34,11 +35,19 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly instances: readonly (Stored<
     Omit<
       InstanceFacts,
-      "chart" | "version" | "calls" | "isCancelling" | "wakeAt" | "failure" | "cancellation"
+      | "chart"
+      | "version"
+      | "calls"
+      | "retries"
+      | "isCancelling"
+      | "wakeAt"
+      | "failure"
+      | "cancellation"
     >
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
+    readonly retries: readonly StoredRetry[] | null;
     readonly failed: Pick<FailedInstance, "snapshot" | "records"> | null;
     readonly calls: readonly (WithErrors<CallFacts> & { readonly call: unknown })[];
   })[];
@@ -104,8 +113,10 @@ export async function readSubjectFacts(
         heldBecause: instance.heldBecause ?? undefined,
         isCancelling:
           (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
+        retries: instance.retries?.map((one) => toRetry(one, redaction.of(instance.machineId))),
         calls: instance.calls.map(({ errors, call, ...rest }) => ({
           ...rest,
+          ref: rest.ref ?? undefined,
           waiting: rest.waiting ?? undefined,
           items: rest.items ?? undefined,
           error: lastError(errors, redaction.of(instance.machineId), call),

@@ -1,6 +1,7 @@
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { SAGA_RECORDS } from "../operations/find-past.ts";
+import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
@@ -22,7 +23,7 @@ const LIMITS = `
   FROM (SELECT (SELECT declared FROM sagascope.service_limit WHERE machine_id = e.machine_id AND src = e.src)) l`;
 
 const CALLS = `
-  SELECT e.id::text, e.src, e.status = 'dead' AS "isDead", e.attempts, e.errors, e.items,
+  SELECT e.id::text, e.ref, e.src, e.status = 'dead' AS "isDead", e.attempts, e.errors, e.items,
          CASE WHEN e.errors::text <> '[]' THEN e.call END AS call,
          CASE WHEN e.queue <> '' AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
            THEN (${LIMITS}) END AS waiting
@@ -40,7 +41,7 @@ const STEPS = `
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
-         ${list(CALLS)} AS calls, ${heldBecause("i")} AS "heldBecause",
+         ${list(CALLS)} AS calls, ${retriesOfInstance()} AS retries, ${heldBecause("i")} AS "heldBecause",
          (SELECT s.snapshot FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,

@@ -1,0 +1,111 @@
+import { keyOfStepCall } from "../dispatcher/planning/saga-calls.ts";
+import { willRetry } from "../dispatcher/planning/saga-events.ts";
+import { type Settlement, settleOnly } from "../ports/step-commit.ts";
+import {
+  type ActionContext,
+  activeFinding,
+  commonFindings,
+  donePlan,
+  type InstancePlan,
+  refusedPlan,
+  reportOf,
+  versionFinding,
+} from "./action-context.ts";
+import { type Finding, finding } from "./findings.ts";
+import { contextOf } from "./ledger/saga-progress.ts";
+import type { ReportedCall } from "./replay-report.ts";
+
+/** A call that waits for its next attempt, and the write that ends the wait. */
+interface Backoff {
+  readonly call: ReportedCall;
+  readonly settlement: Settlement;
+}
+
+/**
+ * End the backoff of an instance's steps and calls. This only moves due times: the engine makes each attempt as it
+ * would have later, under the same limits, and after any event that was stored before.
+ */
+export function planRetry(situation: ActionContext): InstancePlan {
+  const { command, action, instance, lookup } = situation;
+  const backoffs = [...stepBackoffs(situation), ...callBackoffs(situation)];
+  const hasMoved = (action.ifRevision ?? instance.revision) !== instance.revision;
+  // A job's instances keep retrying by themselves, so one that no longer waits is not a failure of the job.
+  if (
+    command.parameters.jobId !== undefined &&
+    lookup.kind === "found" &&
+    (hasMoved || backoffs.length === 0)
+  ) {
+    const why = hasMoved
+      ? "the instance has taken a step since it was selected"
+      : whyNothingWaits(situation);
+    const report = reportOf(situation, [finding("Retry", "warning", why)]);
+    return donePlan(command, { ...report, outcome: "ignored" }, settleOnly(instance, []));
+  }
+  const report = reportOf(situation, [
+    ...commonFindings(situation),
+    activeFinding(situation),
+    versionFinding(lookup),
+    ...(lookup.kind === "found" && instance.status === "active"
+      ? [retryFinding(situation, backoffs)]
+      : []),
+  ]);
+  if (report.refusals.length > 0) return refusedPlan(command, report);
+  const effects = backoffs.map(({ call }) => call);
+  const commit = settleOnly(
+    instance,
+    backoffs.map(({ settlement }) => settlement),
+  );
+  return donePlan(command, { ...report, outcome: "processed", effects }, commit, {
+    calls: effects.map(({ ref }) => ref),
+  });
+}
+
+/** The timer after a step's last attempt is left alone, because it starts the compensation. */
+function stepBackoffs({ instance, lookup, work }: ActionContext): readonly Backoff[] {
+  if (lookup.kind === "missing") return [];
+  const { runtime } = lookup;
+  const position = { states: instance.states, context: contextOf(instance.snapshot) };
+  return [...(runtime.saga?.calls.values() ?? [])].flatMap((step): Backoff[] => {
+    const timer = work.timers.find(({ ref }) => ref === step.retryTimer);
+    if (timer === undefined || !willRetry(runtime, step, position)) return [];
+    const hasNewKey = runtime.compiled.logic.keyPerAttempt?.includes(step.name);
+    const idempotencyKey = hasNewKey ? undefined : keyOfStepCall(instance, step.name);
+    return [
+      {
+        call: { kind: "invoke", src: step.src, ref: step.name, idempotencyKey },
+        settlement: { kind: "timer-due", ref: timer.ref, revision: timer.revision },
+      },
+    ];
+  });
+}
+
+function callBackoffs({ work }: ActionContext): readonly Backoff[] {
+  return work.calls
+    .filter(({ kind, isInBackoff }) => kind === "invoke" && isInBackoff)
+    .map(({ id: effectId, token, kind, src, ref, idempotencyKey }) => ({
+      call: { kind, src, ref, idempotencyKey },
+      settlement: { kind: "effect-due", effectId, token },
+    }));
+}
+
+function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): Finding {
+  return backoffs.length === 0
+    ? finding("Retry", "refusal", whyNothingWaits(situation))
+    : finding(
+        "Retry",
+        "fine",
+        "the next attempt starts early, and counts towards the limit of attempts",
+      );
+}
+
+function whyNothingWaits({ lookup, work: { calls, timers } }: ActionContext): string {
+  const steps = lookup.kind === "found" ? lookup.runtime.saga?.steps : undefined;
+  const exhausted = steps?.find(({ retryTimer }) => timers.some(({ ref }) => ref === retryTimer));
+  if (exhausted !== undefined) return `step '${exhausted.name}' has no attempt left`;
+  const dead = calls.find(({ status }) => status === "dead");
+  if (dead !== undefined) return `'${dead.ref}' has stopped retrying: resume the instance`;
+  const pending = calls.find(({ kind }) => kind === "invoke");
+  return pending === undefined
+    ? "no call is waiting for a retry"
+    : `'${pending.ref}' is already running or due`;
+}
