@@ -50,26 +50,39 @@ export function DiagnosisBanner(props: {
         {isAmbiguous && (
           <b className="pt-1.5 font-strong">There are {causes.length} possible causes.</b>
         )}
-        {causes.map(({ root, text, letterId, machineId, subject, isFailedSaga }, at) => (
-          <div key={root} className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2 p-px">
-            <p className="min-w-0 flex-[1_1_20rem] text-14 wrap-anywhere">{text}</p>
-            {letterId !== undefined ? (
-              <ButtonLink kind="solid" glyph="flask" href={paths.deadLetter(letterId)}>
-                Open dry run
-              </ButtonLink>
-            ) : (
-              machineId !== undefined &&
-              machineId !== props.machineId &&
-              tone !== "plain" && (
-                <ButtonLink href={paths.instance(machineId, subject)}>Open instance</ButtonLink>
-              )
-            )}
-            {isFailedSaga && (
-              <ButtonLink href={paths.failedSagas({ machine: machineId })}>Failed sagas</ButtonLink>
-            )}
-            {at === 0 && props.action}
-          </div>
-        ))}
+        {causes.map(
+          ({ root, text, letterId, machineId, subject, isFailedSaga, canRetryNow }, at) => (
+            <div key={root} className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2 p-px">
+              <p className="min-w-0 flex-[1_1_20rem] text-14 wrap-anywhere">{text}</p>
+              {letterId !== undefined ? (
+                <ButtonLink kind="solid" glyph="flask" href={paths.deadLetter(letterId)}>
+                  Open dry run
+                </ButtonLink>
+              ) : (
+                machineId !== undefined &&
+                machineId !== props.machineId &&
+                tone !== "plain" && (
+                  <ButtonLink href={paths.instance(machineId, subject)}>Open instance</ButtonLink>
+                )
+              )}
+              {canRetryNow && machineId !== undefined && (
+                <ButtonLink
+                  kind="solid"
+                  glyph="replay"
+                  href={paths.instance(machineId, subject, { act: "retry" })}
+                >
+                  Retry now
+                </ButtonLink>
+              )}
+              {isFailedSaga && (
+                <ButtonLink href={paths.failedSagas({ machine: machineId })}>
+                  Failed sagas
+                </ButtonLink>
+              )}
+              {at === 0 && props.action}
+            </div>
+          ),
+        )}
       </div>
     </section>
   );

@@ -98,6 +98,7 @@ const FOLLOW_UP_CHECKS: readonly CheckCode[] = [
   "original_call",
   "compensation",
   "pause",
+  "retry",
 ];
 
 function commonFields(

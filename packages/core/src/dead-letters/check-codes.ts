@@ -26,6 +26,7 @@ const CHECK_CODES = {
   Repeat: "repeat",
   "Repeated call": "repeated_call",
   Request: "request",
+  Retry: "retry",
   Revision: "revision",
   Route: "route",
   "Running call": "running_call",

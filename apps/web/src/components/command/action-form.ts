@@ -53,6 +53,7 @@ export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
       return order({ kind, ...failureOf(form.failure) });
     case "skip":
       return readSkip(form);
+    case "retry":
     case "compensate":
     case "cancel":
       return order({ kind });

@@ -26,6 +26,15 @@ export const ACTIONS = {
     description: "The instance handles the event like any external event.",
     bulkDescription: "Sends one event to each active instance.",
   },
+  retry: {
+    label: "Retry now",
+    glyph: "replay",
+    verb: "Retry now",
+    description:
+      "Makes the next attempt now instead of after its backoff. The attempt counts, so fix the cause first.",
+    bulkDescription:
+      "Makes the next attempt of each retrying instance now. The attempt counts, so fix the cause first.",
+  },
   resume: {
     label: "Resume",
     glyph: "replay",

@@ -185,6 +185,7 @@ export function instanceVerdict(report: Report): Verdict {
 }
 
 function describeTransition({ kind, checks, before, after }: Report): string {
+  if (kind === "retry") return "The backoff ends, and the next attempt starts.";
   if (after === undefined) return "The instance stays as it is.";
   const from = before?.states.join(", ") ?? "nowhere";
   const to = after.states.join(", ");

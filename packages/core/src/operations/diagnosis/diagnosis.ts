@@ -27,6 +27,8 @@ export interface DiagnosedCause {
   readonly letterId?: string;
   /** Set if the machine is a saga that failed. If the saga has compensated, the status is still `finished`. */
   readonly isFailedSaga?: true;
+  /** Set if the instance has a next attempt that an operator can bring forward. */
+  readonly canRetryNow?: true;
   /** Identifies the root cause: equal for chains that end at the same fact, however they reached it. */
   readonly root: string;
 }

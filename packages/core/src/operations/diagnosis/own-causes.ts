@@ -19,6 +19,7 @@ export interface OwnCause {
   readonly clause: string;
   readonly root: string;
   readonly letterId?: string;
+  readonly canRetryNow?: true;
   /** Set if the clause names the steps, so that the states need not be named. */
   readonly namesSteps?: true;
 }
@@ -142,6 +143,7 @@ function withRetries(
     clause: retries.map((retry) => retryClause(retry, calls)).join("; "),
     root: `retries ${machineId} ${subject}`,
     namesSteps: true,
+    ...(retries.some(({ nextAt, isExhausted }) => nextAt && !isExhausted) && { canRetryNow: true }),
   };
   return [retrying, ...causes.filter(({ status }) => status !== "retrying")];
 }

@@ -36,6 +36,7 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
       return <ResumeFields {...props} />;
     case "skip":
       return <SkipFields {...props} />;
+    case "retry":
     case "compensate":
       return null;
     case "cancel":

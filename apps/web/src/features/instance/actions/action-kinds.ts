@@ -63,5 +63,6 @@ export function defaultActionKind({
   if (instance.phase === "compensated" && hasRolledBack(instance)) return "restart";
   if (hasFailedCompensation({ instance, chart })) return "resume";
   if (openCalls(instance).some(hasUnstorableResult)) return "skip";
-  return openCalls(instance).some(({ status }) => status === "dead") ? "resume" : "send";
+  if (openCalls(instance).some(({ status }) => status === "dead")) return "resume";
+  return instance.retries?.some(({ isExhausted }) => !isExhausted) ? "retry" : "send";
 }
