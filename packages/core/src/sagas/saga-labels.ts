@@ -15,7 +15,7 @@ export interface Labels {
   readonly guard: (guard: string) => string;
   /** Translates the quoted states and calls in a message of the engine. */
   readonly message: (text: string) => string;
-  /** Whether a context field only counts a step's attempts. */
+  /** Whether a context field is bookkeeping: a step's attempts, or the compensations that were run or skipped. */
   readonly isGeneratedField: (path: string) => boolean;
 }
 
@@ -46,6 +46,7 @@ export function labelsOf(chart: Chart): Labels {
         (_all, name: string) => `'${model.calls.has(name) ? name : call(state(name))}'`,
       ),
     isGeneratedField: (path) =>
+      /^compensated(\[|$)/.test(path) ||
       model.steps.some(({ name }) =>
         ["", "_delay_ms", "_final"].some((suffix) => path === `attempt_${name}${suffix}`),
       ),

@@ -29,7 +29,8 @@ export function ReportView(props: {
   const branches = branchLines(report);
   const facts = factsOf(report);
   const change = report.kind === "cancel" ? undefined : stateChangeOf(report);
-  const event = report.transitions[0]?.event;
+  // A skip is recorded as the success of its call, which did not happen.
+  const event = report.kind === "skip" ? "skip" : report.transitions[0]?.event;
   // For these actions the checks list what is and is not compensated, which must be visible without scrolling.
   const isChecksFirst = ["compensate", "restart", "skip"].includes(report.kind ?? "");
   const checks = <Checks report={report} waiting={waiting} />;

@@ -187,14 +187,19 @@ export function instanceVerdict(report: Report): Verdict {
 function describeTransition({ kind, checks, before, after }: Report): string {
   if (kind === "retry") return "The backoff ends, and the next attempt starts.";
   if (after === undefined) return "The instance stays as it is.";
-  const from = before?.states.join(", ") ?? "nowhere";
-  const to = after.states.join(", ");
+  const from = before ? statesText(before.states) : "nowhere";
+  const to = statesText(after.states);
   if (kind === "cancel") return `It ends in ${from}, without compensation.`;
   if (after.status === "cancelled") return `From ${from} to ${to}, and ends as cancelled.`;
   if (kind === "compensate" && checks.some((check) => checkCodeOf(check) === "running_call"))
     return `It stays in ${to} until its calls have settled, then compensates.`;
   const end = after.status === "done" ? ", and is done" : "";
   return from === to ? `It stays in ${to}${end}.` : `From ${from} to ${to}${end}.`;
+}
+
+/** Quotes labels of several words, which would otherwise read as part of the sentence. */
+function statesText(states: readonly string[]): string {
+  return states.map((state) => (state.includes(" ") ? `“${state}”` : state)).join(", ");
 }
 
 function describeError({ error }: Report): string | undefined {

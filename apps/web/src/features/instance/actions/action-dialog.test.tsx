@@ -123,6 +123,9 @@ describe("ActionDialog", () => {
       undefined,
     );
     const skipped = {
+      kind: "skip",
+      transitions: [{ event: "done.invoke.compensate_book" }],
+      contextChanges: [{ kind: "added", path: "compensated[0]", after: "book" }],
       branches: [],
       before: { revision: 7, states },
       after: { states: ["compensating.pay"], status: "active" },
@@ -145,6 +148,7 @@ describe("ActionDialog", () => {
       },
     );
     await screen.findByText("undo pay for each item");
+    expect(document.body.textContent).not.toMatch(/book done|compensated\[/);
     expect(document.body.textContent).not.toMatch(
       /forEach_|compensate_|compensating\.|compensationFailed/,
     );
