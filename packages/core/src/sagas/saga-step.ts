@@ -1,6 +1,9 @@
 import { isReservedEventName } from "../envelope/event-names.ts";
+import type { JsonObject } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { RetryPolicy } from "./retry-policy.ts";
+
+const ATTEMPT_PREFIX = "attempt_";
 
 /** A step's service and its compensation. */
 export interface SagaStepOptions {
@@ -222,7 +225,14 @@ export function retryPrefix({ name }: Pick<SagaStep, "name">): string {
 
 /** Context field that counts the failures of a step. */
 export function attemptField({ name }: Pick<SagaStep, "name">): string {
-  return `attempt_${name}`;
+  return `${ATTEMPT_PREFIX}${name}`;
+}
+
+/** A saga's context without the fields in which its retry policies count attempts. */
+export function withoutAttemptFields(context: JsonObject): JsonObject {
+  return Object.fromEntries(
+    Object.entries(context).filter(([key]) => !key.startsWith(ATTEMPT_PREFIX)),
+  );
 }
 
 function quoted(value: unknown): string {

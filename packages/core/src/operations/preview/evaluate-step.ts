@@ -10,12 +10,19 @@ import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
+import { withoutAttemptFields } from "../../sagas/saga-step.ts";
 import { DIFFERENCE_KINDS, type Difference, describeDifference } from "./describe-difference.ts";
 import type { NotEvaluated } from "./history-report.ts";
 import type { RecordedStep } from "./preview-source.ts";
 import { errorFrom, readsUnrecorded } from "./recorded-error.ts";
 import { type NewVersion, type Repeated, repeatStep } from "./repeat-step.ts";
-import { type AfterTimers, differingDelays, itemsOf, outlineOf } from "./step-outline.ts";
+import {
+  type AfterTimers,
+  differingDelays,
+  itemsOf,
+  outlineOf,
+  type StepOutline,
+} from "./step-outline.ts";
 
 /**
  * The tolerance when comparing a timer's delay with the elapsed time, because the delay starts slightly before or after
@@ -229,9 +236,12 @@ function compare(
     itemsOf(comparison.runtime, recorded, commit.effects),
   );
   const delays = differingDelays(recorded, step);
+  // A changed retry policy shows in the states, calls and timers. Its counters would only hide those differences.
+  const shown = ({ context }: StepOutline) =>
+    comparison.runtime.saga && isJsonObject(context) ? withoutAttemptFields(context) : context;
   const difference = describeDifference(
-    Object.assign(was, { delaysMs: delays?.[0], items: items?.[0] }),
-    Object.assign(now, { delaysMs: delays?.[1], items: items?.[1] }),
+    Object.assign(was, { context: shown(was), delaysMs: delays?.[0], items: items?.[0] }),
+    Object.assign(now, { context: shown(now), delaysMs: delays?.[1], items: items?.[1] }),
     [recorded.snapshot, history.snapshot],
     () => inputsOf(recorded),
     redactor,

@@ -182,6 +182,14 @@ describe("a deploy preview against recorded history", () => {
     ]);
   });
 
+  it("reports a saga's new step, and not the attempt counter that its retry policy adds", async () => {
+    const { groups } = await history({ insures: true });
+    expect(groups).toMatchObject([
+      { title: "went to 'completed' and would now go to 'steps.insure'" },
+    ]);
+    expect(JSON.stringify(groups)).not.toContain("attempt_insure");
+  });
+
   it("still detects a difference in a later step after an earlier step differs by a new context field or a renamed state", async () => {
     expect((await history({ addsField: true, paidEvent: "order.settled" })).groups).toMatchObject([
       { instances: 7, isFirst: true, title: "would store different values: 'context.tags'" },
