@@ -94,6 +94,7 @@ export { openDeadLetterQueue } from "./projects/dead-letter-source.ts";
 export { machineOfTopic } from "./projects/direct-topic.ts";
 export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";
 export type { MachineStart } from "./projects/machine-starts.ts";
+export { versionsOf } from "./projects/machine-versions.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
@@ -273,6 +274,7 @@ export { findSavedPreview, savePreview } from "./stores/postgres/preview/saved-p
 export { requireVersion } from "./stores/postgres/projects/find-chart.ts";
 export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.ts";
 export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
+export { listSubscriptions } from "./stores/postgres/projects/list-subscriptions.ts";
 export {
   listVersionsInUse,
   listVersionsToCompensate,

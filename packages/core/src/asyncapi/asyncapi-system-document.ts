@@ -21,6 +21,8 @@ export interface SystemMachine {
   readonly chart: Chart;
   readonly routes: readonly InboundRoute[];
   readonly outboundTopic: string;
+  /** Earlier versions that still receive and send messages. */
+  readonly previous?: readonly Pick<SystemMachine, "chart" | "outboundTopic">[];
   readonly title?: string;
   readonly description?: string;
 }
@@ -124,11 +126,19 @@ function infoOf({ name, title, apiVersion, description }: AsyncapiSystem): JsonO
 }
 
 function machineFlows(machine: SystemMachine, system: AsyncapiSystem): MachineFlow[] {
-  const { chart, routes, outboundTopic } = machine;
-  const options = { routes, outboundTopic, schemas: system.schemas ?? {} };
-  return machineDirections(chart, options)
-    .filter(({ address }) => address !== null)
-    .map((direction) => ({ ...direction, machine }));
+  const { routes, previous = [] } = machine;
+  const directions = [machine, ...previous].flatMap(({ chart, outboundTopic }) =>
+    machineDirections(chart, { routes, outboundTopic, schemas: system.schemas ?? {} }),
+  );
+  const flows = new Map<string, MachineFlow>();
+  for (const direction of directions.filter(({ address }) => address !== null)) {
+    const key = `${direction.action} ${direction.address}`;
+    const messages = new Map(flows.get(key)?.messages);
+    for (const message of direction.messages.values())
+      if (!messages.has(message.type)) messages.set(message.type, message);
+    flows.set(key, { ...direction, machine, messages });
+  }
+  return [...flows.values()];
 }
 
 function typesOf({ messages }: Direction): string[] {

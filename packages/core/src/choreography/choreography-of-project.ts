@@ -1,5 +1,6 @@
 import { parseChart } from "../charts/parse-chart.ts";
 import { outboundTopicOf, type Project } from "../projects/define-project.ts";
+import { previousOf } from "../projects/machine-versions.ts";
 import { type Choreography, choreographyOf } from "./choreography.ts";
 
 /**
@@ -11,6 +12,7 @@ export function choreographyOfProject({ machines, routes, observers }: Project):
   return choreographyOf({
     machines: machines.map((machine) => ({
       chart: parseChart(machine.chart),
+      previous: previousOf(machine).map(({ chart }) => parseChart(chart)),
       topic: outboundTopicOf(machine),
     })),
     routes,

@@ -10,6 +10,8 @@ import { type Response, responseTo } from "./responses.ts";
 /** A machine's chart and outbound topic. */
 export interface ChoreographyMachine {
   readonly chart: Chart;
+  /** The charts of earlier versions, whose instances still handle their events. */
+  readonly previous?: readonly Chart[];
   /** The topic that the machine publishes to. */
   readonly topic: string;
 }
@@ -133,8 +135,9 @@ export function choreographyOf(project: {
         !isPublished(route) && !observed.some((observation) => observation.route === route),
     ),
     unhandled: routes.filter((route) => {
-      const chart = machines.get(route.machine)?.chart;
-      return chart !== undefined && !acceptsEvent(chart, eventOf(route));
+      const { chart, previous = [] } = machines.get(route.machine) ?? {};
+      const accepts = (one: Chart) => acceptsEvent(one, eventOf(route));
+      return chart !== undefined && ![chart, ...previous].some(accepts);
     }),
   };
 }

@@ -2,6 +2,7 @@ import type { Chart } from "../charts/chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { hasSameShape } from "../charts/xstate/bind-version.ts";
 import { NO_VERSION } from "../projects/chart-version.ts";
+import { versionsOf } from "../projects/machine-versions.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 
 /** A stored chart, and the chart that was current when Sagascope was upgraded. */
@@ -38,9 +39,8 @@ export function versionOf({ version = NO_VERSION }: Chart): string {
  * definitions of the same version.
  */
 export function candidatesFor(stored: StoredVersion, current: MachineDefinition): Candidate[] {
-  const { previous = [], compatibleWith: _own, ...shared } = current;
-  const all = [current, ...previous.map((version) => ({ ...shared, ...version }))].map(
-    (definition) => candidateOf(stored, definition, definition === current),
+  const all = versionsOf(current).map((definition) =>
+    candidateOf(stored, definition, definition === current),
   );
   const related = (relation: Candidate["relation"]) =>
     all.filter((candidate) => candidate.relation === relation);

@@ -128,12 +128,12 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
   };
 }
 
-/** The limits of a call's service, as this worker declares them. */
+/** The limits of a call's service, as this worker declares them for the call's version. */
 export function findLimit(
   machines: MachineCatalog,
   effect: EffectRecord,
 ): ServiceLimit | undefined {
-  const lookup = machines.current(effect.machineId);
+  const lookup = versionOf(machines, effect);
   return lookup.kind === "found" ? limitOfCall(lookup.runtime, effect) : undefined;
 }
 

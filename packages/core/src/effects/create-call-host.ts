@@ -1,4 +1,5 @@
 import type { EffectOutcome } from "../dispatcher/batches/work.ts";
+import { versionOf } from "../dispatcher/machine-runtime.ts";
 import { DEPTH_EXTENSION } from "../dispatcher/planning/causation-depth.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
@@ -129,7 +130,7 @@ export function createCallHost(
       store(directTopicOf(machineId), id, event.type, event.payload, extensions);
     },
     emit(event) {
-      const lookup = env.machines.current(machineId);
+      const lookup = versionOf(env.machines, effect);
       if (lookup.kind !== "found") return;
       const { type, ...data } = event ?? {};
       store(outboundTopicOf(lookup.runtime.definition), env.newId(), type, data);

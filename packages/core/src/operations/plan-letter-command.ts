@@ -1,5 +1,5 @@
 import { reasonTextsOf } from "../dead-letters/reasons.ts";
-import { dedupOf } from "../dispatcher/batches/dedup.ts";
+import { dedupFor, dedupOf, receiptKeysOf } from "../dispatcher/batches/dedup.ts";
 import type { Dedup } from "../dispatcher/batches/delivery-work.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import { requestOfLetter } from "../dispatcher/planning/request-letter.ts";
@@ -130,11 +130,12 @@ export async function planStoredReplay(
     subject: letter.subject,
   };
   const decoded = original.kind === "none" ? undefined : decodeForPlan(original.text);
-  const dedup: Dedup =
+  const versioned: Dedup =
     decoded === undefined ? { kind: "never" } : dedupOf(deps.env.machines, key, decoded);
-  const loaded = await deps.lanes.load([key], dedup.kind === "key" ? [dedup.key] : []);
+  const loaded = await deps.lanes.load([key], receiptKeysOf(versioned));
   const instance = loaded.instance(key);
   await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
+  const dedup = dedupFor(deps.env.machines, versioned, instance);
   const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
   const replay = { command, letter, original, decoded, target, instance, receipt, dedup };
   return planEnvelopeReplay(deps.env, edit === undefined ? replay : { ...replay, edit });

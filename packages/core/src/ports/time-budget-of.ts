@@ -1,8 +1,8 @@
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { timeBudgetMs } from "../charts/time-budget.ts";
+import { hasLimits } from "../projects/machine-versions.ts";
 import type { MachineDefinition } from "../projects/project.ts";
-import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
 
 /**
@@ -12,7 +12,7 @@ import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
  * @throws {InvalidChartError} if the chart is malformed
  */
 export function timeBudgetOf(machine: MachineDefinition): number | undefined {
-  if (serviceLimitsOf([machine]).length > 0) return undefined; // a limited call may be queued indefinitely
+  if (Object.values(machine.services ?? {}).some(hasLimits)) return undefined; // a limited call may be queued indefinitely
   const { chart, logic, services } = machine;
   if (logic.itemGroups !== undefined) return undefined; // a list may have any length
   const graph = chartGraph(parseChart(chart));

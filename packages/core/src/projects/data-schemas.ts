@@ -6,10 +6,20 @@ import { toJsonSchema } from "../schemas/data-schema.ts";
 import { InvalidSchemaError } from "../schemas/errors.ts";
 import { directTopicOf } from "./direct-topic.ts";
 import { InvalidProjectError } from "./errors.ts";
+import { versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition, Route } from "./project.ts";
 
-/** Looks up a route's data validator; undefined if the route does not validate. */
-export type DataCheckOf = (machine: string, topic: string, type: string) => SchemaCheck | undefined;
+/**
+ * Looks up a route's data validator; undefined if the route does not validate.
+ *
+ * @param version - the definition that runs the receiving instance; default the current one
+ */
+export type DataCheckOf = (
+  machine: string,
+  topic: string,
+  type: string,
+  version?: MachineDefinition,
+) => SchemaCheck | undefined;
 
 /**
  * Validate the schemas of a project and its charts, and return the project's as JSON Schema.
@@ -60,20 +70,25 @@ export function declaredChecksOf(project: CheckedProject): DeclaredCheckOf {
 
 /** Compiled validators for the routes that set `validate`. */
 export function dataChecksOf(project: CheckedProject): DataCheckOf {
-  const checks = new Map<string, SchemaCheck>();
+  const checks = new Map<string, ReadonlyMap<MachineDefinition | undefined, SchemaCheck>>();
   const keyOf = (...names: readonly string[]) => JSON.stringify(names);
   for (const route of project.routes.filter(({ validate }) => validate === true)) {
     const schema = routeSchema(route, project.machines, project.schemas ?? {});
     if (schema !== undefined) {
-      const check = compileSchema(schema);
-      checks.set(keyOf(route.machine, route.topic, route.type), check);
+      const byVersion = new Map<MachineDefinition | undefined, SchemaCheck>();
+      byVersion.set(undefined, compileSchema(schema));
+      for (const [version, own] of schemasByVersion(route, project.machines, project.schemas ?? {}))
+        if (own !== schema) byVersion.set(version, compileSchema(own));
+      checks.set(keyOf(route.machine, route.topic, route.type), byVersion);
       for (const event of directEventsOf(route, project.machines)) {
-        checks.set(keyOf(route.machine, directTopicOf(route.machine), event), check);
+        checks.set(keyOf(route.machine, directTopicOf(route.machine), event), byVersion);
       }
     }
   }
-  return (machine, topic, type) =>
-    checks.size === 0 ? undefined : checks.get(keyOf(machine, topic, type));
+  return (machine, topic, type, version) => {
+    const byVersion = checks.size === 0 ? undefined : checks.get(keyOf(machine, topic, type));
+    return byVersion?.get(version) ?? byVersion?.get(undefined);
+  };
 }
 
 /**
@@ -86,15 +101,26 @@ function directEventsOf(route: Route, machines: readonly MachineDefinition[]): r
   return definition?.logic.startEvent === event ? [event, START_EVENT] : [event];
 }
 
+/** The route's schema in the current version, or else in the first previous version that has one. */
 function routeSchema(
-  { machine, type, event }: Route,
+  route: Route,
   machines: readonly MachineDefinition[],
   schemas: DeclaredSchemas,
 ): JsonObject | undefined {
+  return schemasByVersion(route, machines, schemas)[0]?.[1];
+}
+
+function schemasByVersion(
+  { machine, type, event }: Route,
+  machines: readonly MachineDefinition[],
+  schemas: DeclaredSchemas,
+): readonly (readonly [MachineDefinition, JsonObject])[] {
   const definition = machines.find(({ chart }) => (chart as { id?: unknown }).id === machine);
-  const own = definition === undefined ? undefined : chartSchemasOf(definition);
-  const all = { ...(own as DeclaredSchemas | undefined), ...schemas };
-  return schemaFor(all, type, event ?? defaultEventName(type)).declared;
+  return (definition === undefined ? [] : versionsOf(definition)).flatMap((version) => {
+    const all = { ...(chartSchemasOf(version) as DeclaredSchemas | undefined), ...schemas };
+    const { declared } = schemaFor(all, type, event ?? defaultEventName(type));
+    return declared === undefined ? [] : [[version, declared] as const];
+  });
 }
 
 function chartSchemasOf({ chart }: MachineDefinition): unknown {

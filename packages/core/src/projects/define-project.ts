@@ -11,6 +11,7 @@ import { letterTopic } from "./letter-topic.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
 import { requireObservers } from "./observers.ts";
 import type {
+  MachineDefinition,
   ObserverDefinition,
   ProjectDefinition,
   ServicePolicy,
@@ -25,6 +26,7 @@ import { requireName } from "./require-name.ts";
 import { requireSchedules } from "./schedule.ts";
 import { requireSearchable } from "./searchable-fields.ts";
 import { requireLimits } from "./service-limits.ts";
+import { withSharedSettings } from "./shared-settings.ts";
 
 export { machineIdOf, outboundTopicOf };
 
@@ -78,7 +80,8 @@ export function defineProject(options: ProjectOptions): Project {
   requireDocumentSettings(definition);
   const schemas = declaredDataSchemas(definition);
   requireRouteSchemas(definition, schemas);
-  return { ...definition, topics, observers, schemas };
+  const machines = definition.machines.map((one) => withSharedSettings(one, definition.redaction));
+  return { ...definition, machines, topics, observers, schemas };
 }
 
 /** The declared topics, plus those that only observers name. */
@@ -112,16 +115,30 @@ function requireUnique(field: string, names: readonly string[]): void {
   if (duplicate !== undefined) throw new InvalidProjectError(field, `'${duplicate}' appears twice`);
 }
 
+/** Each definition, including those under `previous`, with its field name. */
+function definitionsIn(
+  list: string,
+  machines: readonly MachineDefinition[] = [],
+): readonly (readonly [string, MachineDefinition])[] {
+  return machines.flatMap((machine, index) => [
+    [`${list}[${index}]`, machine] as const,
+    ...definitionsIn(`${list}[${index}].previous`, machine.previous),
+  ]);
+}
+
 function requireAttemptSettings({ machines, relays = [], topics }: ProjectDefinition): void {
-  for (const [index, { attemptsMax, receiptTtlMs, services = {} }] of machines.entries()) {
-    requireCount(`machines[${index}].attemptsMax`, attemptsMax);
-    requireCount(`machines[${index}].receiptTtlMs`, receiptTtlMs ?? undefined);
+  for (const [field, { attemptsMax, receiptTtlMs, services = {} }] of definitionsIn(
+    "machines",
+    machines,
+  )) {
+    requireCount(`${field}.attemptsMax`, attemptsMax);
+    requireCount(`${field}.receiptTtlMs`, receiptTtlMs ?? undefined);
     for (const [name, policy] of Object.entries(services)) {
-      requireCount(`machines[${index}].services.${name}.attemptsMax`, policy.attemptsMax);
-      requireCount(`machines[${index}].services.${name}.timeoutMs`, policy.timeoutMs);
-      requireCount(`machines[${index}].services.${name}.concurrency`, policy.concurrency);
-      requireOnePolicy(`machines[${index}].services.${name}`, policy);
-      requireLimits(`machines[${index}].services.${name}`, policy);
+      requireCount(`${field}.services.${name}.attemptsMax`, policy.attemptsMax);
+      requireCount(`${field}.services.${name}.timeoutMs`, policy.timeoutMs);
+      requireCount(`${field}.services.${name}.concurrency`, policy.concurrency);
+      requireOnePolicy(`${field}.services.${name}`, policy);
+      requireLimits(`${field}.services.${name}`, policy);
     }
   }
   for (const [index, relay] of relays.entries()) {
@@ -151,11 +168,11 @@ function requireRedaction({ redaction, machines }: ProjectDefinition): void {
     if (typeof includeSnapshot === "boolean") continue;
     throw new InvalidProjectError(`machines[${index}].includeSnapshot`, "must be true or false");
   }
-  const all = [{ redaction }, ...machines];
-  for (const [index, settings] of all.map((each) => each.redaction).entries()) {
+  const all = [["", { redaction }] as const, ...definitionsIn("machines", machines)];
+  for (const [field, { redaction: settings }] of all) {
     const wrong = settings === undefined ? undefined : findRedactionSettingsProblem(settings);
     if (wrong === undefined) continue;
-    const owner = index === 0 ? "" : `machines[${index - 1}].`;
+    const owner = field && `${field}.`;
     throw new InvalidProjectError(`${owner}redaction${wrong.field}`, wrong.problem);
   }
 }

@@ -4,6 +4,7 @@ import { START_EVENT } from "../envelope/event-names.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
+import { previousOf, versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition, Route, TopicDefinition } from "./project.ts";
 
 /** The argument of `defineProject`. Only the name is required. */
@@ -31,35 +32,48 @@ export function withDefaults(options: ProjectOptions): ProjectDefinition {
     .filter((machine) => given === undefined || (machine.logic?.xstate && !isRouted(machine)))
     .flatMap((machine) => defaultRoutes(machine, inbound));
   const routes = [...(given ?? []), ...added];
-  const topics = options.topics ?? defaultTopics(machines, routes);
+  const topics =
+    options.topics ?? withOutboundTopics([...new Set(routes.map(({ topic }) => topic))], machines);
   const lacksInbound = added.length > 0 && !topics.some((topic) => nameOf(topic) === inbound);
-  return { ...options, machines, routes, topics: lacksInbound ? [...topics, inbound] : topics };
+  const listed = lacksInbound ? [...topics, inbound] : topics;
+  const previous = machines.flatMap((machine) =>
+    previousOf(machine).filter((one) => outboundTopicOf(one) !== outboundTopicOf(machine)),
+  );
+  return { ...options, machines, routes, topics: withOutboundTopics(listed, previous) };
 }
 
 /**
- * Create one route per chart event, with the type `xsm.<machine>.<EVENT>`; a reply keeps its own type. Only the start
- * event creates an instance, as in XState.
+ * Create one route per chart event of any version, with the type `xsm.<machine>.<EVENT>`; a reply keeps its own type.
+ * Only the current start event creates an instance, as in XState.
  */
-function defaultRoutes({ chart: source, logic }: MachineDefinition, topic: string): Route[] {
-  const chart = parseChart(source);
-  const { startEvent = START_EVENT } = logic;
-  const replies = replyTypesOf(requestsOf(chart));
-  return [...new Set([startEvent, ...consumedEventsOf(chart)])].map((event) => ({
-    topic,
-    type: replies.includes(event) ? event : `xsm.${chart.id}.${event}`,
-    machine: chart.id,
-    event,
-    starts: event === startEvent,
-  }));
+function defaultRoutes(machine: MachineDefinition, topic: string): Route[] {
+  const { id } = parseChart(machine.chart);
+  const { startEvent = START_EVENT } = machine.logic;
+  // `requireMachineCode` reports the versions that belong to no machine, or to another.
+  const versions = versionsOf(machine).filter(({ chart }) => Object(chart).id === id);
+  const routes = versions.flatMap((version) => {
+    const chart = parseChart(version.chart);
+    const replies = replyTypesOf(requestsOf(chart));
+    return [startEvent, ...consumedEventsOf(chart)].map((event) => ({
+      topic,
+      type: replies.includes(event) ? event : `xsm.${id}.${event}`,
+      machine: id,
+      event,
+      starts: event === startEvent,
+    }));
+  });
+  return [...new Map(routes.map((route) => [route.type, route])).values()];
 }
 
-function defaultTopics(
+function withOutboundTopics(
+  topics: readonly (string | TopicDefinition)[],
   machines: readonly MachineDefinition[],
-  routes: readonly Route[],
 ): readonly (string | TopicDefinition)[] {
-  const routed = new Set(routes.map(({ topic }) => topic));
-  const outbound = [...new Set(machines.map(outboundTopicOf))].filter((name) => !routed.has(name));
-  return [...routed, ...outbound.map((name) => ({ name, onUnknown: "ignore" as const }))];
+  const listed = topics.map(nameOf);
+  const added = [...new Set(machines.map(outboundTopicOf))].filter(
+    (name) => !listed.includes(name),
+  );
+  return [...topics, ...added.map((name) => ({ name, onUnknown: "ignore" as const }))];
 }
 
 function nameOf(topic: string | TopicDefinition): string {

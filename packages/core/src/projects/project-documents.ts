@@ -8,6 +8,7 @@ import { defaultEventName } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { brokerEndpointsOf } from "./broker-endpoints.ts";
 import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts";
+import { previousOf } from "./machine-versions.ts";
 import type { MachineDefinition } from "./project.ts";
 
 /**
@@ -52,6 +53,9 @@ export function systemDocumentOf(project: Project): JsonObject {
         chart: parseChart(machine.chart),
         routes: inboundRoutesOf(project, machineIdOf(machine)),
         outboundTopic: outboundTopicOf(machine),
+        previous: previousOf(machine)
+          .filter(({ document }) => document?.isHidden !== true)
+          .map((one) => ({ chart: parseChart(one.chart), outboundTopic: outboundTopicOf(one) })),
         ...machine.document,
       })),
     topics: project.topics.map(({ name }) => name),

@@ -1,19 +1,22 @@
 import { machineIdOf } from "./machine-names.ts";
+import { versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 import { requestWarningsOf } from "./request-delivery.ts";
+import { replacedSettingsOf } from "./shared-settings.ts";
 
 /** Likely mistakes that do not stop a project from loading, one sentence each. */
 export function projectWarningsOf(project: ProjectDefinition): readonly string[] {
   return project.machines.flatMap((machine) => [
     ...(machine.logic.warnings ?? []),
     ...unusedPoliciesOf(machine),
+    ...replacedSettingsOf(machine),
     ...requestWarningsOf(project, machine),
   ]);
 }
 
 function unusedPoliciesOf(machine: MachineDefinition): readonly string[] {
-  const { services = {}, previous = [] } = machine;
-  const known = [machine, ...previous].flatMap(({ logic }) =>
+  const { services = {} } = machine;
+  const known = versionsOf(machine).flatMap(({ logic }) =>
     Object.keys({ ...logic?.services, ...logic?.actions }),
   );
   const names = Object.keys(machine.logic?.services ?? {}).map((name) => `'${name}'`);

@@ -124,9 +124,10 @@ export interface MachineDefinition {
   readonly chart: unknown;
   readonly logic: MachineLogic;
   /**
-   * Earlier versions that still have running instances. Each instance runs on the code that is listed with its version.
+   * Earlier versions that still have running instances. Each instance runs on the code and settings that are listed with
+   * its version. A version inherits the settings that it does not declare.
    */
-  readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic" | "compatibleWith">[];
+  readonly previous?: readonly MachineDefinition[];
   /**
    * Other chart versions whose instances may run on this code. Each instance keeps its own chart. A chart without a
    * version counts as `0.0.0`.

@@ -58,7 +58,7 @@ function requestsOfMachine({ chart, logic }: MachineDefinition): readonly ChartR
  * Whether a relay, feed or route delivers the request's command. A direct sink does not count, because it may miss
  * events.
  */
-function isDelivered(
+export function isDelivered(
   { relays = [], feeds = [], routes }: ProjectDefinition,
   machine: MachineDefinition,
   { command }: ChartRequest,

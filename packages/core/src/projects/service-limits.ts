@@ -3,6 +3,7 @@ import { isPromise } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import { InvalidProjectError, LimitKeyError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
+import { hasLimits, versionsOf } from "./machine-versions.ts";
 import type { CallRate, KeyLimits, MachineDefinition, ServicePolicy } from "./project.ts";
 
 /** A service whose calls wait until its limits admit them, across all workers. */
@@ -20,17 +21,21 @@ type KeyArguments = Omit<Parameters<KeyLimits["key"]>[0], "subject">;
 const DIGEST_LENGTH = 16;
 const WINDOW_MAX_MS = 366 * 86_400_000;
 
-/** The limits that these machines declare. */
+/** The limits that any version of these machines declares, one for each service. */
 export function serviceLimitsOf(machines: readonly MachineDefinition[]): readonly ServiceLimit[] {
-  return machines.flatMap((machine) =>
-    Object.keys(machine.services ?? {}).flatMap((src) => serviceLimitOf(machine, src) ?? []),
-  );
+  return machines.flatMap((machine) => {
+    const limits = versionsOf(machine).flatMap((version) =>
+      Object.keys(version.services ?? {}).flatMap((src) => serviceLimitOf(version, src) ?? []),
+    );
+    return limits.filter((limit) => limit === limits.find(({ src }) => src === limit.src));
+  });
 }
 
 /** The limits of one service, or undefined if it has none. */
 export function serviceLimitOf(machine: MachineDefinition, src: string): ServiceLimit | undefined {
-  const { concurrency, rate, perKey } = machine.services?.[src] ?? {};
-  if ((concurrency ?? rate ?? perKey) === undefined) return undefined;
+  const policy = machine.services?.[src];
+  if (policy === undefined || !hasLimits(policy)) return undefined;
+  const { concurrency, rate, perKey } = policy;
   return {
     machineId: machineIdOf(machine),
     src,

@@ -1,5 +1,5 @@
 import { type Project, parseChart } from "@sagascope/core";
-import { compileChart } from "@sagascope/core/internal";
+import { compileChart, versionsOf } from "@sagascope/core/internal";
 
 /**
  * Compile every version of every machine, so that a broken one is never registered in the database.
@@ -7,6 +7,6 @@ import { compileChart } from "@sagascope/core/internal";
  * @throws {InvalidChartError} if a chart does not match its logic
  */
 export function compileProject({ machines }: Project): void {
-  const versions = machines.flatMap((machine) => [machine, ...(machine.previous ?? [])]);
+  const versions = machines.flatMap(versionsOf);
   for (const { chart, logic } of versions) compileChart(parseChart(chart), logic);
 }

@@ -7,6 +7,7 @@ import type { Plan } from "../planning/plan.ts";
 import type { PlanEnvironment } from "../planning/plan-environment.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "../planning/plan-work.ts";
 import type { BatchResult } from "./batch-result.ts";
+import { receiptKeysOf } from "./dedup.ts";
 import type { InstanceCache } from "./instance-cache.ts";
 import type { Followers, PlannedWork } from "./lane-runs.ts";
 import { type LoadDependencies, type Loaded, load, loadUnknown } from "./load-batch.ts";
@@ -106,7 +107,8 @@ async function replanUnverified(
   const isDoubtful = ({ item, plan }: PlannedWork) =>
     plan.commit?.instance === undefined &&
     item.work.kind !== "relay-result" &&
-    (fromCache.has(laneKey(laneOf(item.work))) || (!askedInbox && item.dedup?.kind === "key"));
+    (fromCache.has(laneKey(laneOf(item.work))) ||
+      (!askedInbox && receiptKeysOf(item.dedup).length > 0));
   const doubtful = planned.filter(isDoubtful).map(({ item }) => item);
   if (doubtful.length === 0) return planned;
   const fresh = await load(deps, doubtful);

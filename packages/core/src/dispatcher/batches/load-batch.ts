@@ -2,6 +2,7 @@ import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import { isItem } from "../planning/item-groups.ts";
 import type { PreparedWork } from "../planning/plan-work.ts";
+import { receiptKeysOf } from "./dedup.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { laneKey, laneOf } from "./work.ts";
 
@@ -85,5 +86,5 @@ function uniqueKeys(lanes: readonly InstanceKey[]): readonly InstanceKey[] {
 }
 
 function receiptKeyOf({ dedup }: PreparedWork): readonly ReceiptKey[] {
-  return dedup?.kind === "key" ? [dedup.key] : [];
+  return receiptKeysOf(dedup);
 }

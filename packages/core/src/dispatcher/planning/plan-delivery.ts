@@ -120,7 +120,8 @@ function planResolved(handling: ResolvedHandling): Plan {
   }
   const unawaited = planUnawaitedReply(handling, mapped.event);
   if (unawaited !== undefined) return unawaited;
-  const refusal = refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope);
+  const refusal =
+    refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope, runtime);
   if (refusal !== undefined) return refusedPlan(handling, refusal);
   if (delivery.attempts >= attemptsMaxOf(handling)) return attemptsExhaustedPlan(handling);
   try {

@@ -2,9 +2,11 @@ import { atEngineTime } from "../../kernel/engine-time.ts";
 import { errorMessage } from "../../kernel/thrown.ts";
 import type { LoadedWork } from "../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
+import { dedupFor } from "../batches/dedup.ts";
 import type { DeliverySettlements, DeliveryWork } from "../batches/delivery-work.ts";
 import type { PreparedWork } from "../batches/prepared-work.ts";
 import { failedPlan } from "../failures/failure-plans.ts";
+import { versionOf } from "../machine-runtime.ts";
 import { planRelayResult } from "../relays/plan-relay-result.ts";
 import { isItem } from "./item-groups.ts";
 import type { Plan } from "./plan.ts";
@@ -30,7 +32,7 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
       if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };
       return planDelivery(
         env,
-        deliveryWork(prepared, work.delivery, loaded),
+        deliveryWork(env, prepared, work.delivery, loaded),
         settlementsOf(work.delivery),
       );
     case "effect-result":
@@ -60,8 +62,11 @@ export function planWriteFailure(
 ): Plan {
   const { work } = prepared;
   if (work.kind === "delivery") {
-    const handled = deliveryWork(prepared, work.delivery, loaded);
-    const lookup = env.machines.current(work.delivery.sink);
+    const handled = deliveryWork(env, prepared, work.delivery, loaded);
+    const lookup = versionOf(env.machines, {
+      machineId: work.delivery.sink,
+      chartId: handled.instance?.chartId,
+    });
     const handling = {
       env,
       work: handled,
@@ -84,18 +89,19 @@ export function planWriteFailure(
 }
 
 function deliveryWork(
+  { machines }: PlanEnvironment,
   prepared: PreparedWork,
   delivery: DeliveryRecord,
   loaded: LoadedWork,
 ): DeliveryWork {
   const decoded = prepared.decoded ?? { kind: "corrupt", error: new Error("not decoded") };
-  const dedup = prepared.dedup ?? { kind: "never" };
-  const lane = { machineId: delivery.sink, subject: delivery.subject };
+  const instance = loaded.instance({ machineId: delivery.sink, subject: delivery.subject });
+  const dedup = dedupFor(machines, prepared.dedup ?? { kind: "never" }, instance);
   return {
     decoded,
     dedup,
     delivery,
-    instance: loaded.instance(lane),
+    instance,
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,

@@ -17,12 +17,13 @@ export function refuseEvent(
   env: PlanEnvironment,
   { delivery, instance }: DeliveryWork,
   envelope: Envelope,
+  { definition }: MachineRuntime,
 ): Refusal | undefined {
   if (instance !== undefined && instance.status !== "active") {
     const error = new Error(`instance '${delivery.subject}' is ${instance.status}`);
     return { reason: "instance_done", error };
   }
-  const check = env.dataCheck(delivery.sink, delivery.topic, envelope.type);
+  const check = env.dataCheck(delivery.sink, delivery.topic, envelope.type, definition);
   const mismatch = check?.(roundedDataOf(envelope) ?? {});
   if (mismatch !== undefined) {
     const error = new DataMismatchError(envelope.type, mismatch.field, mismatch.problem);

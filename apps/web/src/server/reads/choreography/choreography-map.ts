@@ -30,6 +30,8 @@ export interface ChoreographyFacts {
     readonly project: string;
     readonly version: string;
     readonly chart: Chart;
+    /** The other charts that have running instances. */
+    readonly previous?: readonly Chart[];
     /** The topic that the machine publishes to. */
     readonly topic: string;
     readonly active: number;

@@ -1,4 +1,4 @@
-import { parseChart } from "@sagascope/core/charts";
+import { type Chart, parseChart } from "@sagascope/core/charts";
 import type { DocumentedService, MachineStart } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listDocumentedServices } from "../observers/list-documented-services.ts";
@@ -47,11 +47,21 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       listRecentEnvelopes(prisma),
       countOpenLetters(prisma),
       prisma.instance.groupBy({
-        by: ["machineId"],
+        by: ["machineId", "chartId"],
         where: { status: "active" },
         _count: { _all: true },
       }),
     ]);
+  const earlier = await prisma.machineVersion.findMany({
+    where: {
+      id: {
+        in: active.map(({ chartId }) => chartId),
+        notIn: machines.map(({ chartId }) => chartId),
+      },
+    },
+    select: { machineId: true, chart: true },
+    take: MACHINES_MAX,
+  });
   const nameSender = await nameObserved(
     prisma,
     observers.map(({ topic }) => topic),
@@ -73,8 +83,13 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
         project,
         version: machineVersion.version,
         chart: parseChart(machineVersion.chart),
+        previous: earlier.flatMap((row) =>
+          row.machineId === machineId ? readableCharts(row.chart) : [],
+        ),
         topic: topic ?? topics.get(machineId) ?? DEFAULT_TOPIC,
-        active: active.find((row) => row.machineId === machineId)?._count._all ?? 0,
+        active: active
+          .filter((row) => row.machineId === machineId)
+          .reduce((sum, row) => sum + row._count._all, 0),
         startEvent: (starts as readonly MachineStart[] | null)?.find(
           ({ takes }) => takes === "input",
         )?.event,
@@ -100,6 +115,15 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
   });
   const { since, isCut } = recent;
   return { ...map, since, isCut, more: machines.length > MACHINES_MAX };
+}
+
+/** Empty if another release stored a chart that this one cannot read. */
+function readableCharts(stored: unknown): readonly Chart[] {
+  try {
+    return [parseChart(stored)];
+  } catch {
+    return [];
+  }
 }
 
 /** The targets of the schedules that are still declared. */
