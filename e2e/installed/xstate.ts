@@ -80,8 +80,7 @@ export async function checkXStateMachine(
 
   await test.step("editing a chart with inline code puts the instance on hold until the edit is reverted", async () => {
     folder.edit("sagas/trip.ts", "expecting: { on: {", 'expecting: { on: { LEAVE: "staying",');
-    // Keep sending ARRIVE: the new worker notices the missing version only when an event needs it, and until then the
-    // old worker just defers these events.
+    // Keep sending ARRIVE: until the new worker has started, the old worker just defers these events.
     await untilShown("Held: the worker cannot run version", arrive);
     await post("events", { event: { type: "CLEAN" } });
     folder.write("sagas/trip.ts", TRIP);

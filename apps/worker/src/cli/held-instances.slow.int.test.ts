@@ -1,4 +1,6 @@
 import { defineProject, type Project } from "@sagascope/core";
+import { checkDeploy, listVersionsInUse } from "@sagascope/core/internal";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import type { Finding } from "../services/doctor/finding.ts";
@@ -93,4 +95,25 @@ it("doctor and diagnose report instances whose chart version no worker can run, 
     expect(await cli("instances", "migrate", subject, ...consent)).toMatchObject({ code: 0 });
   }
   expect(await held()).toMatchObject([{ state: "ok" }]);
+});
+
+it("an idle instance of a removed machine is held, as project check predicts", async () => {
+  const database = await createTestDatabase();
+  let engine = await startTestEngine(database, deployment("1"));
+  onTestFinished(async () => {
+    await engine.stop();
+    await database.drop();
+  });
+  const inUse = () => listVersionsInUse(fromPgPool(database.pool), "rollout");
+  await publish(database.pool, "in", "go", "old-1");
+  await eventually("the instance", async () => (await inUse()).length === 1);
+  const empty = defineProject({ name: "rollout" });
+  const [verdict] = checkDeploy(empty, await inUse());
+
+  await engine.stop();
+  engine = await startTestEngine(database, empty);
+  const diagnose = async () =>
+    (await runHere({ DATABASE_URL: database.url }, ["diagnose", "old-1"])).stdout;
+  await eventually("the status", async () => /^walker +1 +a +held /m.test(await diagnose()));
+  expect(await diagnose()).toContain(`it is held because ${verdict?.problem}`);
 });

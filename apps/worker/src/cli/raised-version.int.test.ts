@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { createClient, type NoResultError } from "@sagascope/core";
+import { createClient, defineProject, type NoResultError } from "@sagascope/core";
 import { listVersionsInUse } from "@sagascope/core/internal";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
@@ -7,8 +7,10 @@ import { expect, it, onTestFinished } from "vitest";
 import raised, { projectAt } from "./testing/raised-project.ts";
 import { projectWith } from "./testing/renamed-step-project.ts";
 import { runHere } from "./testing/run-here.ts";
+import unrouted from "./testing/unrouted-project.ts";
 
 const FILE = fileURLToPath(new URL("testing/raised-project.ts", import.meta.url));
+const UNROUTED = fileURLToPath(new URL("testing/unrouted-project.ts", import.meta.url));
 const RENAMED = fileURLToPath(new URL("testing/renamed-step-project.ts", import.meta.url));
 
 it("after a chart version bump, project check fails for running instances of the old version, and a migrated instance's timer fires with the new delay", async () => {
@@ -50,6 +52,31 @@ it("after a chart version bump, project check fails for running instances of the
     code: 1,
     stderr: expect.stringMatching(
       /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*1 running instance would run code/,
+    ),
+  });
+});
+
+it("project check fails if the new code drops a registered route that a running instance needs", async () => {
+  const database = await createTestDatabase();
+  const routes = [{ topic: "in", type: "parcel.delivered", machine: "order", event: "DELIVERED" }];
+  const engine = await startTestEngine(
+    database,
+    defineProject({ ...unrouted, topics: undefined, routes }),
+  );
+  const client = createClient({ databaseUrl: database.url });
+  onTestFinished(async () => {
+    await Promise.all([engine.stop(), client.close()]);
+    await database.drop();
+  });
+  await client.start("order", "o-1");
+  await eventually("the instance", async () => (await client.get("order", "o-1")) !== undefined);
+
+  const argv = ["project", "check", "--project", UNROUTED];
+  expect(await runHere({ DATABASE_URL: database.url }, argv)).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("at risk"),
+    stderr: expect.stringMatching(
+      /^o-1: .* may wait for 'DELIVERED', which no route would deliver/,
     ),
   });
 });

@@ -2,6 +2,7 @@ import type { Chart } from "../charts/chart.ts";
 import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import { compareInlineCode } from "../charts/xstate/inline-names.ts";
 import { addedOptionsOf } from "../sagas/added-options.ts";
+import { findChangedStep } from "../sagas/changed-steps.ts";
 import { findMissingResult } from "../sagas/missing-results.ts";
 import { type Candidate, type StoredVersion, versionOf } from "./choose-code.ts";
 
@@ -95,10 +96,20 @@ function judgeEdit(
   const { chart, relation, isCurrent, distance } = candidate;
   const remedy = raiseVersionText(stored.chart);
   const missing = missingResultText(stored, chart);
+  const changed = findChangedStep(stored.chart, chart);
   if (relation === "compatible") {
     const code = `the code of version ${versionOf(chart)}`;
+    if (changed !== undefined) {
+      return {
+        risk: `runs ${code}, in which ${changed}: list the old definition under 'previous' instead of 'compatibleWith'`,
+      };
+    }
     return { warning: missing && `runs ${code}, ${missing}: ${COMPATIBLE_REMEDY}` };
   }
+  if (changed !== undefined)
+    return {
+      risk: `runs edited code, in which ${changed}: raise 'version' and ${listText(stored.chart)}`,
+    };
   if (missing !== undefined) return { risk: `runs edited code, ${missing}: ${remedy}` };
   if (relation === "upgrade") {
     return {
@@ -126,7 +137,11 @@ function missingResultText(stored: StoredVersion, chart: Chart): string | undefi
   );
 }
 
-function choiceText(chart: Chart): string {
+function listText(chart: Chart): string {
   const old = chart.version === undefined ? "without a version" : `with version '${chart.version}'`;
-  return `list the old definition (${old}) under 'previous', or set compatibleWith: ["${versionOf(chart)}"] if the new code is meant for its instances`;
+  return `list the old definition (${old}) under 'previous'`;
+}
+
+function choiceText(chart: Chart): string {
+  return `${listText(chart)}, or set compatibleWith: ["${versionOf(chart)}"] if the new code is meant for its instances`;
 }

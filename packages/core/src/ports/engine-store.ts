@@ -325,6 +325,8 @@ export interface ChartStore {
   findVersion(machineId: string, version: string): Promise<ChartRecord | undefined>;
   /** The distinct names of a machine's versions, newest first; empty for an unknown machine. */
   listVersions?(machineId: string): Promise<readonly string[]>;
+  /** The ids of the project's charts that have running instances. */
+  listRunningCharts?(): Promise<readonly number[]>;
   /** The registered routes and relays. Needed only where workers of different revisions share the store. */
   listSubscriptions?(): Promise<readonly Subscription[]>;
 }

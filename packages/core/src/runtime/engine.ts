@@ -103,6 +103,7 @@ export interface MonitoredEngine extends Engine {
 }
 
 export const DEFAULT_STOP_MS = 10_000;
+const VERSIONS_POLL_MS = 60_000;
 
 /**
  * Create a worker's engine.
@@ -242,8 +243,16 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     logger,
     "bulk replays could not be polled",
   );
+  // Compile every version in use, so that an instance without code is reported as held before it has any work.
+  const versions = every(
+    VERSIONS_POLL_MS,
+    async () => prepareCharts((await stores.charts.listRunningCharts?.()) ?? []),
+    logger,
+    "the versions in use could not be read",
+  );
   const repeated: readonly PeriodicTask[] = [
     ...upkeepTasks({ ...options, env, upkeepMs: timings.upkeepMs }, stopped.signal),
+    versions,
     balances,
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
@@ -303,6 +312,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     );
     await shards.balance();
     for (const task of [...repeated, renewals]) task.start();
+    versions.runIn(0);
     await feeds.start();
     intakes.start();
   };

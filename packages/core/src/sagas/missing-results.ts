@@ -38,6 +38,7 @@ function resultsBeforeSteps(chart: Chart): ReadonlyMap<string, readonly string[]
 }
 
 function runsUserCode(step: ModelStep): boolean {
+  if (step.kind === "request" || step.choiceState !== undefined) return true;
   if (step.kind === "sleep") return step.timer?.delayMs === undefined;
   return "src" in step || step.compensation !== undefined;
 }

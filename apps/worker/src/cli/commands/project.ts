@@ -20,6 +20,7 @@ export const projectCheck = defineCommand({
     const {
       checkDeploy,
       listOpenImports,
+      listSubscriptions,
       listVersionsInUse,
       listVersionsToCompensate,
       projectWarningsOf,
@@ -30,18 +31,22 @@ export const projectCheck = defineCommand({
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const { inUse, ended, imports, preview } = await withDatabase(invocation, async (sql) => ({
-      inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
-      ended: await listVersionsToCompensate(sql, project.name),
-      imports: await listOpenImports(sql, project.name),
-      preview: request && (await previewDeploy(invocation, sql, project, request)),
-    }));
+    const { inUse, ended, deployed, imports, preview } = await withDatabase(
+      invocation,
+      async (sql) => ({
+        inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
+        ended: await listVersionsToCompensate(sql, project.name),
+        deployed: await listSubscriptions(sql, project.name),
+        imports: await listOpenImports(sql, project.name),
+        preview: request && (await previewDeploy(invocation, sql, project, request)),
+      }),
+    );
     const undeclared = undeclaredSourcesOf(project, imports);
     for (const { name, found, advice } of undeclared)
       output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
-    const versions = checkDeploy(project, inUse);
-    const uncompensated = checkDeploy(project, ended);
+    const versions = checkDeploy(project, inUse, deployed);
+    const uncompensated = checkDeploy(project, ended, deployed);
     const countWith = (objection: "problem" | "risk") =>
       versions.reduce((sum, one) => sum + (one[objection] === undefined ? 0 : one.instances), 0);
     const count = countWith("problem");
@@ -79,7 +84,7 @@ export const projectCheck = defineCommand({
     }
     if (count === 0 && atRisk > 0) {
       throw new CommandFailedError(
-        `${plural(atRisk, "running instance")} would run code that may not be meant for ${atRisk === 1 ? "it" : "them"}`,
+        `${plural(atRisk, "running instance")} would run code that may not be meant for ${atRisk === 1 ? "it" : "them"}, or miss a message`,
       );
     }
     const affected = preview?.json.history?.affected ?? 0;

@@ -9,6 +9,7 @@ import { postgresIntakeStore } from "./outbox/postgres-intake-store.ts";
 import { postgresScheduleStore } from "./outbox/promote-scheduled.ts";
 import { findChart, findVersion, listVersions } from "./projects/find-chart.ts";
 import { listSubscriptions } from "./projects/list-subscriptions.ts";
+import { listRunningCharts } from "./projects/list-versions-in-use.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { runDueSchedules } from "./schedules/run-due-schedules.ts";
 import { fromPgPool } from "./sql.ts";
@@ -70,6 +71,7 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
       findChart: (chartId) => findChart(sql, chartId),
       findVersion: (machineId, version) => findVersion(sql, machineId, version),
       listVersions: (machineId) => listVersions(sql, machineId),
+      listRunningCharts: () => listRunningCharts(sql, project),
       listSubscriptions: () => listSubscriptions(sql, project),
     },
     checkSealKeys: (ring) => checkSealKeys(sql, owner, ring),

@@ -15,9 +15,20 @@ const UNCOMPENSATED = `
   WHERE l.project = $1 AND l.resolved_at IS NULL AND i.status <> 'active'
     AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND i.states = '{compensationFailed}'))`;
 
-/** @param instances - a query for the `chart_id` and `subject` of instances */
-const versionsOf = (instances: string): string => `
-  SELECT ${CHART_COLUMNS}, u.instances, u.examples
+const ACTIVE_STATES = `
+  ARRAY(SELECT DISTINCT unnest(states) FROM sagascope.instance WHERE chart_id = v.id AND status = 'active')`;
+
+const RUNNING_CHARTS = `
+  SELECT v.id FROM sagascope.machine_version v,
+    LATERAL (SELECT FROM sagascope.instance i WHERE i.chart_id = v.id AND i.status = 'active' ORDER BY i.phase, i.started_at LIMIT 1) running
+  WHERE v.project = $1`;
+
+/**
+ * @param instances - a query for the `chart_id` and `subject` of instances
+ * @param states - an expression for their active states
+ */
+const versionsOf = (instances: string, states = "'{}'::text[]"): string => `
+  SELECT ${CHART_COLUMNS}, u.instances, u.examples, ${states} AS states
   FROM (
     SELECT chart_id, count(*)::int AS instances, (array_agg(subject ORDER BY subject))[1:${EXAMPLES_MAX}] AS examples
     FROM (${instances}) i GROUP BY chart_id) u
@@ -29,9 +40,8 @@ export async function listVersionsInUse(
   sql: Sql,
   project: string,
 ): Promise<readonly VersionInUse[]> {
-  const rows = await sql.query<VersionInUse>("list versions in use", versionsOf(UNFINISHED), [
-    project,
-  ]);
+  const text = versionsOf(UNFINISHED, ACTIVE_STATES);
+  const rows = await sql.query<VersionInUse>("list versions in use", text, [project]);
   return rows.map(toChartRecord);
 }
 
@@ -43,4 +53,10 @@ export async function listVersionsToCompensate(
   const text = versionsOf(UNCOMPENSATED);
   const rows = await sql.query<VersionInUse>("list versions to compensate", text, [project]);
   return rows.map(toChartRecord);
+}
+
+/** The ids of the project's charts that have running instances. Reads one index entry per chart. */
+export async function listRunningCharts(sql: Sql, project: string): Promise<readonly number[]> {
+  const rows = await sql.query<{ id: number }>("list running charts", RUNNING_CHARTS, [project]);
+  return rows.map(({ id }) => id);
 }

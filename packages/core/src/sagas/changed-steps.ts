@@ -1,0 +1,48 @@
+import type { Chart } from "../charts/chart.ts";
+import { findStep, type ModelStep, sagaModelOf } from "./saga-model.ts";
+
+/** The builder method that declares each kind of step. */
+const METHODS: Readonly<Record<ModelStep["kind"], string>> = {
+  call: "step",
+  forEach: "forEach",
+  request: "request",
+  wait: "waitFor",
+  sleep: "sleep",
+};
+
+/**
+ * Describe the first step that the stored chart would run differently from what the code of `chart` expects. Undefined
+ * if there is none, or if either chart is not a saga.
+ */
+export function findChangedStep(stored: Chart, chart: Chart): string | undefined {
+  const model = sagaModelOf(chart);
+  for (const before of sagaModelOf(stored)?.steps ?? []) {
+    const after = model && findStep(model, before.name);
+    const change = after && changeOf(before, after);
+    if (change !== undefined) return `step '${before.name}' ${change}`;
+  }
+  return undefined;
+}
+
+function changeOf(before: ModelStep, after: ModelStep): string | undefined {
+  if (before.kind !== after.kind)
+    return `has changed from ${METHODS[before.kind]}() to ${METHODS[after.kind]}()`;
+  if (before.isReadOnly && !after.isReadOnly)
+    return "is no longer 'readOnly', but its instances would not report its unknown outcomes";
+  if (before.compensation?.isOnFailure && after.compensation?.isOnFailure === false)
+    return "no longer has 'compensateOnFailure', but its instances would call its compensation without a result";
+  const types = messageTypesOf(after);
+  for (const [at, was] of messageTypesOf(before).entries()) {
+    const now = types[at];
+    if (was !== undefined && now !== undefined && was !== now)
+      return `uses '${now}' where its instances use '${was}'`;
+  }
+  return undefined;
+}
+
+/** The types of the messages whose data the saga's code writes or reads. */
+function messageTypesOf(step: ModelStep): readonly (string | undefined)[] {
+  if (step.kind === "wait") return [step.event];
+  if (step.kind !== "request") return [];
+  return [step.request.command, step.request.success, step.compensation?.request?.command];
+}
