@@ -1,7 +1,7 @@
 import type { Service } from "../../charts/logic.ts";
 import { abandonedCallOf } from "../../dispatcher/planning/unknown-outcome-letter.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
-import type { MachineDefinition } from "../../projects/project.ts";
+import type { MachineDefinition, RelayDefinition } from "../../projects/project.ts";
 import type { RelayPublish } from "../../projects/relay-publish.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
@@ -15,7 +15,7 @@ export interface Release {
   readonly listsPrevious: boolean;
 }
 
-type ServiceOf = (step: Step, isCompensation: boolean) => Service;
+export type ServiceOf = (step: Step, isCompensation: boolean) => Service;
 
 /** How a scenario's durations become those of a project. */
 export interface Pace {
@@ -38,13 +38,14 @@ export function describeProject(
       buildMachine(saga, version, serviceOf, pace),
     ),
   }));
+  return { name: PROJECT, machines, relays: relaysOf(sagas, publish) };
+}
+
+/** The relay that delivers the requests of these sagas. */
+export function relaysOf(sagas: readonly Saga[], publish: RelayPublish): RelayDefinition[] {
   const requests = sagas.flatMap(({ stages }) => stages.filter(({ kind }) => kind === "request"));
   const types = [...new Set(requests.flatMap(({ name }) => [name, `compensate_${name}`]))];
-  return {
-    name: PROJECT,
-    machines,
-    relays: [{ name: "commands", topic: "events", types, publish }],
-  };
+  return [{ name: "commands", topic: "events", types, publish }];
 }
 
 /** The step name for a service name, or for the event type of a call's dead letter. */
@@ -63,16 +64,16 @@ export function stepOfLetter(letter: {
 
 /**
  * Build one version of the saga. Each version renames the service of the last call, so that no version can run on the
- * code of another.
+ * code of another. Without a version, no service is renamed.
  */
-function buildMachine(
+export function buildMachine(
   saga: Saga,
-  version: number,
+  version: number | undefined,
   serviceOf: ServiceOf,
   { tickMs, defaultTimeoutMs }: Pace,
 ): MachineDefinition {
   const builder = sagaBuilder(saga.name, {
-    version: `${version}.0.0`,
+    version: `${version ?? 0}.0.0`,
     ...(saga.distrustsErrors ? { unrecognizedErrors: "unknown" } : {}),
     ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
   });
@@ -98,7 +99,7 @@ function buildMachine(
         };
   const callOf = (step: Step) => ({
     invoke: named(
-      step === renamed ? `${step.name}_v${version}` : step.name,
+      step === renamed && version !== undefined ? `${step.name}_v${version}` : step.name,
       serviceOf(step, false),
     ),
     timeoutMs: timeoutOf(step) ?? defaultTimeoutMs,
