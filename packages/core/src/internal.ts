@@ -33,6 +33,7 @@ export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
 export { answerJson } from "./client/http-answer.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
+export { errorChainText } from "./dead-letters/error-chain.ts";
 export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";
@@ -53,6 +54,7 @@ export { checkDeploy, type VersionVerdict } from "./operations/check-deploy.ts";
 export { instanceTarget } from "./operations/command-request.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
+export { stepRefOfLetter } from "./operations/diagnosis/letter-step.ts";
 export {
   ERASED_SUBJECTS_MAX,
   type Erasure,
@@ -70,8 +72,13 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
-export { maskLedger } from "./operations/ledger/ledger-of.ts";
+export { maskLedger, ownerOfCall } from "./operations/ledger/ledger-of.ts";
 export { type Remainder, remainderOf } from "./operations/ledger/ledger-summary.ts";
+export {
+  progressOf,
+  type SagaPosition,
+  type StepProgress,
+} from "./operations/ledger/saga-progress.ts";
 export {
   type DifferenceGroup,
   type HistoryReport,
@@ -86,6 +93,7 @@ export {
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
 export { PAUSED_DUE_AT } from "./ports/call-limits.ts";
+export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
 export { LEDGER_STATES } from "./ports/ledger-entry.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";

@@ -6,7 +6,8 @@ export const paths = {
   instances: (query: Query = {}) => withQuery("/instances", query),
   instance: (machineId: string, subject: string, query: Query = {}) =>
     withQuery(`/instances/${segment(machineId)}/${segment(subject)}`, query),
-  subject: (subject: string) => `/subjects/${segment(subject)}`,
+  subject: (subject: string, query: Query = {}) =>
+    withQuery(`/subjects/${segment(subject)}`, query),
   machines: (query: Query = {}) => withQuery("/machines", query),
   machine: (machineId: string, query: Query = {}) =>
     withQuery(`/machines/${segment(machineId)}`, query),

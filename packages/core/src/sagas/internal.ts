@@ -13,11 +13,12 @@ export {
   sagaStateName,
 } from "./saga-graph.ts";
 export { groupLabel, type Labels, labelsOf } from "./saga-labels.ts";
-export { type SagaModel, sagaModelOf } from "./saga-model.ts";
+export { findStep, type ModelStep, type SagaModel, sagaModelOf } from "./saga-model.ts";
 export { serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
 export {
   hasAcceptedCancellation,
   hasFailedToCompensate,
   hasRolledBack,
   isStepState,
+  isTerminated,
 } from "./saga-state.ts";

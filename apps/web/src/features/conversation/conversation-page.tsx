@@ -1,15 +1,15 @@
 "use client";
 
 import type { UseQueryResult } from "@tanstack/react-query";
-import { useRouter } from "next/navigation";
+
 import { type ReactNode, useMemo, useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
-import { paths } from "@/lib/paths.ts";
+
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { Card, CardHeader } from "@/ui/card.tsx";
+import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ConversationTitle } from "./components/conversation-title.tsx";
@@ -116,54 +116,6 @@ function useGraph({ conversation, skeleton, readAt }: ChainProps) {
     [skeleton.data, marks],
   );
   return { drawn, setDrawn, activity, source };
-}
-
-/** A conversation's live graph, for embedding in another page. Selecting an envelope opens the conversation page. */
-export function CausationCard({ correlationId, renderGraph }: ConversationPageProps) {
-  const { query, skeleton } = useConversation(correlationId);
-  if (isNotFound(query.error)) return null;
-  return (
-    <Card label="Causation chain" className="flex h-110 flex-col overflow-hidden">
-      <CardHeader title="Causation chain" sub="select an event for its details" />
-      <QueryView
-        query={query}
-        what="the conversation"
-        consequence="There may be envelopes."
-        rows={8}
-      >
-        {(conversation) => (
-          <LinkedGraph
-            conversation={conversation}
-            skeleton={skeleton}
-            renderGraph={renderGraph}
-            readAt={query.dataUpdatedAt}
-          />
-        )}
-      </QueryView>
-    </Card>
-  );
-}
-
-function LinkedGraph(props: ChainProps) {
-  const { conversation, skeleton, renderGraph } = props;
-  const router = useRouter();
-  const { setDrawn, activity, source } = useGraph(props);
-  const onSelect = (event: string) =>
-    router.push(paths.conversation(conversation.correlationId, { event }));
-  return (
-    <QueryView
-      query={skeleton}
-      what="the envelopes"
-      consequence="There are envelopes."
-      rows={8}
-      grows
-    >
-      {() =>
-        source &&
-        renderGraph({ source, activity, selected: undefined, onSelect, onDrawn: setDrawn })
-      }
-    </QueryView>
-  );
 }
 
 function Chain(props: ChainProps) {

@@ -49,10 +49,13 @@ export function letterChartOf(
 ): LetterChart {
   const graph = chartGraph(chart);
   const known = letter.states.filter((path) => graph.states.some((state) => state.path === path));
-  const activeStates = known.length > 0 ? known : initialStates(graph);
+
   const before = steps.filter(({ revision }) => revision <= (letter.revision ?? 0));
   const restartedAt = before.findLastIndex(({ event }) => event === RESTART_EVENT);
   const past = before.slice(Math.max(restartedAt, 0));
+  // The dead letter of an item or a late result records no states. Only an instance that never started is at its start.
+  const recorded = letter.sagaStep ? [letter.sagaStep.state] : past.at(-1)?.states;
+  const activeStates = known.length > 0 ? known : (recorded ?? initialStates(graph));
   const broken = brokenTransitions(letter, graph, activeStates);
   return {
     graph,
@@ -111,11 +114,13 @@ function ancestors(path: string): string[] {
 }
 
 function failedState(letter: Letter, graph: ChartGraph): LetterChart["failedState"] {
-  const { call, errors, attempts } = letter;
+  const { call, errors, attempts, sagaStep } = letter;
+  if (sagaStep && letter.reason === "unknown_outcome")
+    return { path: sagaStep.state, text: "outcome unknown" };
   if (call === undefined || letter.reason === "unstorable_result") return undefined;
   const state = graph.states.find(
     ({ path, invokes }) =>
-      invokes.some(({ id }) => id === call.ref) &&
+      (path === sagaStep?.state || invokes.some(({ id }) => id === call.ref)) &&
       (letter.states.length === 0 ||
         letter.states.some((at) => at === path || at.startsWith(`${path}.`))),
   );

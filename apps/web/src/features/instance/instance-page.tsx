@@ -1,7 +1,10 @@
 "use client";
 
+import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { type ReactNode, useMemo, useState } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
+import { type SagaViewName, ViewSwitch } from "@/components/saga/view-switch.tsx";
+import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { chartIdAt } from "@/lib/chart-id-at.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
@@ -18,7 +21,12 @@ import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import { buildMoment } from "./build-moment.ts";
 import { ChainCard } from "./components/chain-card.tsx";
 import { ChildChoice, ChildContext } from "./components/child-choice.tsx";
-import { InstanceDiagnosis } from "./components/instance-diagnosis.tsx";
+import {
+  type DiagnosisScope,
+  type FoundDiagnosis,
+  InstanceDiagnosis,
+  useInstanceDiagnosis,
+} from "./components/instance-diagnosis.tsx";
 import { InstanceNotices } from "./components/instance-notices.tsx";
 import { InstanceTabs } from "./components/instance-tabs.tsx";
 import { InstanceTitle } from "./components/instance-title.tsx";
@@ -27,6 +35,7 @@ import { RestartNotice } from "./components/restart-notice.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
 import type { DrawnChart, Instance } from "./instance.ts";
+import { SagaView } from "./saga/saga-view.tsx";
 import { type InstanceKey, useInstance } from "./use-instance.ts";
 import { useStepKeys } from "./use-step-keys.ts";
 
@@ -55,10 +64,16 @@ interface ChartRenderers {
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }
 
-type InstancePageProps = InstanceKey & ChartRenderers;
+type InstancePageProps = DiagnosisScope & ChartRenderers;
 
-/** One instance: a summary, its chart with the active states marked, and its history. */
-export function InstancePage({ machineId, subject, ...renderers }: InstancePageProps) {
+/** A machine's tab of a subject: a saga's steps, or a summary, the chart with the active states marked, and the history. */
+export function InstancePage({
+  machineId,
+  subject,
+  diagnosesSubject,
+  ...renderers
+}: InstancePageProps) {
+  const diagnosis = useInstanceDiagnosis({ machineId, subject, diagnosesSubject });
   const url = useUrlParams();
   const wanted = readRevision(url.get("rev"));
   const { instance, history } = useInstance({ machineId, subject });
@@ -78,6 +93,7 @@ export function InstancePage({ machineId, subject, ...renderers }: InstancePageP
                   {(present) => (
                     <InstanceDetails
                       instance={found}
+                      diagnosis={diagnosis}
                       story={story}
                       wanted={wanted}
                       revision={revision}
@@ -115,6 +131,7 @@ function readRevision(text: string | undefined): number | undefined {
 
 interface InstanceDetailsProps extends ChartRenderers {
   readonly instance: Instance;
+  readonly diagnosis: FoundDiagnosis;
   readonly story: Steps;
   /** The revision requested in the URL. */
   readonly wanted: number | undefined;
@@ -125,6 +142,9 @@ interface InstanceDetailsProps extends ChartRenderers {
   /** The instance's current chart version. */
   readonly present: DrawnChart;
 }
+
+/** The URL parameters of the statechart. Any of them opens it, so that a link to a state or a past step shows that. */
+const STATECHART_PARAMS = ["view", "rev", "state", "tab"] as const;
 
 function InstanceDetails(props: InstanceDetailsProps) {
   const { instance, story, wanted, revision, drawn, present, renderChart, renderPreview } = props;
@@ -142,8 +162,19 @@ function InstanceDetails(props: InstanceDetailsProps) {
     [moment, revision, drawn, instance, present, steps, earlier],
   );
   const facts = useMemo(() => buildFacts(moment, instance.readAt), [moment, instance.readAt]);
+  const isSaga = sagaModelOf(present.chart) !== undefined;
+  const view: SagaViewName = isSaga && !STATECHART_PARAMS.some(url.get) ? "steps" : "statechart";
+  const switchTo = (next: SagaViewName) =>
+    url.set(
+      next === "steps"
+        ? Object.fromEntries(STATECHART_PARAMS.map((name) => [name, undefined]))
+        : { view: next },
+      "push",
+    );
+  // Keeps the statechart open when its last other parameter is removed.
+  const kept = isSaga && view === "statechart" ? { view } : {};
   const select = (next: number | undefined) =>
-    url.set({ rev: next === steps.at(-1)?.revision ? undefined : next });
+    url.set({ ...kept, rev: next === steps.at(-1)?.revision ? undefined : next });
   useStepKeys(moment, story.more, select);
   const child = instance.children.rows.find(({ ref }) => ref === url.get("actor"));
   const childFacts = useMemo(() => child && buildChildFacts(now, child), [now, child]);
@@ -156,15 +187,42 @@ function InstanceDetails(props: InstanceDetailsProps) {
       name: `${instance.machineId} ${instance.subject} ${child.ref}`,
       slider: <ChildContext child={child} />,
     };
-  return (
+  const header = (
     <>
-      <InstanceTitle moment={moment} now={now} renderPreview={renderPreview} />
-      {wanted !== undefined && <StepNotice revision={wanted} story={story} />}
-      {moment.isLive && (
-        <InstanceDiagnosis machineId={instance.machineId} subject={instance.subject} />
-      )}
+      <InstanceTitle
+        moment={moment}
+        now={now}
+        linksToStep={view === "statechart"}
+        renderPreview={renderPreview}
+      />
+      <SubjectTabs
+        subject={instance.subject}
+        current={instance}
+        correlationId={instance.correlationId}
+      >
+        {isSaga && <ViewSwitch value={view} onChange={switchTo} />}
+      </SubjectTabs>
+    </>
+  );
+  const notices = (
+    <>
       <RestartNotice moment={moment} />
       <InstanceNotices instance={instance} />
+    </>
+  );
+  if (view === "steps")
+    return (
+      <>
+        {header}
+        <SagaView {...props.diagnosis}>{notices}</SagaView>
+      </>
+    );
+  return (
+    <>
+      {header}
+      {wanted !== undefined && <StepNotice revision={wanted} story={story} />}
+      {moment.isLive && <InstanceDiagnosis {...props.diagnosis} />}
+      {notices}
       <Answers label="Summary" answers={answersOf(moment, instance.readAt)} />
       <ChildChoice
         instance={instance}
@@ -179,13 +237,14 @@ function InstanceDetails(props: InstanceDetailsProps) {
         presentVersion: drawn === present ? undefined : instance.version,
         instance,
         selected: url.get("state"),
-        onSelect: (path) => url.set({ state: path === url.get("state") ? undefined : path }),
+        onSelect: (path) =>
+          url.set({ ...kept, state: path === url.get("state") ? undefined : path }),
         name: `${instance.machineId} ${instance.subject} step ${moment.step?.revision ?? 0}`,
         slider: <StepSlider moment={moment} moreSteps={story.more} onSelect={select} />,
         ...ofChild,
       })}
       <div className="grid grid-cols-1 gap-3.5 drawer:h-125 drawer:grid-cols-[minmax(0,1fr)_384px] drawer:grid-rows-1">
-        <InstanceTabs moment={moment} story={story} onSelect={select} />
+        <InstanceTabs moment={moment} keptParams={kept} story={story} onSelect={select} />
         <div className="grid min-h-0 grid-cols-1 gap-3.5 narrow:max-drawer:grid-cols-3 drawer:grid-rows-3">
           <TimersCard moment={moment} />
           <ChainCard moment={moment} />

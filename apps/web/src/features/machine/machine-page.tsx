@@ -1,8 +1,11 @@
 "use client";
 
+import { findStep, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useRouter } from "next/navigation";
 import { type ReactNode, useMemo, useRef } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
+import { SagaDiagram } from "@/components/saga/saga-diagram.tsx";
+import { ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -22,6 +25,7 @@ import { StatesCard } from "./components/states-card.tsx";
 import { VersionsCard } from "./components/versions-card.tsx";
 import { findingKey, pathMarksOf } from "./path-marks.ts";
 import { heatMarksOf, type Machine, showsEnded, stateRowsOf } from "./state-rows.ts";
+import { fullestState, stepHeatOf, stepRowsOf } from "./step-rows.ts";
 import { useVerification } from "./use-verification.ts";
 
 const COUNTS_MS = 2_000;
@@ -29,6 +33,8 @@ const DURATIONS_MS = 10_000;
 
 const HEAT_LEGEND =
   "Blue: instances in flight; the stronger the tint, the more. Grey: ended instances. Red: open dead letters. An occupied state shows the longest wait since an instance's last step, an empty one the median of past stays.";
+const STEPS_LEGEND =
+  "Blue: sagas at the step or undoing it. Red: their open dead letters. A return arrow marks a step with a compensation.";
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 
@@ -163,6 +169,13 @@ function Figures(props: {
     const status = row && showsEnded(row) ? undefined : "active";
     router.push(paths.instances({ machine: machineId, version, state, status }));
   };
+  const saga = sagaModelOf(chart.chart);
+  // A failure path is a path through the statechart.
+  const showsSteps = saga !== undefined && !drawn && url.get("view") !== "statechart";
+  const openStep = (name: string) => {
+    const step = saga && findStep(saga, name);
+    if (step) open(fullestState(step, rows));
+  };
   const hidden = rows.filter(({ isDrawn, active }) => !isDrawn && active > 0);
   const counted =
     version === undefined && machine.versions.length > 1 ? ", with instances of all versions" : "";
@@ -189,19 +202,36 @@ function Figures(props: {
             </Button>
           </CardHeader>
         ) : (
-          <CardHeader title="Heat map" sub={`version ${chart.version}${counted}`} />
+          <CardHeader title="Heat map" sub={`version ${chart.version}${counted}`}>
+            {saga && (
+              <ViewSwitch
+                value={showsSteps ? "steps" : "statechart"}
+                onChange={(view) => url.set({ view: view === "steps" ? undefined : view }, "push")}
+              />
+            )}
+          </CardHeader>
         )}
-        {renderChart({
-          graph: chart.graph,
-          structureHash: chart.structureHash,
-          marks,
-          onSelect: open,
-        })}
+        {showsSteps ? (
+          <SagaDiagram
+            steps={saga.steps}
+            marks={stepHeatOf(saga, rows, isLowerBound)}
+            onSelect={openStep}
+            className="py-3"
+          />
+        ) : (
+          renderChart({
+            graph: chart.graph,
+            structureHash: chart.structureHash,
+            marks,
+            onSelect: open,
+          })
+        )}
         <p
           ref={caption}
           className="flex-none border-t border-line px-3.5 py-1.5 text-11 text-ink-2"
         >
-          {drawn ? PATH_LEGEND : HEAT_LEGEND} Select a state to list its instances.
+          {drawn ? PATH_LEGEND : showsSteps ? STEPS_LEGEND : HEAT_LEGEND} Select a{" "}
+          {showsSteps ? "step" : "state"} to list its instances.
         </p>
       </Card>
       <FindingsCard
@@ -214,7 +244,8 @@ function Figures(props: {
         <StatesCard
           machine={machine}
           version={version}
-          rows={rows}
+          noun={showsSteps ? "Step" : "State"}
+          rows={showsSteps ? stepRowsOf(saga, rows) : rows}
           sampled={durations.data?.instances}
           hasFailed={durations.isError}
         />

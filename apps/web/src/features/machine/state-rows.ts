@@ -9,6 +9,8 @@ type Duration = RouterOutputs["machines"]["durations"]["states"][number];
 
 export interface StateRow {
   readonly path: string;
+  /** Replaces the path in a saga's table of steps. */
+  readonly label?: string | undefined;
   /** Whether the state is in the drawn chart. False for a state that only other versions have. */
   readonly isDrawn: boolean;
   readonly isFinal: boolean;

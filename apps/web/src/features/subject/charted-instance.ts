@@ -6,7 +6,7 @@ interface Candidate {
 }
 
 /**
- * The instance whose chart the subject page shows. In order of preference: the user's choice, the root cause in the
+ * The instance whose tab the subject page opens. In order of preference: the user's choice, the root cause in the
  * diagnosis, the most recently updated active instance, and the last to finish.
  */
 export function chartedInstance<Instance extends Candidate>(

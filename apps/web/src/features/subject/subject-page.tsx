@@ -1,52 +1,43 @@
 "use client";
 
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
-import { formatPlural } from "@/lib/format-number.ts";
+import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { paths } from "@/lib/paths.ts";
+import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { ButtonLink } from "@/ui/button.tsx";
-import { StateChip } from "@/ui/chip.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
+import { chartedInstance } from "./charted-instance.ts";
 import { OpenLettersCard } from "./components/open-letters-card.tsx";
-import { PositionsCard } from "./components/positions-card.tsx";
-import { type RenderChart, SubjectChartCard } from "./components/subject-chart-card.tsx";
 import { TimelineCard } from "./components/timeline-card.tsx";
+
+const SECTIONS = ["timeline", "dead-letters"] as const;
 
 interface SubjectPageProps {
   readonly subject: string;
-  readonly renderChart: RenderChart;
-  readonly renderChain: (correlationId: string) => ReactNode;
+  /** Renders a machine's tab, including the title. */
+  readonly renderInstance: (machineId: string) => ReactNode;
 }
 
-/**
- * One subject: its root cause, the relevant chart, the causation chain, its state in each machine, and a combined
- * timeline.
- */
-export function SubjectPage({ subject, renderChart, renderChain }: SubjectPageProps) {
+/** One subject. It opens on the tab of the machine at the root cause, unless the URL names a machine or a section. */
+export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
   const query = useDiagnosis(subject);
-  const openLetters = query.data?.letters.length ?? 0;
-  const correlationId = query.data?.instances[0]?.correlationId;
+  const url = useUrlParams();
+  const { instances = [], diagnosis, displayStatus } = query.data ?? {};
+  // Stay on the first choice when the root cause moves, because an operator may be acting on that instance.
+  const [opened, setOpened] = useState<string>();
+  const shown = chartedInstance(instances, diagnosis?.causes ?? [], url.get("machine") ?? opened);
+  if (opened === undefined && shown && query.isFetchedAfterMount) setOpened(shown.machineId);
+  const section = SECTIONS.find((one) => one === url.get("section"));
+  if (shown && section === undefined) return renderInstance(shown.machineId);
   return (
     <>
-      <PageTitle
-        title={subject}
-        mono
-        actions={
-          correlationId !== undefined && (
-            <ButtonLink href={paths.conversation(correlationId)} glyph="conversation">
-              Conversation
-            </ButtonLink>
-          )
-        }
-      >
-        {query.data?.displayStatus && <StatusBadge status={query.data.displayStatus} />}
-        {openLetters > 0 && (
-          <StateChip state="dead">{formatPlural(openLetters, "open dead letter")}</StateChip>
-        )}
+      <PageTitle title={subject} mono>
+        {displayStatus && <StatusBadge status={displayStatus} />}
       </PageTitle>
       <QueryView
         query={query}
@@ -54,11 +45,10 @@ export function SubjectPage({ subject, renderChart, renderChain }: SubjectPagePr
         consequence="Its instances keep running."
         rows={10}
       >
-        {({ diagnosis, instances, letters }) => (
+        {({ letters }) => (
           <>
-            {diagnosis ? (
-              <DiagnosisBanner diagnosis={diagnosis} />
-            ) : (
+            <SubjectTabs subject={subject} current={section ?? "timeline"} />
+            {diagnosis === undefined ? (
               <Note
                 kind="info"
                 title="This subject has no instance and no open dead letter."
@@ -68,20 +58,14 @@ export function SubjectPage({ subject, renderChart, renderChain }: SubjectPagePr
                   </ButtonLink>
                 }
               />
+            ) : (
+              !shown && <DiagnosisBanner diagnosis={diagnosis} />
             )}
-            <SubjectChartCard
-              diagnosis={diagnosis}
-              instances={instances}
-              renderChart={renderChart}
-            />
-            {correlationId !== undefined && renderChain(correlationId)}
-            <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
-              <div className="grid grid-cols-1 gap-3.5 empty:hidden">
-                {instances.length > 0 && <PositionsCard instances={instances} />}
-                {letters.length > 0 && <OpenLettersCard letters={letters} />}
-              </div>
+            {section === "dead-letters" ? (
+              <OpenLettersCard letters={letters} />
+            ) : (
               <TimelineCard subject={subject} />
-            </div>
+            )}
           </>
         )}
       </QueryView>

@@ -116,6 +116,8 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "instances.letters": "view",
   "instances.list": "view",
   "instances.machines": "view",
+  "instances.saga": "view",
+  "instances.sagaStep": "view",
   "instances.step": "view",
   "instances.versions": "view",
   "instances.fields": "view",

@@ -25,7 +25,7 @@ export function ledgerOf(
   const isLegacy = stepCallsOf(instance.snapshot as JsonValue) === undefined;
   const calls = (isLegacy ? stored.map(withInferredOutcomes) : stored).map((call) => ({
     ...call,
-    ...ownerOf(saga, call),
+    ...ownerOfCall(saga, call),
   }));
   const latest = calls.findLast(({ isCompensation }) => !isCompensation);
   const isErrorOverwritten = saga.steps.some(
@@ -84,9 +84,9 @@ export function maskLedger(
 }
 
 /** The step of a call. A replayed compensation has the ref `<compensation>#<command>`. */
-function ownerOf(
+export function ownerOfCall(
   saga: SagaModel,
-  { ref }: PastCall,
+  { ref }: Pick<PastCall, "ref">,
 ): { readonly step: string; readonly isCompensation: boolean } {
   const name = groupRefOf(ref.replace(/#.*/s, ""));
   const undone = saga.calls.has(name) ? undefined : stepOfCompensation(name);

@@ -18,6 +18,10 @@ export interface StepProgress {
   /** Whether the saga is at the step, or was terminated there. */
   readonly isAtStep: boolean;
   readonly isAtCompensation: boolean;
+  /** Whether the step's `when` was false. */
+  readonly isSkipped: boolean;
+  /** Whether the saga was at the step when it accepted a cancellation. */
+  readonly isCancelledHere: boolean;
   /** Whether the saga passed the compensation, which it also does when an operator skips it. */
   readonly hasPassedCompensation: boolean;
   /** The step's own failure. A cancellation or a failed compensation overwrites it. */
@@ -33,7 +37,7 @@ export function progressOf(
   { name, state, retryState, compensation }: Pick<ModelStep, "name"> & Partial<ModelStep>,
   { states, snapshot }: SagaPosition,
 ): StepProgress {
-  const { results, failures, compensated, error } = contextOf(snapshot);
+  const { results, failures, compensated, error, skipped, cancellation } = contextOf(snapshot);
   const own = (byStep: unknown): JsonValue | undefined =>
     isJsonObject(byStep) && Object.hasOwn(byStep, name) ? byStep[name] : undefined;
   const isIn = (path: string | undefined): boolean =>
@@ -45,6 +49,8 @@ export function progressOf(
     result: own(results),
     isAtStep: isIn(state) || isIn(retryState),
     isAtCompensation: isIn(compensation?.state),
+    isSkipped: Array.isArray(skipped) && skipped.includes(name),
+    isCancelledHere: isJsonObject(cancellation) && cancellation.step === name,
     hasPassedCompensation: Array.isArray(compensated) && compensated.includes(name),
     failure: errors.find(({ reason }) => reason !== "compensation"),
     compensationFailure: errors.find(({ reason }) => reason === "compensation"),

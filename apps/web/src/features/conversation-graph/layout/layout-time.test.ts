@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { DrawnActivity } from "./envelope-activity.ts";
 import { foldEnvelopes } from "./fold-envelopes.ts";
-import { layoutTime } from "./layout-time.ts";
+import { layoutTime, ROW_HEIGHT, TRACK_HEIGHT } from "./layout-time.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope, many } from "./testing/make-envelopes.ts";
 import { timeTicks } from "./time-ticks.ts";
@@ -73,12 +73,12 @@ describe("layoutTime", () => {
     ]);
   });
 
-  it("truncates a service call's label where the next call starts, and labels only the last of simultaneous calls", () => {
+  it("draws concurrent calls on separate tracks, each with its own failures", () => {
     const call = (src: string, from: number, to: number) => ({
       src,
       status: "done",
       attempts: 1,
-      failedAtMs: [],
+      failedAtMs: src === "label" ? [at(to).atMs] : [],
       createdAtMs: at(from).atMs,
       startedAtMs: at(from).atMs,
       finishedAtMs: at(to).atMs,
@@ -92,12 +92,14 @@ describe("layoutTime", () => {
     };
     const { rows } = layoutTime(items, causation, new Map([["placed", side]]));
     const bars = rows.find(({ item }) => item.id === "placed")?.bars ?? [];
-    expect(bars.map(({ name, from, nameTo }) => [name, from, nameTo])).toEqual([
-      ["pack", 0.1, 0.1],
-      ["label", 0.1, 0.3],
-      ["mail", 0.3, 0.8],
-      ["late", 0.9, 1],
+    expect(bars.map(({ name, words, track }) => [name ?? words, track])).toEqual([
+      ["pack", 0],
+      ["label", 1],
+      ["label: attempt 1 failed", 1],
+      ["mail", 2],
+      ["late", 0],
     ]);
+    expect(rows[1]?.y).toBe(ROW_HEIGHT + 2 * TRACK_HEIGHT);
   });
 
   it("describes the trigger of the step that published an envelope", () => {

@@ -7,6 +7,8 @@ import type { Causation } from "./read-causation.ts";
 import { timeTicks } from "./time-ticks.ts";
 
 export const ROW_HEIGHT = 30;
+/** The height that each further track of concurrent calls adds to a row. */
+export const TRACK_HEIGHT = 22;
 
 /** A time interval, as fractions of the conversation's span from 0 to 1. */
 export interface Bar {
@@ -18,14 +20,15 @@ export interface Bar {
   readonly hasFailed: boolean;
   /** The called service's name. */
   readonly name?: string;
-  /** Where `name` is cut off: at the end of the bar or at the start of the next named bar. */
-  readonly nameTo?: number;
+  /** For a call and its failed attempts, the track within the row. Calls on one track do not overlap. */
+  readonly track?: number;
 }
 
 /** An envelope, stack or gap, with bars for the work that it caused. */
 export interface TimeRow {
   readonly item: GraphItem;
   readonly y: number;
+  readonly height: number;
   /** The item's depth in the causation tree. */
   readonly depth: number;
   /** When the item was recorded, as a fraction of the span. Undefined for gaps and expected envelopes. */
@@ -68,24 +71,25 @@ export function layoutTime(
   const spanMs = lastMs - firstAtMs;
   const share = (ms: number) => Math.min(1, Math.max(0, (ms - firstAtMs) / spanMs));
   const byId = new Map(items.map((item) => [item.id, item]));
-  return {
-    spanMs,
-    height: tree.length * ROW_HEIGHT,
-    ticks: timeTicks(spanMs),
-    rows: tree.map(({ item, depth }, at): TimeRow => {
-      const cause = byId.get(item.cause ?? "");
-      const hasTime = item.kind === "envelope" || item.kind === "stack";
-      return {
-        item,
-        depth,
-        y: at * ROW_HEIGHT,
-        at: hasTime ? share(item.fromMs) : undefined,
-        seconds: hasTime ? formatTimeOffset(item.fromMs - firstAtMs) : "",
-        bars: hasTime ? barsOf(item, cause, own(item), { share, lastMs }) : [],
-        isBeforeCause: cause !== undefined && cause.kind !== "gap" && item.toMs < cause.fromMs,
-      };
-    }),
-  };
+  let bottom = 0;
+  const rows = tree.map(({ item, depth }): TimeRow => {
+    const cause = byId.get(item.cause ?? "");
+    const hasTime = item.kind === "envelope" || item.kind === "stack";
+    const bars = hasTime ? barsOf(item, cause, own(item), { share, lastMs }) : [];
+    const height = ROW_HEIGHT + TRACK_HEIGHT * Math.max(0, ...bars.map(({ track = 0 }) => track));
+    bottom += height;
+    return {
+      item,
+      depth,
+      y: bottom - height,
+      height,
+      at: hasTime ? share(item.fromMs) : undefined,
+      seconds: hasTime ? formatTimeOffset(item.fromMs - firstAtMs) : "",
+      bars,
+      isBeforeCause: cause !== undefined && cause.kind !== "gap" && item.toMs < cause.fromMs,
+    };
+  });
+  return { spanMs, height: bottom, ticks: timeTicks(spanMs), rows };
 }
 
 /** Depth-first order of the causation tree, with siblings in causal order. */
@@ -165,21 +169,17 @@ function barsOf(
       bar("waiting", item.fromMs, lastMs, `waits for ${item.first?.consumers?.join(", ")}`),
     );
   }
-  for (const call of activity?.calls ?? []) bars.push(...callBars(call, lastMs, bar));
+  const trackEndsMs: number[] = [];
+  for (const call of activity?.calls ?? []) {
+    const free = trackEndsMs.findIndex((endMs) => endMs <= call.createdAtMs);
+    const track = free < 0 ? trackEndsMs.length : free;
+    trackEndsMs[track] = call.finishedAtMs ?? Number.POSITIVE_INFINITY;
+    bars.push(...callBars(call, lastMs, bar).map((one) => ({ ...one, track })));
+  }
   for (const { label, scheduledAtMs, dueAtMs } of activity?.timers ?? []) {
     bars.push(bar("timer", scheduledAtMs, Math.min(dueAtMs, lastMs), `timer ${label} runs`));
   }
-  return bars.map((one) => (one.name === undefined ? one : { ...one, nameTo: nameEnd(one, bars) }));
-}
-
-/** Where a call's name is cut off. Concurrent calls share a row, so each name ends where the next call begins. */
-function nameEnd(bar: Bar, bars: readonly Bar[]): number {
-  const at = bars.indexOf(bar);
-  const next = bars.filter(
-    ({ name, from }, index) =>
-      name !== undefined && (from > bar.from || (from === bar.from && index > at)),
-  );
-  return Math.min(bar.to, ...next.map(({ from }) => from));
+  return bars;
 }
 
 /** One bar for the whole call, and a marker at the time of each failed attempt. */

@@ -4,7 +4,13 @@ import { cx } from "../../../lib/cx.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { typeParts } from "../layout/envelope-facts.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
-import { type Bar, ROW_HEIGHT, type TimeLayout, type TimeRow } from "../layout/layout-time.ts";
+import {
+  type Bar,
+  ROW_HEIGHT,
+  type TimeLayout,
+  type TimeRow,
+  TRACK_HEIGHT,
+} from "../layout/layout-time.ts";
 import { CanvasSurface } from "./canvas-surface.tsx";
 import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
@@ -40,10 +46,10 @@ const BARS = {
 export function TimeCanvas(props: CanvasProps & { readonly layout: TimeLayout }) {
   const { scroller, drawing, layout, zoom } = props;
   const { view, onKeyDown, isAlwaysRendered, itemProps } = useCanvas(props, 1);
-  const first = Math.floor(((view?.y ?? 0) - AXIS_HEIGHT) / ROW_HEIGHT) - OVERSCAN_ROWS;
-  const last = first + Math.ceil((view?.height ?? 900) / ROW_HEIGHT) + 2 * OVERSCAN_ROWS;
+  const top = (view?.y ?? 0) - AXIS_HEIGHT - OVERSCAN_ROWS * ROW_HEIGHT;
+  const bottom = top + (view?.height ?? 900) + 2 * OVERSCAN_ROWS * ROW_HEIGHT;
   const rows = layout.rows.filter(
-    ({ item }, at) => (at >= first && at <= last) || isAlwaysRendered(item),
+    ({ item, y, height }) => (y + height > top && y <= bottom) || isAlwaysRendered(item),
   );
   return (
     <CanvasSurface
@@ -117,20 +123,24 @@ function Row(props: RowProps) {
   return (
     <div
       className={cx("absolute inset-x-0", isSelected && "bg-blue-tint/40")}
-      style={{ top: y + AXIS_HEIGHT, height: ROW_HEIGHT }}
+      style={{ top: y + AXIS_HEIGHT, height: row.height }}
     >
       <Name {...props} />
       <div className={cx("absolute inset-y-0", BESIDE_NAMES)} style={{ right: END }}>
         {bars.map((bar) => (
           <span
-            key={`${bar.kind} ${bar.from} ${bar.words}`}
+            key={`${bar.kind} ${bar.track} ${bar.from} ${bar.words}`}
             title={bar.words}
             className={cx(
               "absolute min-w-0.5",
               BARS[bar.kind],
               bar.hasFailed && bar.kind === "call" && "bg-red!",
             )}
-            style={{ left: percent(bar.from), width: percent(bar.to - bar.from) }}
+            style={{
+              left: percent(bar.from),
+              width: percent(bar.to - bar.from),
+              marginTop: (bar.track ?? 0) * TRACK_HEIGHT,
+            }}
           >
             <CallName bar={bar} />
           </span>
@@ -149,14 +159,11 @@ function Row(props: RowProps) {
   );
 }
 
-/** A service call's name, truncated to its bar's width or to the space before the next call. */
-function CallName({ bar: { name, from, to, nameTo = to } }: { readonly bar: Bar }) {
-  if (name === undefined || nameTo - from <= NAMED_FROM) return null;
+/** A service call's name, truncated to its bar's width. */
+function CallName({ bar: { name, from, to } }: { readonly bar: Bar }) {
+  if (name === undefined || to - from <= NAMED_FROM) return null;
   return (
-    <span
-      className="absolute -top-[15px] left-1 truncate text-10 leading-[14px] text-ink-2"
-      style={{ maxWidth: percent((nameTo - from) / (to - from)) }}
-    >
+    <span className="absolute -top-[15px] left-1 max-w-full truncate text-10 leading-[14px] text-ink-2">
       {name}
     </span>
   );
@@ -181,7 +188,10 @@ function Name(props: RowProps) {
         "sticky left-0 z-10 flex h-full items-center gap-1.5 border-r border-line bg-surface pr-2",
         NAMES,
       )}
-      style={{ paddingLeft: 10 + Math.min(depth, INDENTS_MAX) * INDENT }}
+      style={{
+        paddingLeft: 10 + Math.min(depth, INDENTS_MAX) * INDENT,
+        paddingBottom: row.height - ROW_HEIGHT,
+      }}
     >
       <ItemButton
         {...props}

@@ -1,4 +1,5 @@
 import { mostUrgentStatus } from "@sagascope/core/internal/status";
+import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -25,49 +26,62 @@ export function ConversationTitle(props: {
     participantCount === participants.length ? mostUrgentStatus(participants) : undefined;
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];
   const owner = consumers.length === 1 ? consumers[0] : formatPlural(consumers.length, "consumer");
-  const shown = participants.slice(0, PARTICIPANTS_SHOWN);
+  const subject = conversation.subject ?? participants[0]?.subject;
+  // The instances of the conversation's own subject have tabs.
+  const others = participants.filter((one) => one.subject !== subject);
+  const more =
+    participantCount - participants.length + Math.max(0, others.length - PARTICIPANTS_SHOWN);
+  const shown = others.slice(0, PARTICIPANTS_SHOWN);
   return (
-    <PageTitle
-      title={summary.subject}
-      mono
-      actions={
-        <>
-          {shown.map(({ machineId, subject }) => (
-            <ButtonLink
-              key={`${machineId}/${subject}`}
-              href={paths.instance(machineId, subject)}
-              after="arrow"
-            >
-              Open {machineId}
-            </ButtonLink>
-          ))}
-          {participantCount > shown.length && (
-            <span className="text-12 text-ink-3">
-              and {formatPlural(participantCount - shown.length, "instance")} more
-            </span>
-          )}
-        </>
-      }
-    >
-      {status && <StatusBadge status={status} />}
-      <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
-      <span className="text-13 text-ink-2">
-        {formatPlural(envelopes, "envelope")},{" "}
-        {services === undefined ? "…" : formatPlural(services, "service")}, {formatDuration(tookMs)}
-      </span>
-      {letterCount > 0 && (
-        <StateChip state="dead">
-          {formatPlural(letterCount, "dead letter")} in {owner}
-        </StateChip>
+    <>
+      <PageTitle
+        title={summary.subject}
+        mono
+        actions={
+          <>
+            {shown.map(({ machineId, subject }) => (
+              <ButtonLink
+                key={`${machineId}/${subject}`}
+                href={paths.instance(machineId, subject)}
+                after="arrow"
+              >
+                Open {machineId}
+              </ButtonLink>
+            ))}
+            {more > 0 && (
+              <span className="text-12 text-ink-3">and {formatPlural(more, "instance")} more</span>
+            )}
+          </>
+        }
+      >
+        {status && <StatusBadge status={status} />}
+        <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
+        <span className="text-13 text-ink-2">
+          {formatPlural(envelopes, "envelope")},{" "}
+          {services === undefined ? "…" : formatPlural(services, "service")},{" "}
+          {formatDuration(tookMs)}
+        </span>
+        {letterCount > 0 && (
+          <StateChip state="dead">
+            {formatPlural(letterCount, "dead letter")} in {owner}
+          </StateChip>
+        )}
+        {waitingCount > 0 && (
+          <StateChip state="waiting">{formatCount(waitingCount)} in flight</StateChip>
+        )}
+        {gaps > 0 && (
+          <ToneChip tone="plain" glyph="gap">
+            {formatPlural(gaps, "cause")} not recorded
+          </ToneChip>
+        )}
+      </PageTitle>
+      {subject && (
+        <SubjectTabs
+          subject={subject}
+          current="conversation"
+          correlationId={conversation.correlationId}
+        />
       )}
-      {waitingCount > 0 && (
-        <StateChip state="waiting">{formatCount(waitingCount)} in flight</StateChip>
-      )}
-      {gaps > 0 && (
-        <ToneChip tone="plain" glyph="gap">
-          {formatPlural(gaps, "cause")} not recorded
-        </ToneChip>
-      )}
-    </PageTitle>
+    </>
   );
 }

@@ -1,11 +1,14 @@
+import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useQuery } from "@tanstack/react-query";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useState } from "react";
+import { type SagaViewName, ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { type LetterChart, letterChartOf } from "../letter-chart.ts";
+import { FailedStep } from "./failed-step.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 type Chart = RouterOutputs["instances"]["chart"]["chart"];
@@ -15,9 +18,17 @@ interface WhereProps {
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }
 
-/** The chart at the time of the failure, with the active state and the failed transition. */
+/** A saga's steps, or the chart at the time of the failure, with the active state and the failed transition. */
 export function WhereItFailed({ letter, renderChart }: WhereProps) {
   const { machineId, machineVersion, chartId, subject, instance } = letter;
+  const query = useQuery(
+    useTRPC().instances.chart.queryOptions(
+      { chartId: chartId ?? 0 },
+      { staleTime: Number.POSITIVE_INFINITY, enabled: chartId !== null },
+    ),
+  );
+  const saga = query.data && sagaModelOf(query.data.chart);
+  const [view, setView] = useState<SagaViewName>("steps");
   return (
     <Card
       label="Where it failed"
@@ -27,6 +38,7 @@ export function WhereItFailed({ letter, renderChart }: WhereProps) {
         title="Where it failed"
         sub={machineId ? `${machineId} v${machineVersion ?? "?"}` : undefined}
       >
+        {saga && <ViewSwitch value={view} onChange={setView} />}
         {machineId && instance && (
           <ButtonLink
             kind="ghost"
@@ -43,21 +55,22 @@ export function WhereItFailed({ letter, renderChart }: WhereProps) {
           No machine handled this event, so there is no chart.
         </p>
       ) : (
-        <ReadChart letter={letter} chartId={chartId} renderChart={renderChart} />
+        <QueryView
+          query={query}
+          what="the chart"
+          consequence="The dead letter is unaffected."
+          rows={4}
+        >
+          {({ chart }) =>
+            saga && view === "steps" ? (
+              <FailedStep letter={letter} saga={saga} />
+            ) : (
+              <Marked letter={letter} chart={chart} renderChart={renderChart} />
+            )
+          }
+        </QueryView>
       )}
     </Card>
-  );
-}
-
-function ReadChart({ letter, chartId, renderChart }: WhereProps & { readonly chartId: number }) {
-  const trpc = useTRPC();
-  const query = useQuery(
-    trpc.instances.chart.queryOptions({ chartId }, { staleTime: Number.POSITIVE_INFINITY }),
-  );
-  return (
-    <QueryView query={query} what="the chart" consequence="The dead letter is unaffected." rows={4}>
-      {({ chart }) => <Marked letter={letter} chart={chart} renderChart={renderChart} />}
-    </QueryView>
   );
 }
 

@@ -1,14 +1,29 @@
+import type { Diagnosis } from "@sagascope/core/internal";
 import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
-import { paths } from "@/lib/paths.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
-import { ButtonLink } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { InstanceKey } from "../use-instance.ts";
 
-/** Explains why the instance is in its current state, tracing the cause across machines. */
-export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
+export interface DiagnosisScope extends InstanceKey {
+  /** Whether to explain the whole subject instead of only this instance. */
+  readonly diagnosesSubject?: boolean | undefined;
+}
+
+export interface FoundDiagnosis extends InstanceKey {
+  readonly diagnosis: Diagnosis | undefined;
+  readonly error: unknown;
+}
+
+export function useInstanceDiagnosis(scope: DiagnosisScope): FoundDiagnosis {
+  const { machineId, subject, diagnosesSubject } = scope;
   const { data, error } = useDiagnosis(subject, machineId);
+  const own = data?.instances.find((one) => one.machineId === machineId);
+  return { machineId, subject, error, diagnosis: (diagnosesSubject ? data : own)?.diagnosis };
+}
+
+/** Explains why the instance is in its current state, tracing the cause across machines. */
+export function InstanceDiagnosis({ machineId, diagnosis, error }: FoundDiagnosis) {
   if (error) {
     return (
       <Note kind="warn" title="The diagnosis could not be loaded.">
@@ -16,15 +31,8 @@ export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
       </Note>
     );
   }
-  const diagnosis = data?.instances.find((one) => one.machineId === machineId)?.diagnosis;
   // Reserve the banner's space so that the chart does not shift when the diagnosis loads.
   if (diagnosis === undefined)
     return <div className="h-[50px] flex-none rounded-3 border border-line bg-surface" />;
-  return (
-    <DiagnosisBanner
-      diagnosis={diagnosis}
-      machineId={machineId}
-      action={<ButtonLink href={paths.subject(subject)}>All machines</ButtonLink>}
-    />
-  );
+  return <DiagnosisBanner diagnosis={diagnosis} machineId={machineId} />;
 }

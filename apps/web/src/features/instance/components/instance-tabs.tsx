@@ -15,6 +15,8 @@ const TABS = ["timeline", "context", "envelopes", "outbox"] as const;
 export function InstanceTabs(props: {
   readonly moment: Moment;
   readonly story: Steps;
+  /** URL parameters to set along with the tab. */
+  readonly keptParams?: Readonly<Record<string, string | undefined>>;
   readonly onSelect: (revision: number | undefined) => void;
 }) {
   const { moment, story, onSelect } = props;
@@ -40,7 +42,9 @@ export function InstanceTabs(props: {
             count: formatKnownCount(waiting.length, moreWaiting),
           },
         ]}
-        onChange={(next) => url.set({ tab: next === "timeline" ? undefined : next })}
+        onChange={(next) =>
+          url.set({ ...props.keptParams, tab: next === "timeline" ? undefined : next })
+        }
         panelClassName="min-h-0 flex-1 overflow-y-auto"
       >
         {tab === "timeline" && <TimelinePanel moment={moment} story={story} onSelect={onSelect} />}

@@ -14,11 +14,13 @@ export function InstanceTitle(props: {
   readonly moment: Moment;
   /** The instance's current state. Actions always apply to it, even while a past step is viewed. */
   readonly now: Moment;
+  /** Whether the copied link opens the viewed step of the history. */
+  readonly linksToStep: boolean;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {
   const { moment, now, renderPreview } = props;
   const { instance } = moment;
-  const { machineId, subject, version, displayStatus, startedAt, correlationId } = instance;
+  const { machineId, subject, version, displayStatus, startedAt } = instance;
   return (
     <PageTitle
       title={subject}
@@ -30,13 +32,11 @@ export function InstanceTitle(props: {
       }
       actions={
         <>
-          <CopyLink moment={moment} />
+          <CopyLink instance={instance} step={props.linksToStep ? moment.step : undefined} />
           <ButtonLink href={paths.compare({ a: `${machineId}/${subject}` })} glyph="instances">
             Compare…
           </ButtonLink>
-          <ButtonLink href={paths.conversation(correlationId)} glyph="conversation">
-            Conversation
-          </ButtonLink>
+
           <ActButton
             moment={now}
             pastRevision={moment.isLive ? undefined : moment.step?.revision}
@@ -54,7 +54,7 @@ export function InstanceTitle(props: {
 }
 
 /** Copies a link to the viewed step. The link names the step even in the live view, whose own URL does not. */
-function CopyLink({ moment: { instance, step } }: { readonly moment: Moment }) {
+function CopyLink({ instance, step }: Pick<Moment, "instance" | "step">) {
   const { state, copy } = useCopy();
   const copyLink = () => {
     const { machineId, subject } = instance;

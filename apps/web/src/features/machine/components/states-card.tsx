@@ -9,6 +9,7 @@ import { CountCells, CountHeads } from "./count-cells.tsx";
 
 /** A table of every state's instance counts and of how long instances stay in it. */
 export function StatesCard(props: {
+  readonly noun: "State" | "Step";
   readonly machine: Machine;
   readonly version: string | undefined;
   readonly rows: readonly StateRow[];
@@ -16,18 +17,21 @@ export function StatesCard(props: {
   readonly sampled: number | undefined;
   readonly hasFailed: boolean;
 }) {
-  const { machine, version, rows, sampled, hasFailed } = props;
+  const { noun, machine, version, rows, sampled, hasFailed } = props;
   const sample =
     sampled === undefined
       ? undefined
       : `past times: completed stays of ${formatPlural(sampled, "recent instance")}`;
   return (
-    <Card label="States" className="overflow-hidden">
-      <CardHeader title="States" sub={hasFailed ? "time in state could not be loaded" : sample} />
+    <Card label={`${noun}s`} className="overflow-hidden">
+      <CardHeader
+        title={`${noun}s`}
+        sub={hasFailed ? "time in state could not be loaded" : sample}
+      />
       <div className="overflow-x-auto">
-        <Table caption="States">
+        <Table caption={`${noun}s`}>
           <TableHead>
-            <Th>State</Th>
+            <Th>{noun}</Th>
             <CountHeads />
             <Th end>Longest wait now</Th>
             <Th end>Past median</Th>
@@ -42,7 +46,7 @@ export function StatesCard(props: {
                 <Tr key={path}>
                   <Td>
                     <Link href={paths.instances(filter)} className="mono hover:underline">
-                      {path}
+                      {row.label ?? path}
                     </Link>
                     {!isDrawn && <span className="ml-2 text-ink-3">other version</span>}
                   </Td>

@@ -3,6 +3,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
+import { EmptyState } from "@/ui/empty-state.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 
@@ -11,7 +12,8 @@ export function OpenLettersCard({ letters }: Pick<SubjectDiagnosis, "letters">) 
   return (
     <Card label="Open dead letters" className="overflow-hidden">
       <CardHeader title="Open dead letters" sub="oldest first" />
-      <ul className="max-h-96 overflow-y-auto">
+      {letters.length === 0 && <EmptyState title="This subject has no open dead letters." />}
+      <ul>
         {letters.map(({ id, error, consumer, eventType, attempts, lastSeenAt }) => (
           <li key={id} className="border-line not-last:border-b">
             <Link

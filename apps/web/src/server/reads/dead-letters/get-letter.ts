@@ -10,6 +10,7 @@ import { fromPg } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction } from "../redacted.ts";
+import { findLetterStep, type LetterStep } from "../sagas/find-letter-step.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
 import { type LetterError, letterErrors } from "./letter-errors.ts";
 
@@ -18,6 +19,7 @@ const letterSelect = {
   id: true,
   project: true,
   consumer: true,
+  workKey: true,
   source: true,
   reason: true,
   machineId: true,
@@ -61,7 +63,7 @@ export interface LetterCall {
 export interface LetterView
   extends Omit<
     Selected,
-    "effectId" | "errors" | "redactedPaths" | "sealKeyId" | "snapshot" | "envelope"
+    "workKey" | "effectId" | "errors" | "redactedPaths" | "sealKeyId" | "snapshot" | "envelope"
   > {
   readonly errors: readonly LetterError[];
   /** The envelope, masked at capture and again by the current redaction rules. */
@@ -75,6 +77,7 @@ export interface LetterView
   /** The chart event that the type maps to, if the dead letter is for an envelope. */
   readonly event: string | undefined;
   readonly call: LetterCall | undefined;
+  readonly sagaStep?: LetterStep | undefined;
   /** The status of the replay; set only for an imported message that was replayed. */
   readonly replay?: SendStatus;
   /** The number of open dead letters with the same cause, including this one. */
@@ -115,7 +118,7 @@ export async function getLetter(
     }),
   ]);
   const [{ replay } = { replay: undefined }] = await withSendStatus(fromPg(pool), [row]);
-  const { errors: _errors, effectId: _effect, ...columns } = row;
+  const { errors: _errors, effectId: _effect, workKey: _key, ...columns } = row;
   const redactor = redaction.of(row.machineId ?? undefined);
   const { redactedPaths, snapshot, ...shown } = maskLetter(
     {
@@ -136,6 +139,7 @@ export async function getLetter(
     snapshot: shownSnapshot(snapshot),
     event: row.source === "envelope" ? (route?.event ?? defaultEventName(eventType)) : undefined,
     call: call ?? undefined,
+    sagaStep: await findLetterStep(prisma, row, call?.ref),
     openOfCause,
     waiting,
     instance: instance ?? undefined,

@@ -5,14 +5,14 @@ import {
   PAUSED_DUE_AT,
   withDisplayStatus,
 } from "@sagascope/core/internal";
-import { hasAcceptedCancellation, sagaModelOf } from "@sagascope/core/internal/sagas";
+import { hasAcceptedCancellation } from "@sagascope/core/internal/sagas";
 import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
-import { createChartCache } from "../charts/chart-cache.ts";
 import { InstanceNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";
+import { getSagaModels } from "../sagas/read-saga.ts";
 import { type CallView, listCalls } from "./list-calls.ts";
 import { listChildMachines } from "./list-child-machines.ts";
 import { type LetterView, listLetters } from "./list-letters.ts";
@@ -76,8 +76,6 @@ export interface InstanceView {
   readonly moreWaiting: boolean;
   readonly chain: { readonly envelopes: number; readonly envelopesMax: number };
 }
-
-const getSagaModels = createChartCache((chart) => ({ saga: sagaModelOf(chart) }));
 
 const TIMERS_MAX = 50;
 const CHAIN_COUNTED_MAX = 10_000;

@@ -1,6 +1,7 @@
 import type { Redactor } from "@sagascope/core";
 import type { PrismaClient } from "@sagascope/database";
 import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
+import type { ItemCounts } from "../sagas/saga-run.ts";
 
 /** A service call or side-effect action of an instance. */
 export interface CallView {
@@ -35,12 +36,6 @@ export interface CallView {
   readonly output: Shown | undefined;
   /** A masked result that arrived after the chart had moved on, and so had no effect. */
   readonly late: LateResult | undefined;
-}
-
-interface ItemCounts {
-  readonly total: number;
-  readonly succeeded: number;
-  readonly failed: number;
 }
 
 export interface LateResult {
@@ -130,7 +125,7 @@ export function numberAttempts(errors: readonly ShownError[], call: unknown): Sh
   }));
 }
 
-function itemCountsOf(items: unknown): ItemCounts | undefined {
+export function itemCountsOf(items: unknown): ItemCounts | undefined {
   const { total, succeeded = 0, failed = 0 } = (items ?? {}) as Partial<ItemCounts>;
   return total === undefined ? undefined : { total, succeeded, failed };
 }

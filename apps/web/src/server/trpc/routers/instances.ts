@@ -14,6 +14,8 @@ import { listHistory } from "../../reads/instances/list-history.ts";
 import { listInstances } from "../../reads/instances/list-instances.ts";
 import { listLetters } from "../../reads/instances/list-letters.ts";
 import { listSearchableFields } from "../../reads/instances/searchable-fields.ts";
+import { getSagaRun } from "../../reads/sagas/get-saga-run.ts";
+import { getSagaStep } from "../../reads/sagas/get-saga-step.ts";
 import { readProcedure, router } from "../init.ts";
 import { id } from "../input-schemas.ts";
 
@@ -57,6 +59,23 @@ export const instancesRouter = router({
   get: readProcedure()
     .input(keySchema)
     .query(({ ctx, input }) => getInstance(ctx.prisma, input.machineId, input.subject)),
+
+  /** A saga by its declared steps: their statuses, effects and times. */
+  saga: readProcedure()
+    .input(keySchema)
+    .query(({ ctx, input }) => getSagaRun(ctx.prisma, input)),
+
+  /** The input, result, keys, errors and items of one step of a saga. */
+  sagaStep: readProcedure()
+    .input(
+      keySchema.extend({
+        step: z.string().min(1).max(200),
+        item: z.int32().min(0).optional(),
+        skip: z.int32().min(0).default(0),
+        limit: z.int().min(1).max(PAGE_MAX).default(10),
+      }),
+    )
+    .query(({ ctx, input }) => getSagaStep(ctx.prisma, input)),
 
   /** An instance's newest steps, or those before a revision. */
   history: readProcedure()

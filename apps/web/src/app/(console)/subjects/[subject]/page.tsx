@@ -9,7 +9,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return { title: decodeSegment((await params).subject) };
 }
 
-/** `/subjects/{subject}?machine=` */
+/** `/subjects/{subject}?machine=&section=` */
 export default async function Subject({ params }: Props) {
   const subject = decodeSegment((await params).subject);
   return (

@@ -14,11 +14,15 @@ import { type ChartSlot, InstancePage } from "@/features/instance/instance-page.
 import { NewerVersionNote } from "@/features/instance/newer-version-note.tsx";
 import { Note } from "@/ui/note.tsx";
 
-export function InstanceView(key: { readonly machineId: string; readonly subject: string }) {
+export function InstanceView(props: {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly diagnosesSubject?: boolean;
+}) {
   useEffect(prepareLayouts, []);
   return (
     <InstancePage
-      {...key}
+      {...props}
       renderChart={(slot) => <InstanceChart {...slot} />}
       renderPreview={(preview) => <ActionChart {...preview} />}
     />

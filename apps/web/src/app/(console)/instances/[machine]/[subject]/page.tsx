@@ -9,7 +9,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return { title: decodeSegment((await params).subject) };
 }
 
-/** `/instances/{machine}/{subject}?rev=&tab=` */
+/** `/instances/{machine}/{subject}?step=&view=&rev=&tab=` */
 export default async function Instance({ params }: Props) {
   const { machine, subject } = await params;
   const machineId = decodeSegment(machine);

@@ -1,0 +1,110 @@
+"use client";
+
+import type { ModelStep } from "@sagascope/core/internal/sagas";
+import { type Node, ReactFlow, ViewportPortal } from "@xyflow/react";
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { cx } from "@/lib/cx.ts";
+import type { Box } from "@/lib/geometry.ts";
+import { ArrowLine } from "@/ui/arrow-line.tsx";
+import { READ_ONLY_FLOW } from "@/ui/flow-props.ts";
+import { layoutSteps } from "./layout-steps.ts";
+import type { StepMarks } from "./step-marks.ts";
+import { GroupNode, StepNode, type StepNodeType } from "./step-node.tsx";
+import "@xyflow/react/dist/base.css";
+
+const NODE_TYPES = { step: StepNode, parallel: GroupNode } as const;
+
+interface SagaDiagramProps {
+  readonly steps: readonly ModelStep[];
+  readonly marks: StepMarks | undefined;
+  /** The step to scroll to, if the diagram is higher than `className` allows. */
+  readonly focus?: string | undefined;
+  readonly selected?: string | undefined;
+  readonly onSelect: (step: string) => void;
+  readonly className?: string;
+}
+
+/** A saga's declared steps. It always fits its width, so it scrolls with the page instead of panning and zooming. */
+export function SagaDiagram(props: SagaDiagramProps) {
+  const { steps, marks, focus, selected, onSelect, className } = props;
+  const scroller = useRef<HTMLElement>(null);
+  const width = useWidth(scroller);
+  const layout = useMemo(() => (width > 0 ? layoutSteps(steps, width) : undefined), [steps, width]);
+  const boxes = new Map(layout?.steps.map(({ name, box }) => [name, box]));
+  const focused = boxes.get(focus ?? "");
+  const focusY = focused && focused.y + focused.height / 2;
+  useEffect(() => {
+    const element = scroller.current;
+    if (element && focusY !== undefined) element.scrollTop = focusY - element.clientHeight / 2;
+  }, [focusY]);
+  const nodes: Node[] = [
+    ...(layout?.groups ?? []).map(({ name, box }) => ({
+      ...placed(name, box),
+      type: "parallel",
+      data: { name },
+    })),
+    ...steps.flatMap((step): StepNodeType[] => {
+      const { name } = step;
+      const box = boxes.get(name);
+      const data = { step, mark: marks?.get(name), isSelected: name === selected, onSelect };
+      return box ? [{ ...placed(name, box), type: "step", data }] : [];
+    }),
+  ];
+  return (
+    <figure
+      ref={scroller}
+      aria-label="Saga diagram"
+      className={cx("flex overflow-x-hidden overflow-y-auto [scrollbar-gutter:stable]", className)}
+    >
+      {layout && (
+        <div className="my-auto w-full **:touch-auto!" style={{ height: layout.height }}>
+          <ReactFlow
+            {...READ_ONLY_FLOW}
+            nodes={nodes}
+            nodeTypes={NODE_TYPES}
+            panOnDrag={false}
+            zoomOnScroll={false}
+            zoomOnPinch={false}
+            zoomActivationKeyCode={null}
+            selectionKeyCode={null}
+            deleteKeyCode={null}
+            preventScrolling={false}
+          >
+            <ViewportPortal>
+              <svg aria-hidden="true" width={layout.width} height={layout.height}>
+                {layout.arrows.map(({ to, points }) => (
+                  <g
+                    key={to}
+                    className={cx(
+                      "arrow",
+                      marks?.get(to)?.isReached === false ? "a-untaken" : "a-rest",
+                    )}
+                  >
+                    <ArrowLine points={points} />
+                  </g>
+                ))}
+              </svg>
+            </ViewportPortal>
+          </ReactFlow>
+        </div>
+      )}
+    </figure>
+  );
+}
+
+function placed(id: string, { x, y, width, height }: Box): Omit<Node, "data"> {
+  return { id, position: { x, y }, width, height };
+}
+
+function useWidth(ref: RefObject<HTMLElement | null>): number {
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (!element) return;
+    setWidth(element.clientWidth);
+    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [ref]);
+  return width;
+}

@@ -1,0 +1,64 @@
+import { formatCount } from "@/lib/format-number.ts";
+import type { Effect, ItemCounts, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
+import type { Tone } from "@/ui/state-table.ts";
+import { type Style, statusStyle } from "./step-styles.ts";
+
+/** What the diagram shows on a step. */
+export interface StepMark extends Style {
+  /** Whether the step is tinted, to draw attention. */
+  readonly isProminent?: boolean;
+  readonly isReached?: boolean;
+  /** A badge on the top edge, with its meaning in words. */
+  readonly counter?: Style & { readonly words: string };
+  readonly compensationTone?: Tone;
+  readonly items?: ItemCounts | undefined;
+}
+
+export type StepMarks = ReadonlyMap<string, StepMark>;
+
+export function hasEffect({ effects }: StepRun, ...wanted: Effect[]): boolean {
+  return effects.some(({ effect }) => wanted.includes(effect));
+}
+
+/** Whether the saga is at this step, or something went wrong here. */
+export function isProminent(step: StepRun): boolean {
+  const isQuiet = ["pending", "notRun", "skipped", "done"].includes(step.status);
+  return !isQuiet || step.compensation !== undefined || hasEffect(step, "unknown");
+}
+
+/** The step to keep in view. */
+export function focusOf({ steps }: SagaRun): string | undefined {
+  return (steps.find(({ compensation }) => compensation) ?? steps.find(isProminent))?.name;
+}
+
+export function marksOfRun({ steps }: SagaRun): StepMarks {
+  return new Map(steps.map((step) => [step.name, markOf(step)]));
+}
+
+function markOf(step: StepRun): StepMark {
+  const { status, compensation, effects, items } = step;
+  const { attempts } = compensation ?? step;
+  const isUndone = effects[0]?.effect === "undone";
+  const style = styleOf(step, isUndone);
+  const words = `${formatCount(attempts)} attempts`;
+  return {
+    ...style,
+    items,
+    isProminent: isProminent(step),
+    isReached: status !== "pending" && status !== "notRun",
+    compensationTone: compensation ? style.tone : isUndone ? "violet" : undefined,
+    counter:
+      attempts > 1
+        ? { label: formatCount(attempts), words, tone: "amber", glyph: "replay" }
+        : undefined,
+  };
+}
+
+function styleOf(step: StepRun, isUndone: boolean): Style {
+  if (step.compensation !== undefined) return statusStyle(step);
+  if (step.status === "done" && isUndone)
+    return { label: "Undone", tone: "violet", glyph: "st-compensated" };
+  if (["done", "failed", "stopped"].includes(step.status) && hasEffect(step, "unknown"))
+    return { label: "Unknown", tone: "red", glyph: "alert" };
+  return statusStyle(step);
+}

@@ -1,0 +1,106 @@
+import type { ModelStep } from "@sagascope/core/internal/sagas";
+import { formatDuration } from "@/lib/format-duration.ts";
+import type { Effect, StepRun, StepStatus } from "@/server/reads/sagas/saga-run.ts";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import type { Tone } from "@/ui/state-table.ts";
+
+export interface Style {
+  readonly label: string;
+  readonly tone: Tone;
+  readonly glyph: GlyphName;
+}
+
+const STATUSES: Record<StepStatus, Style> = {
+  pending: { label: "Not started", tone: "faint", glyph: "st-possible" },
+  notRun: { label: "Not run", tone: "faint", glyph: "st-possible" },
+  skipped: { label: "Skipped", tone: "faint", glyph: "st-unreachable" },
+  queued: { label: "Queued", tone: "teal", glyph: "st-stuck" },
+  running: { label: "Running", tone: "blue", glyph: "st-active" },
+  waiting: { label: "Waiting", tone: "teal", glyph: "st-waiting" },
+  retrying: { label: "Retrying", tone: "amber", glyph: "replay" },
+  paused: { label: "Paused", tone: "red", glyph: "st-dead" },
+  done: { label: "Done", tone: "green", glyph: "st-done" },
+  failed: { label: "Failed", tone: "red", glyph: "st-failed" },
+  stopped: { label: "Stopped", tone: "plain", glyph: "st-unreachable" },
+};
+
+/** The status of a step or, once that has begun and until it succeeds, of its compensation. */
+export function statusStyle({ status, compensation }: StepRun): Style {
+  if (compensation === undefined) return STATUSES[status];
+  if (["queued", "running", "waiting"].includes(compensation.status))
+    return { label: "Undoing", tone: "violet", glyph: "st-compensating" };
+  const style = STATUSES[compensation.status];
+  return { ...style, label: `Undo ${style.label.toLowerCase()}` };
+}
+
+interface EffectStyle extends Omit<Style, "glyph"> {
+  readonly meaning: string;
+}
+
+const EFFECTS: Record<Effect, EffectStyle> = {
+  unknown: { label: "Unknown", tone: "red", meaning: "It may be in effect." },
+  applied: { label: "In effect", tone: "green", meaning: "It took effect and was not undone." },
+  pending: {
+    label: "Not yet known",
+    tone: "plain",
+    meaning: "It may be in effect. The step or its compensation has not ended.",
+  },
+  declaredApplied: {
+    label: "Declared done",
+    tone: "amber",
+    meaning: "An operator skipped the step. No service confirmed it.",
+  },
+  declaredUndone: {
+    label: "Declared undone",
+    tone: "amber",
+    meaning: "An operator skipped the compensation. No service confirmed it.",
+  },
+  resolved: {
+    label: "Resolved by hand",
+    tone: "amber",
+    meaning: "An operator resolved the unknown outcome without running the compensation.",
+  },
+  undone: { label: "Undone", tone: "violet", meaning: "Its compensation succeeded." },
+  assumed: {
+    label: "No effect assumed",
+    tone: "plain",
+    meaning: "It failed, but its error is no evidence that it had no effect.",
+  },
+  refused: { label: "No effect", tone: "faint", meaning: "Every attempt was refused." },
+  readOnly: { label: "Read-only", tone: "faint", meaning: "It is declared to change nothing." },
+};
+
+/** An effect that stands is good news only while the saga can still complete. */
+export function effectStyle(effect: Effect, isAbandoned: boolean): EffectStyle {
+  return effect === "applied" && isAbandoned
+    ? { ...EFFECTS.applied, label: "Still in effect", tone: "amber" }
+    : EFFECTS[effect];
+}
+
+export const KINDS: Record<ModelStep["kind"], Omit<Style, "tone">> = {
+  call: { label: "Call", glyph: "call" },
+  forEach: { label: "For each", glyph: "copy" },
+  request: { label: "Request", glyph: "send" },
+  wait: { label: "Wait", glyph: "st-stuck" },
+  sleep: { label: "Sleep", glyph: "st-waiting" },
+};
+
+/** What the author declared, in a sentence. */
+export function declarationText(step: ModelStep): string {
+  const delay = step.timer?.delayMs === undefined ? undefined : formatDuration(step.timer.delayMs);
+  const parts = [
+    actionText(step, delay),
+    step.choiceState && "if its condition holds",
+    step.kind !== "sleep" && delay && `with a timeout of ${delay}`,
+  ];
+  const hasEffect = !step.isReadOnly && step.kind !== "sleep" && step.kind !== "wait";
+  const undo = step.compensation ? " Has a compensation." : hasEffect ? " Cannot be undone." : "";
+  return `${parts.filter(Boolean).join(", ")}.${undo}`;
+}
+
+function actionText(step: ModelStep, delay: string | undefined): string {
+  if (step.kind === "request") return `Sends ${step.request.command} to ${step.request.service}`;
+  if (step.kind === "wait") return `Waits for ${step.event}`;
+  if (step.kind === "sleep") return delay ? `Sleeps for ${delay}` : "Sleeps until a computed time";
+  return step.kind === "forEach" ? `Calls ${step.name} for each item` : `Calls ${step.src}`;
+}

@@ -1,0 +1,99 @@
+import type { Diagnosis } from "@sagascope/core/internal";
+import { hasEffect, isProminent } from "@/components/saga/step-marks.ts";
+import type { Activity, Effect, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
+
+type Cause = Diagnosis["causes"][number];
+
+const NAMED_MAX = 3;
+
+/**
+ * A saga's own diagnosis in one sentence, for the banner above its step list: what happened and what to do. What only
+ * the diagnosis knows, such as a missing worker or route, keeps the diagnosis's words.
+ *
+ * @param isListInView - whether the row of a retried step can be relied on to show its error
+ */
+export function headlineOf(run: SagaRun, cause: Cause, isListInView: boolean): string {
+  const clause = run.isActive ? activeClause(run, cause, isListInView) : endedClause(run, cause);
+  if (clause !== undefined) return `${cause.machineId} ${clause}.`;
+  const undoing = run.steps.filter(({ compensation }) => compensation);
+  const at = undoing.length > 0 ? undoing : run.steps.filter(isProminent);
+  if (at.length === 0) return cause.text;
+  const where = `at ${undoing.length > 0 ? "the compensation of" : "step"} ${namesOf(at)}`;
+  return cause.text.replace(` in ${run.states.join(" and ")}`, () => ` ${where}`);
+}
+
+function activeClause(run: SagaRun, cause: Cause, isListInView: boolean): string | undefined {
+  const current = (step: StepRun): Activity => step.compensation ?? step;
+  const wanted = { blocked: "paused", retrying: "retrying", running: "running" }[
+    cause.status as string
+  ];
+  const steps = run.steps.filter((step) => current(step).status === wanted);
+  const [first] = steps;
+  if (first === undefined) return undefined;
+  const what = `${first.compensation ? "the compensation of " : ""}${namesOf(steps)}`;
+  const lead = first.compensation ? `${endingOf(run, wanted === "running")} and is` : "is";
+  if (wanted === "paused") {
+    const paused = `${lead} paused at ${what}${because(current(first))}`;
+    return cause.letterId && `${paused}; open its dead letter to continue`;
+  }
+  const error = wanted === "retrying" && !isListInView ? because(current(first)) : "";
+  const next =
+    run.isCancelled && !first.compensation
+      ? "; its cancellation was requested, and compensation starts once its calls have settled"
+      : wanted === "retrying"
+        ? "; it continues by itself if an attempt succeeds"
+        : "";
+  return `${lead} ${wanted} ${what}${error}${next}`;
+}
+
+function endedClause(run: SagaRun, cause: Cause): string | undefined {
+  if (!run.isAbandoned) return undefined;
+  const having = (...effects: Effect[]) => run.steps.filter((step) => hasEffect(step, ...effects));
+  const broken = run.steps.find(({ compensation }) => compensation?.status === "failed");
+  if (broken?.compensation && !run.isTerminated) {
+    const [outcome, advice] =
+      broken.effects[0]?.effect === "undone"
+        ? ["was confirmed only later", "resume it"]
+        : [`failed${because(broken.compensation)}`, "fix the cause and resume it"];
+    return `${endingOf(run, false)}, and undoing ${broken.name} ${outcome}; ${advice} to finish compensating`;
+  }
+  const ending = run.isTerminated ? "was terminated without compensation" : endingOf(run, true);
+  const [unknown, standing] = [having("unknown", "pending"), having("applied", "declaredApplied")];
+  const declared = having("declaredUndone", "resolved");
+  const remainders = [
+    standing.length > 0 &&
+      `${namesOf(standing)} ${standing.length > 1 ? "are" : "is"} still in effect`,
+    declared.length > 0 && `an operator settled ${namesOf(declared)} by hand`,
+    unknown.length > 0 &&
+      `${namesOf(unknown)} may have taken effect${adviceOn(unknown, run, cause)}`,
+  ].filter(Boolean);
+  if (remainders.length > 0) return `${ending}; ${remainders.join(", and ")}`;
+  if (cause.letterId !== undefined) return undefined;
+  const wasUndone = having("undone").length > 0;
+  return `${ending}; ${wasUndone ? "its completed steps were undone" : "no step needed compensation"}`;
+}
+
+function adviceOn(unknown: readonly StepRun[], { declared }: SagaRun, cause: Cause): string {
+  if (cause.letterId === undefined) return ", so check it in its service";
+  const canUndo = unknown.every(({ name }) =>
+    declared.some((step) => step.name === name && step.compensation),
+  );
+  return canUndo
+    ? ", so replay its dead letter to undo it"
+    : ", so check it in its service and then settle its dead letter";
+}
+
+function endingOf({ steps, isCancelled }: SagaRun, withError: boolean): string {
+  const failed = steps.find(({ status }) => status === "failed");
+  if (isCancelled) return "was cancelled";
+  return failed ? `failed at step ${failed.name}${withError ? because(failed) : ""}` : "failed";
+}
+
+function because({ error }: Activity): string {
+  return error ? ` (${error})` : "";
+}
+
+function namesOf(steps: readonly StepRun[]): string {
+  if (steps.length > NAMED_MAX) return `${steps.length} steps`;
+  return new Intl.ListFormat("en-GB").format(steps.map(({ name }) => name));
+}

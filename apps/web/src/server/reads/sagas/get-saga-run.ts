@@ -1,0 +1,59 @@
+import { ownerOfCall, PAUSED_DUE_AT } from "@sagascope/core/internal";
+import type { PrismaClient } from "@sagascope/database";
+import { RESTART_EVENT } from "../../../lib/event-words.ts";
+import { itemCountsOf } from "../instances/list-calls.ts";
+import { buildSagaRun } from "./build-saga-run.ts";
+import { readSaga, type SagaKey } from "./read-saga.ts";
+import type { CallRecord } from "./run-records.ts";
+import type { SagaRun } from "./saga-run.ts";
+
+const HISTORY_MAX = 5_000;
+
+/** The latest run of a saga; null if the instance does not exist or is not a saga. */
+export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<SagaRun | null> {
+  const stored = await readSaga(prisma, key);
+  if (stored === undefined) return null;
+  const { saga, instance, redactor } = stored;
+  const [newestFirst, rows, timers] = await Promise.all([
+    prisma.history.findMany({
+      where: key,
+      select: { revision: true, at: true, event: true, states: true },
+      orderBy: { revision: "desc" },
+      take: HISTORY_MAX,
+    }),
+    prisma.effect.findMany({
+      where: { ...key, kind: "invoke", status: { not: "waiting" } },
+      omit: { call: true, output: true, late: true, replay: true, progress: true },
+      orderBy: { id: "asc" },
+    }),
+    prisma.timer.findMany({
+      where: { ...key, dueAt: { lt: PAUSED_DUE_AT } },
+      select: { state: true, dueAt: true },
+    }),
+  ]);
+  const now = new Date();
+  const restart = newestFirst.find(({ event }) => event === RESTART_EVENT);
+  const isOfRun = ({ revision }: { readonly revision: number }): boolean =>
+    revision >= (restart?.revision ?? 0);
+  const calls = rows.filter(isOfRun).map(
+    (row): CallRecord => ({
+      ...row,
+      ...ownerOfCall(saga, row),
+      isInFlight: row.status === "pending" && row.leasedUntil !== null && row.leasedUntil > now,
+      errors: row.errors as unknown as CallRecord["errors"],
+      items: itemCountsOf(row.items),
+    }),
+  );
+  return buildSagaRun(
+    {
+      ...stored,
+      history: newestFirst.filter(isOfRun).reverse(),
+      calls,
+      timers,
+      startedAt: restart?.at ?? stored.startedAt,
+      until: stored.finishedAt ?? now,
+    },
+    // An operator can edit the context, so the message of its error need not be text.
+    (error) => redactor.redactErrorText(String(error), instance.snapshot),
+  );
+}

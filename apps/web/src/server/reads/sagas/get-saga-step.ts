@@ -1,0 +1,101 @@
+import type { JsonObject, JsonValue, LedgerEntry } from "@sagascope/core";
+import { itemRef, maskLedger, progressOf } from "@sagascope/core/internal";
+import { findStep } from "@sagascope/core/internal/sagas";
+import type { PrismaClient } from "@sagascope/database";
+import { numberAttempts } from "../instances/list-calls.ts";
+import { type ShownError, shownContext, shownErrors } from "../redacted.ts";
+import { createDerivedMask } from "./mask-derived.ts";
+import { readSaga, type SagaKey } from "./read-saga.ts";
+import type { Effect } from "./saga-run.ts";
+import { effectOf } from "./step-effects.ts";
+
+/** A ledger entry with the data of its calls. */
+interface EntryView extends LedgerEntry {
+  readonly effect: Effect;
+  /** Set for the item of a `forEach`. */
+  readonly input: JsonValue | undefined;
+  readonly result: JsonValue | undefined;
+  /** The latest errors of the key's attempts, oldest first. */
+  readonly errors: readonly ShownError[];
+}
+
+/** The data of one step, masked. */
+export interface StepDetails {
+  /** The data of a request's command, or else the saga's input. */
+  readonly input: JsonValue | undefined;
+  /** Absent for a `forEach`, whose entries have the results. */
+  readonly result: JsonValue | undefined;
+  /** A page of the step's entries. Those with an error come first. */
+  readonly entries: readonly EntryView[];
+  readonly entryCount: number;
+}
+
+interface StepQuery extends SagaKey {
+  readonly step: string;
+  /** Limits the entries to one item of a `forEach`. */
+  readonly item?: number | undefined;
+  readonly skip: number;
+  readonly limit: number;
+}
+
+const ERRORS_MAX = 10;
+const CALLS_MAX = 500;
+
+/** Null if the instance does not exist or is not a saga. */
+export async function getSagaStep(
+  prisma: PrismaClient,
+  { step: name, item, skip, limit, ...key }: StepQuery,
+): Promise<StepDetails | null> {
+  const stored = await readSaga(prisma, key);
+  if (stored === undefined) return null;
+  const { saga, instance, ledger, redactor } = stored;
+  const step = findStep(saga, name);
+  const own = ledger
+    .filter((entry) => entry.step === name && (item === undefined || entry.item === item))
+    .sort((one, other) => rankOf(one) - rankOf(other));
+  const page = own.slice(skip, skip + limit);
+  const newestFirst = await prisma.effect.findMany({
+    where: {
+      ...key,
+      ref: { in: page.map((one) => (one.item === undefined ? name : itemRef(name, one.item))) },
+      idempotencyKey: { in: page.flatMap((entry) => entry.key ?? []) },
+    },
+    select: { idempotencyKey: true, status: true, call: true, output: true, errors: true },
+    orderBy: { id: "desc" },
+    take: step?.kind === "forEach" || page.length > 1 ? CALLS_MAX : ERRORS_MAX + 1,
+  });
+  const { context = {} } = instance.snapshot as { readonly context?: JsonObject };
+  const mask = createDerivedMask(
+    context,
+    shownContext(instance.snapshot, redactor).value,
+    redactor,
+  );
+  const shownIfSet = (value: unknown): JsonValue | undefined =>
+    value === undefined ? undefined : mask(value);
+  const entries = maskLedger(page, redactor, context).map((entry): EntryView => {
+    const calls = newestFirst.filter((call) => call.idempotencyKey === entry.key).reverse();
+    const ofItem = entry.item === undefined ? undefined : calls.at(-1);
+    return {
+      ...entry,
+      effect: effectOf(entry),
+      input: shownIfSet((ofItem?.call as JsonObject | undefined)?.input),
+      result: shownIfSet(ofItem?.status === "done" ? ofItem.output : undefined),
+      errors: calls
+        .flatMap(({ errors, call }) => numberAttempts(shownErrors(errors, redactor, context), call))
+        .slice(-ERRORS_MAX),
+    };
+  });
+  return {
+    input: shownIfSet(context[step?.kind === "request" ? step.request.dataField : "input"]),
+    result:
+      step?.kind === "forEach" ? undefined : shownIfSet(progressOf({ name }, instance).result),
+    entries,
+    entryCount: own.length,
+  };
+}
+
+function rankOf({ state, error, compensation, isSuperseded }: LedgerEntry): number {
+  if (state === "unknown") return 0;
+  if (isSuperseded) return 3;
+  return error || compensation?.error ? 1 : 2;
+}

@@ -1,0 +1,50 @@
+import type { ErrorRecord, LedgerEntry } from "@sagascope/core";
+import { itemIndexOf, type SagaPosition } from "@sagascope/core/internal";
+import type { ModelStep, SagaModel } from "@sagascope/core/internal/sagas";
+import type { ItemCounts } from "./saga-run.ts";
+
+export interface CallRecord {
+  readonly step: string;
+  readonly isCompensation: boolean;
+  readonly ref: string;
+  readonly revision: number;
+  readonly status: string;
+  readonly attempts: number;
+  readonly createdAt: Date;
+  /** The start of the latest attempt. */
+  readonly startedAt: Date | null;
+  readonly finishedAt: Date | null;
+  readonly dueAt: Date;
+  readonly isInFlight: boolean;
+  readonly errors: readonly ErrorRecord[];
+  readonly items: ItemCounts | undefined;
+}
+
+/** What is stored about a saga's latest run, oldest first and not masked. */
+export interface RunRecords {
+  readonly saga: SagaModel;
+  readonly instance: SagaPosition & { readonly phase: string };
+  readonly ledger: readonly LedgerEntry[];
+  readonly history: readonly {
+    readonly at: Date;
+    readonly event: string;
+    readonly states: readonly string[];
+  }[];
+  readonly calls: readonly CallRecord[];
+  readonly timers: readonly { readonly state: string; readonly dueAt: Date }[];
+  readonly startedAt: Date;
+  /** When the saga finished, or else the time of the read. */
+  readonly until: Date;
+}
+
+/** Whether one of `states` is, or is inside, one of `paths`. */
+export function isIn(states: readonly string[], ...paths: (string | undefined)[]): boolean {
+  return paths.some(
+    (path) => path !== undefined && states.some((state) => `${state}.`.startsWith(`${path}.`)),
+  );
+}
+
+/** Whether a call reaches a service. The call that groups the items of a `forEach` does not. */
+export function reachesService({ kind }: ModelStep, { ref }: CallRecord): boolean {
+  return kind !== "forEach" || itemIndexOf(ref) !== undefined;
+}

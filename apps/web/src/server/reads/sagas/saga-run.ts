@@ -1,0 +1,88 @@
+import type { SagaModel } from "@sagascope/core/internal/sagas";
+
+/** How far a step, or its compensation, has come. `stopped`: the saga was cancelled or terminated there. */
+export type StepStatus =
+  | "pending"
+  | "notRun"
+  | "skipped"
+  | "queued"
+  | "running"
+  | "waiting"
+  | "retrying"
+  | "paused"
+  | "done"
+  | "failed"
+  | "stopped";
+
+/** A ledger entry's state, split by what an operator declared. `pending`: unknown until a call or reply ends. */
+export type Effect =
+  | "unknown"
+  | "applied"
+  | "pending"
+  | "declaredApplied"
+  | "declaredUndone"
+  | "resolved"
+  | "undone"
+  | "assumed"
+  | "refused"
+  | "readOnly";
+
+/** A step or its compensation. */
+export interface Activity {
+  readonly status: StepStatus;
+  /** For a `forEach`, the attempts of the item that needed the most. */
+  readonly attempts: number;
+  /** The error that explains the status, with its causes and masked. */
+  readonly error?: string | undefined;
+  /** When the backoff, sleep or timeout ends. */
+  readonly dueAt?: Date | undefined;
+}
+
+/**
+ * A part of a step's bar, in milliseconds since the run began. `retrying` covers backoff, and the earlier attempts of an
+ * item or compensation, whose start times are not stored.
+ */
+export interface Span {
+  readonly kind: "waiting" | "retrying" | "running" | "failed" | "compensating";
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export interface StepTiming {
+  /** In drawing order: later spans cover earlier ones. */
+  readonly spans: readonly Span[];
+  /** Undefined if the step has not started, or its history has expired. */
+  readonly durationMs: number | undefined;
+  readonly runningMs: number;
+  readonly compensationMs: number;
+}
+
+export interface StepRun extends Activity, StepTiming {
+  readonly name: string;
+  /** Set while the compensation runs, and if it failed. What it achieved is in `effects`. */
+  readonly compensation?: Activity | undefined;
+  /** The step's ledger entries by effect, most urgent first. */
+  readonly effects: readonly { readonly effect: Effect; readonly count: number }[];
+  readonly items?: ItemCounts | undefined;
+}
+
+export interface ItemCounts {
+  readonly total: number;
+  readonly succeeded: number;
+  readonly failed: number;
+}
+
+/** The latest run of a saga, by declared step. Effects of earlier runs that may still stand are included. */
+export interface SagaRun {
+  /** The steps that the saga's version declares. */
+  readonly declared: SagaModel["steps"];
+  /** The declared steps, and then those that a migration removed but that have ledger entries. */
+  readonly steps: readonly StepRun[];
+  readonly states: readonly string[];
+  readonly isActive: boolean;
+  /** Whether the saga has failed, or was cancelled or terminated, so that its effects are no longer wanted. */
+  readonly isAbandoned: boolean;
+  readonly isCancelled: boolean;
+  readonly isTerminated: boolean;
+  readonly durationMs: number;
+}
