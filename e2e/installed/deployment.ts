@@ -95,7 +95,7 @@ export async function runComposeFile(
   ).waitFor(/\{.+\}\n/);
   await folder.run(`PORT=${web.port} TOKEN=${JSON.parse(token).token} node send.mjs booking-9 USD`);
   await expect(async () => {
-    await instancePage(page).open("booking", "booking-9");
+    await instancePage(page).openStatechart("booking", "booking-9");
     await expect(instancePage(page).state("completed")).toHaveAttribute("data-mark", "done");
   }).toPass({ timeout: 60_000 });
   await page.close();

@@ -62,7 +62,7 @@ export async function followTutorial(
     await page.keyboard.press("Enter");
     await expect(instance.title).toHaveText("booking-1");
     await expect(subjectPage(page).diagnosis).toContainText("completed");
-    await subjectPage(page).machines.first().click();
+    await instance.view("Statechart").click();
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
   });
 
@@ -79,7 +79,7 @@ export async function followTutorial(
     await letter.reason.fill(REASON);
     await letter.replay.click();
     await expect(letter.resolved).toBeVisible();
-    await instance.open("booking", "booking-2");
+    await instance.openStatechart("booking", "booking-2");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     expect(await folder.run(next())).toMatch(new RegExp(`completed.*${REASON}`, "s"));
   });

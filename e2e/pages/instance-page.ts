@@ -13,10 +13,13 @@ export function instancePage(page: Page) {
   return {
     open: (machine: string, subject: string, query = "") =>
       page.goto(`/instances/${machine}/${subject}${query}`),
-    /** Load the page and its layout worker before the instance exists, for a test that must act before a held call times out. */
+    /** A saga opens on its steps. This opens its statechart and history. */
+    openStatechart: (machine: string, subject: string) =>
+      page.goto(`/instances/${machine}/${subject}?view=statechart`),
+    /** Load the statechart and its layout worker before the instance exists, for a test that must act before a held call times out. */
     openBeforeStart: async (machine: string, subject: string) => {
       const worker = page.waitForEvent("worker");
-      await page.goto(`/instances/${machine}/${subject}`);
+      await page.goto(`/instances/${machine}/${subject}?view=statechart`);
       await (await worker).evaluate("0"); // resolves once the worker's script has run
       await page.getByText(/ has no instance for /).waitFor();
     },
@@ -25,6 +28,11 @@ export function instancePage(page: Page) {
     diagnosis: page.getByRole("region", { name: "Diagnosis" }),
     answers,
     chart,
+    view: (name: "Steps" | "Statechart") =>
+      page.getByRole("group", { name: "Saga view" }).getByRole("button", { name }),
+    /** A saga's step in the diagram, and in the list. */
+    node: (step: string) => page.locator(`.react-flow__node [data-step="${step}"]`),
+    row: (step: string) => page.locator(`[data-row="${step}"]`),
     arrows: chart.locator("svg .arrow"),
     state,
     zoom: async () =>

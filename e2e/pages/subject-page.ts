@@ -1,16 +1,17 @@
 import type { Page } from "@playwright/test";
 
-/** One subject: its diagnosis, every machine's position, and its timeline. */
+/** One subject: its diagnosis, and the tabs of its machines and timeline. */
 export function subjectPage(page: Page) {
   const diagnosis = page.getByRole("region", { name: "Diagnosis" });
-  const machines = page.getByRole("region", { name: "Machines" });
+  const tabs = page.getByRole("navigation", { name: "Subject" });
   return {
     title: page.getByRole("heading", { level: 1 }),
     /** The diagnosis banner, which also appears at the top of an instance's page. */
     diagnosis,
     dryRun: diagnosis.getByRole("link", { name: "Open dry run" }),
-    machines: machines.getByRole("link"),
-    machine: (name: string) => machines.getByRole("link", { name: new RegExp(`^${name} `) }),
+    machines: tabs.locator("a[href^='/instances/']"),
+    tab: (name: "Timeline" | "Dead letters") => tabs.getByRole("link", { name }),
+    machine: (name: string) => tabs.getByRole("link", { name: new RegExp(`^${name} `) }),
     timeline: page.getByRole("region", { name: "Timeline" }),
   };
 }

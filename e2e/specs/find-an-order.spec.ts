@@ -44,8 +44,13 @@ test.describe("finding an order", () => {
       await expect(shell.paletteOptions.first()).toContainText("order-42");
       await expect(shell.paletteOptions.first()).toBeInViewport({ ratio: 1 });
       await shell.paletteOptions.first().click();
-      await expect(subject.timeline).toContainText("capturePayment failed");
+
+      await expect(page).toHaveURL(/\/subjects\/order-42$/);
+      await expect(instance.chart).toHaveAccessibleName("Chart payment");
       await expect(subject.dryRun).toBeInViewport({ ratio: 1 });
+      expect(await shell.overflow()).toBe(0);
+      await subject.tab("Timeline").click();
+      await expect(subject.timeline).toContainText("capturePayment failed");
       expect(await shell.overflow()).toBe(0);
       await page.setViewportSize(desktop);
     });
@@ -93,6 +98,7 @@ test.describe("finding an order", () => {
 
     const machine = "payment";
     await subject.machine(machine).click();
+    await expect(page).toHaveURL(/\/instances\/payment\//);
     await expect(instance.arrows.first()).toBeVisible();
     await expect(instance.arrows.nth(1)).toBeAttached(); // the first arrow is the initial-state marker
     await expectAgreement(instance, commandLine, machine);

@@ -18,7 +18,7 @@ test.describe("the instance and comparison pages", () => {
     till,
   }) => {
     await till.startSaga("order-700");
-    await instance.open("fulfil", "order-700");
+    await instance.openStatechart("fulfil", "order-700");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     await page.keyboard.press("[");
     await expect(page).toHaveURL(/[?&]rev=\d+/);
@@ -65,7 +65,7 @@ test.describe("the instance and comparison pages", () => {
 
   test("export the chart as self-contained SVG and PNG files", async ({ page, instance, till }) => {
     await till.startSaga("order-702");
-    await instance.open("fulfil", "order-702");
+    await instance.openStatechart("fulfil", "order-702");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     const save = async (kind: "SVG" | "PNG") => {
       await instance.exportMenu.click();
@@ -99,7 +99,7 @@ test.describe("the instance and comparison pages", () => {
     till,
   }) => {
     await till.startSaga("order-705");
-    await instance.open("fulfil", "order-705");
+    await instance.openStatechart("fulfil", "order-705");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     await page.keyboard.press("a");
     await expect(instance.actions.dialog.locator("input, select, textarea").first()).toBeFocused();
@@ -122,7 +122,7 @@ test.describe("the instance and comparison pages", () => {
   }) => {
     await till.startSaga("order-703");
     await till.startSaga("order-704", { ...orderDetails(), address: UNDELIVERABLE_ADDRESS });
-    await instance.open("fulfil", "order-704");
+    await instance.openStatechart("fulfil", "order-704");
     await expect(instance.state("failed")).toHaveAttribute("data-mark", "compensated");
     await compare.openInstances("fulfil/order-703", "fulfil/order-704");
     await expect(compare.partingNote).toContainText("their paths diverge after steps.ship");
@@ -151,7 +151,7 @@ test.describe("the instance and comparison pages", () => {
     till,
   }) => {
     await till.startSaga("order-706");
-    await instance.open("fulfil", "order-706");
+    await instance.openStatechart("fulfil", "order-706");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     const fitted = await instance.zoom();
     await page.keyboard.press("+");

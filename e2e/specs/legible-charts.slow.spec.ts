@@ -48,20 +48,22 @@ test("every chart of the example shop is legible and fully visible, and the subj
 }) => {
   test.slow(); // the test opens 14 pages
   await till.startSaga("order-4791");
-  await expectLegible(page, "/machines/fulfil");
-  await instance.open("fulfil", "order-4791");
+  await expectLegible(page, "/machines/fulfil?view=statechart");
+  await instance.openStatechart("fulfil", "order-4791");
   await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
-  await expectLegible(page, "/instances/fulfil/order-4791");
-  await expectLegible(page, "/subjects/order-4791");
+  await expectLegible(page, "/instances/fulfil/order-4791?view=statechart");
+  await expectLegible(page, "/subjects/order-4791?view=statechart");
 
   await world.change({ card: { down: true } });
   try {
     await till.placeOrder(SUBJECT);
     await page.goto(`/subjects/${SUBJECT}`);
     await expect(subject.dryRun).toBeVisible({ timeout: 60_000 });
+    await page.reload(); // an open page stays on its tab when the root cause moves
     await expect(instance.chart).toHaveAccessibleName("Chart payment");
     await expect(instance.tokens).toHaveAttribute("data-state", "capturing");
-    await expect(page.getByRole("region", { name: "Causation chain" })).toContainText("placed");
+    await instance.conversation.click();
+    await expect(page.getByRole("region", { name: "Graph" })).toContainText("placed");
     for (const machine of ["order", "payment", "warehouse"]) {
       await expectLegible(page, `/subjects/${SUBJECT}?machine=${machine}`);
       await expectLegible(page, `/instances/${machine}/${SUBJECT}`);

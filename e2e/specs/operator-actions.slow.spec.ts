@@ -88,7 +88,7 @@ test.describe("operator actions by keyboard only", () => {
     till,
   }) => {
     await till.startSaga(REWOUND);
-    await instance.open("fulfil", REWOUND);
+    await instance.openStatechart("fulfil", REWOUND);
     await expect(instance.stepCount).toHaveText("step 4 of 4");
     await act({ page, keys, instance }, "Rewind", async () => {
       await keys.to(instance.actions.step);

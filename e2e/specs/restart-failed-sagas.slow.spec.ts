@@ -38,8 +38,14 @@ test("an operator follows the Overview page to the sagas that failed during an o
   await page.goBack();
   await group.getByRole("link", { name: /^outage-/ }).click();
   await expect(instance.diagnosis).toContainText(
-    "fulfil failed at step ship (carrier answered 503). Compensated: charge, reserve.",
+    "fulfil failed at step ship (carrier answered 503); its completed steps were undone.",
   );
+  await expect(instance.node("ship")).toContainText("Failed");
+  for (const step of ["reserve", "charge"])
+    await expect(instance.row(step)).toContainText("Undone");
+  await expect(page.getByRole("main").getByText("carrier answered 503")).toHaveCount(1);
+  await instance.node("charge").click();
+  await expect(page.getByRole("region", { name: "Details of charge" })).toContainText("/charge/");
   await page.goBack();
 
   const job = instanceJobDialogs(page);
