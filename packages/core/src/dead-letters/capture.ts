@@ -78,7 +78,7 @@ export function toErrorRecord(
  * Truncate text and make it safe for PostgreSQL, which rejects NUL in text and a lone surrogate in JSON. Truncation
  * itself can leave a lone surrogate.
  */
-function storable(text: string, charactersMax?: number): string {
+export function storable(text: string, charactersMax?: number): string {
   return text
     .replaceAll("\0", "\\u0000")
     .slice(0, charactersMax)

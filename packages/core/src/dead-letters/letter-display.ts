@@ -36,15 +36,16 @@ export function maskLetter<Contents extends LetterContents>(
 
 /** Mask one of a dead letter's errors again for display. */
 export function maskError<
-  One extends Pick<ErrorRecord, "name" | "message" | "code" | "stack" | "causes">,
+  One extends Pick<ErrorRecord, "name" | "message" | "code" | "stack" | "causes" | "fields">,
 >(error: One, redactor: Redactor): One {
-  const { name, message, code, stack, causes } = error;
+  const { name, message, code, stack, causes, fields } = error;
   return {
     ...error,
     name: redactor.redactText(name),
     message: redactor.redactText(message),
     ...(code === undefined ? {} : { code: redactor.redactText(code) }),
     ...(stack === undefined ? {} : { stack: redactor.redactText(stack) }),
+    ...(fields === undefined ? {} : { fields: maskWhole(fields, redactor).value }),
     ...(causes === undefined ? {} : { causes: causes.map((cause) => maskError(cause, redactor)) }),
   };
 }

@@ -1,4 +1,4 @@
-import type { JsonValue } from "../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Twin } from "./twin.ts";
 
 /** Why work was dead-lettered. */
@@ -44,6 +44,8 @@ export interface ErrorRecord {
   readonly source?: string;
   /** The first stack frames of user code. */
   readonly stack?: string;
+  /** For a service call, the error's own short values, such as `status`. */
+  readonly fields?: JsonObject;
   /** The `error.cause` chain, outermost first; absent if there is none. */
   readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
   /** Set if the failed service call may still have taken effect. */

@@ -119,6 +119,7 @@ const inputFor = (mark: string) => ({
   after: "0",
   text: `${mark}-1`,
   range: "24h",
+  step: "pay",
   filter: {},
 });
 

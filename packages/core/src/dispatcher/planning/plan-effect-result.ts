@@ -1,4 +1,5 @@
 import { toErrorRecord } from "../../dead-letters/capture.ts";
+import { errorFieldsOf } from "../../dead-letters/error-fields.ts";
 import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
 import { withErrorMasks } from "../../instances/actors/error-masks.ts";
 import { serviceDone, serviceFailed } from "../../instances/machine-events.ts";
@@ -338,16 +339,23 @@ export function effectError(
   error: unknown,
   known: unknown = effect.call,
 ): ErrorRecord {
+  const scrub = (text: string): string => env.capture.scrub(text, effect.machineId, known);
+  const fields = errorFieldsOf(
+    error,
+    (own) => env.capture.redact(own, effect.machineId).value,
+    scrub,
+  );
   const record = toErrorRecord(error, {
     attempt: effect.attempts,
     at: env.clock.now(),
     source: effect.src,
-    scrub: (text) => env.capture.scrub(text, effect.machineId, known),
+    scrub,
   });
   const outcome = outcomeOfCall(env, effect, error);
   const retryAfterMs = retryAfterMsOf(error, env.clock.now());
   return {
     ...record,
+    ...(fields === undefined ? {} : { fields }),
     ...(outcome === "unknown" ? { outcomeUnknown: true } : {}),
     ...(outcome === "refused" ? { refused: true } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),

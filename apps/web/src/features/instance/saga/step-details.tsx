@@ -99,6 +99,7 @@ function Entry(props: {
             Attempt {one.attempt} {one.at && <Time at={one.at} show="ms" className="mx-1" />}
           </span>{" "}
           <span className="mono text-red">{errorText(one)}</span>
+          {one.fields && <JsonView value={one.fields} />}
           {one.causes && (
             <p className="text-ink-2">Caused by {one.causes.map(errorText).join("; ")}</p>
           )}

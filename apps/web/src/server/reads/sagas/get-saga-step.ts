@@ -16,7 +16,7 @@ interface EntryView extends LedgerEntry {
   readonly input: JsonValue | undefined;
   readonly result: JsonValue | undefined;
   /** The latest errors of the key's attempts, oldest first. */
-  readonly errors: readonly ShownError[];
+  readonly errors: readonly (ShownError & { readonly fields: JsonValue | undefined })[];
 }
 
 /** The data of one step, masked. */
@@ -81,7 +81,12 @@ export async function getSagaStep(
       input: shownIfSet((ofItem?.call as JsonObject | undefined)?.input),
       result: shownIfSet(ofItem?.status === "done" ? ofItem.output : undefined),
       errors: calls
-        .flatMap(({ errors, call }) => numberAttempts(shownErrors(errors, redactor, context), call))
+        .flatMap(({ errors, call }) =>
+          numberAttempts(shownErrors(errors, redactor, context), call).map((error, at) => ({
+            ...error,
+            fields: shownIfSet((errors as JsonObject[])[at]?.fields),
+          })),
+        )
         .slice(-ERRORS_MAX),
     };
   });

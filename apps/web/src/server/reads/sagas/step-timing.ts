@@ -11,7 +11,7 @@ const GAP_SHARE_MIN = 1 / 400;
 export function timingOf(
   step: ModelStep,
   calls: readonly CallRecord[],
-  { history, startedAt, until }: RunRecords,
+  { history, startedAt, until }: Pick<RunRecords, "history" | "startedAt" | "until">,
 ): StepTiming {
   const runMs = Math.max(0, until.getTime() - startedAt.getTime());
   const offset = (at: Date): number =>

@@ -1,0 +1,196 @@
+import {
+  type Client,
+  createClient,
+  defineProject,
+  type Engine,
+  NonRetryableError,
+  RetryPolicy,
+  sagaBuilder,
+} from "@sagascope/core";
+import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
+import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { letterChartOf } from "../features/dead-letters/letter-chart.ts";
+import { headlineOf } from "../features/instance/saga/headline.ts";
+import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
+import { callerAs } from "../server/trpc/testing/caller-as.ts";
+
+const DAY_MS = 86_400_000;
+const SECRET = "plum orchard";
+const PATIENT = { timeout: 60_000 };
+const daily = (maxAttempts: number) =>
+  new RetryPolicy({ maxAttempts, baseMs: DAY_MS, maxMs: DAY_MS, jitter: "none" });
+const unavailable = (): Error => Object.assign(new Error("down"), { status: 503 });
+let isRepaired = false;
+
+/** Each instance's fault is its subject. */
+const claim = sagaBuilder<{ fault: string; password: string }>("claim")
+  .parallel("check", {
+    hold: {
+      invoke: async () => 7,
+      compensateRetry: daily(2),
+      async compensate({ context: { input } }) {
+        if (input.fault === "undoRetrying") throw unavailable();
+        if (input.fault === "undoFailed") throw new NonRetryableError("settled");
+      },
+    },
+    score: {
+      readOnly: true,
+      retry: daily(2),
+      async invoke({ context: { input } }) {
+        if (input.fault === "retrying") throw unavailable();
+        if (input.fault === "branch") throw new NonRetryableError("fraud");
+      },
+    },
+  })
+  .sleep("rest", {
+    durationMs: DAY_MS,
+    when: ({ context }) => ["sleeping", "cancelled", "terminated"].includes(context.input.fault),
+  })
+  .forEach("pay", {
+    items: ({ context }) => [context.input.password, "Dockyard Motors"],
+    compensate: async () => {},
+    async invoke({ context: { input }, index }) {
+      if (index === 0 || isRepaired || ["completed", "exhausted"].includes(input.fault)) return;
+      if (input.fault === "lost") throw Object.assign(new Error("hang up"), { code: "ECONNRESET" });
+      const fields = { status: 422, apiKey: "k-1", sent: SECRET, request: { body: "large" } };
+      throw Object.assign(new NonRetryableError("closed"), fields);
+    },
+  })
+  .step("mail", {
+    retry: daily(1),
+    async invoke({ context }) {
+      if (context.input.fault === "exhausted") throw unavailable();
+    },
+  })
+  .machine();
+
+/** By subject: each step's status, compensation and effects, and then the banner. */
+const EXPECTED = {
+  completed: ["done applied, done readOnly, skipped, done applied, done applied", "completed."],
+  retrying: [
+    "done applied, retrying readOnly, pending, pending, pending",
+    "is retrying score (down);",
+  ],
+  branch: ["done undone, failed readOnly, notRun, notRun, notRun", "failed at step score (fraud);"],
+  sleeping: [
+    "done applied, done readOnly, waiting, pending, pending",
+    "is at step rest: it sleeps",
+  ],
+  cancelled: [
+    "done undone, done readOnly, stopped, notRun, notRun",
+    "was cancelled; its completed steps were undone.",
+  ],
+  terminated: [
+    "done applied, done readOnly, stopped, notRun, notRun",
+    "was terminated without compensation; hold is still in effect.",
+  ],
+  closed: [
+    "done undone, done readOnly, skipped, failed undone refused, notRun",
+    "failed at step pay (closed); its completed steps were undone.",
+  ],
+  lost: [
+    "done undone, done readOnly, skipped, failed unknown undone, notRun",
+    "failed at step pay (hang up); pay may have taken effect, so replay its dead letter to undo it.",
+  ],
+  undoRetrying: [
+    "done retrying pending, done readOnly, skipped, failed undone refused, notRun",
+    "failed at step pay and is retrying the compensation of hold (down);",
+  ],
+  undoFailed: [
+    "done failed applied, done readOnly, skipped, failed undone refused, notRun",
+    "failed at step pay, and undoing hold failed (settled); fix the cause and resume it",
+  ],
+} as const;
+
+let database: WebTestDatabase;
+let engine: Engine;
+let client: Client;
+const api = () => callerAs("viewer", database);
+const keyOf = (subject: string) => ({ machineId: "claim", subject });
+const start = (subject: string) =>
+  client.start("claim", subject, { fault: subject, password: SECRET });
+const ended = (subject: string) => client.result("claim", subject).catch(() => undefined);
+
+async function act(subject: string, kind: "compensate" | "cancel" | "restart"): Promise<void> {
+  const sql = fromPgPool(database.pool);
+  const by = { project: "claims", actor: "mara", reason: "a test", dryRun: false };
+  const id = await requestCommand(sql, {
+    ...by,
+    kind: "instance",
+    target: keyOf(subject),
+    action: { kind },
+  });
+  await awaitCommand(sql, id, { timeoutMs: PATIENT.timeout });
+}
+
+async function shownOf(subject: string): Promise<readonly string[]> {
+  const run = await api().instances.saga(keyOf(subject));
+  const cause = (await api().subjects.diagnosis({ subject })).diagnosis?.causes[0];
+  if (!run || !cause) return [];
+  const rows = run.steps.map(({ status, compensation, effects }) =>
+    [status, compensation?.status ?? [], effects.map(({ effect }) => effect)].flat().join(" "),
+  );
+  return [rows.join(", "), headlineOf(run, cause, false)];
+}
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  engine = await startTestEngine(database, defineProject({ name: "claims", machines: [claim] }));
+  client = createClient({ databaseUrl: database.url });
+  await start("restarted");
+  await ended("restarted");
+  isRepaired = true;
+  await act("restarted", "restart");
+  await ended("restarted");
+  isRepaired = false;
+  for (const subject of Object.keys(EXPECTED)) await start(subject);
+  for (const [subject, kind] of [
+    ["cancelled", "compensate"],
+    ["terminated", "cancel"],
+  ] as const) {
+    await eventually("the sleep", async () => (await shownOf(subject))[0]?.includes("waiting"));
+    await act(subject, kind);
+  }
+  await Promise.all(["closed", "lost"].map(ended));
+}, 120_000);
+afterAll(async () => {
+  await client.close();
+  await engine.stop();
+  await database.drop();
+});
+
+it.each(Object.entries({ ...EXPECTED, restarted: EXPECTED.completed }))(
+  "shows the steps and banner of a saga: %s",
+  PATIENT,
+  async (subject, [rows, banner]) => {
+    await expect
+      .poll(() => shownOf(subject), { timeout: 30_000, interval: 250 })
+      .toEqual([rows, expect.stringContaining(`claim ${banner}`)]);
+  },
+);
+
+it("lists the failed item first with its error's own fields, and masks secrets that came from the context", async () => {
+  const details = await api().instances.sagaStep({ ...keyOf("closed"), step: "pay" });
+  expect(details?.entries).toMatchObject([
+    { item: 1, input: "Dockyard Motors", effect: "refused" },
+    { item: 0, input: "***", effect: "undone" },
+  ]);
+  expect(details?.entries[0]?.errors[0]?.fields).toEqual({
+    status: 422,
+    apiKey: "***",
+    sent: "***",
+  });
+  expect(JSON.stringify(details)).not.toContain(SECRET);
+});
+
+it("draws an item's unknown outcome at its step", async () => {
+  const details = await api().instances.sagaStep({ ...keyOf("lost"), step: "pay" });
+  const letter = await api().deadLetters.get({ id: details?.entries[0]?.deadLetterId ?? "" });
+  const { chart } = await api().instances.chart({ chartId: letter.chartId ?? 0 });
+  expect(letter.sagaStep).toMatchObject({ name: "pay", item: 1 });
+  expect(letterChartOf(letter, chart, [])).toMatchObject({
+    activeStates: ["steps.pay"],
+    failedState: { path: "steps.pay" },
+  });
+});
