@@ -75,7 +75,7 @@ const EXPECTED = {
   branch: ["done undone, failed readOnly, notRun, notRun, notRun", "failed at step score (fraud);"],
   sleeping: [
     "done applied, done readOnly, waiting, pending, pending",
-    "is at step rest: it sleeps",
+    "is at step rest: it sleeps.",
   ],
   cancelled: [
     "done undone, done readOnly, stopped, notRun, notRun",
@@ -91,7 +91,7 @@ const EXPECTED = {
   ],
   lost: [
     "done undone, done readOnly, skipped, failed unknown undone, notRun",
-    "failed at step pay (hang up); pay may have taken effect, so replay its dead letter to undo it.",
+    "failed at step pay (hang up); pay may have taken effect, so check it in its service, then replay or resolve its dead letter.",
   ],
   undoRetrying: [
     "done retrying pending, done readOnly, skipped, failed undone refused, notRun",

@@ -28,15 +28,15 @@ interface SagaDiagramProps {
 export function SagaDiagram(props: SagaDiagramProps) {
   const { steps, marks, focus, selected, onSelect, className } = props;
   const scroller = useRef<HTMLElement>(null);
-  const width = useWidth(scroller);
+  const { width, height } = useSize(scroller);
   const layout = useMemo(() => (width > 0 ? layoutSteps(steps, width) : undefined), [steps, width]);
   const boxes = new Map(layout?.steps.map(({ name, box }) => [name, box]));
   const focused = boxes.get(focus ?? "");
   const focusY = focused && focused.y + focused.height / 2;
   useEffect(() => {
     const element = scroller.current;
-    if (element && focusY !== undefined) element.scrollTop = focusY - element.clientHeight / 2;
-  }, [focusY]);
+    if (element && focusY !== undefined) element.scrollTop = focusY - height / 2;
+  }, [focusY, height]);
   const nodes: Node[] = [
     ...(layout?.groups ?? []).map(({ name, box }) => ({
       ...placed(name, box),
@@ -96,15 +96,16 @@ function placed(id: string, { x, y, width, height }: Box): Omit<Node, "data"> {
   return { id, position: { x, y }, width, height };
 }
 
-function useWidth(ref: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(0);
+function useSize(ref: RefObject<HTMLElement | null>): Pick<Box, "width" | "height"> {
+const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const element = ref.current;
     if (!element) return;
-    setWidth(element.clientWidth);
-    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
+    const measure = (): void => setSize({ width: element.clientWidth, height: element.clientHeight });
+measure();
+    const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
   }, [ref]);
-  return width;
+  return size;
 }

@@ -49,7 +49,7 @@ export function StepNode({
           : tone === "faint"
             ? "border-dashed border-line-control bg-surface text-ink-3"
             : "border-line-strong bg-surface shadow-1 hover:border-line-control",
-        isSelected && "outline-2 outline-offset-2 outline-ink",
+        isSelected && "outline-2 outline-offset-3 outline-focus",
       )}
     >
       <span className="flex items-center gap-1.5 text-13 leading-[18px] font-strong">

@@ -1,5 +1,6 @@
 "use client";
 
+import { NewerVersionNote } from "./newer-version-note.tsx";
 import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { type ReactNode, useMemo, useState } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
@@ -214,7 +215,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
     return (
       <>
         {header}
-        <SagaView {...props.diagnosis}>{notices}</SagaView>
+        <SagaView {...props.diagnosis}>{notices}{instance.newerVersion && <NewerVersionNote instance={instance} newer={instance.newerVersion} />}</SagaView>
       </>
     );
   return (

@@ -1,3 +1,4 @@
+import { callLabel } from "@sagascope/core/internal/sagas";
 import { formatDuration } from "../../../lib/format-duration.ts";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { DrawnActivity } from "./envelope-activity.ts";
@@ -20,7 +21,7 @@ export interface Bar {
   readonly hasFailed: boolean;
   /** The called service's name. */
   readonly name?: string;
-  /** For a call and its failed attempts, the track within the row. Calls on one track do not overlap. */
+  /** For a call and its failed attempts, the track within the row. Different services never overlap on one track. */
   readonly track?: number;
 }
 
@@ -169,12 +170,15 @@ function barsOf(
       bar("waiting", item.fromMs, lastMs, `waits for ${item.first?.consumers?.join(", ")}`),
     );
   }
-  const trackEndsMs: number[] = [];
-  for (const call of activity?.calls ?? []) {
-    const free = trackEndsMs.findIndex((endMs) => endMs <= call.createdAtMs);
-    const track = free < 0 ? trackEndsMs.length : free;
-    trackEndsMs[track] = call.finishedAtMs ?? Number.POSITIVE_INFINITY;
-    bars.push(...callBars(call, lastMs, bar).map((one) => ({ ...one, track })));
+  const tracks: { readonly src: string; readonly endMs: number }[] = [];
+for (const call of activity?.calls ?? []) {
+// Calls of one service share a track and a name, because a `forEach` can make thousands at once.
+const shared = tracks.findIndex(({ src, endMs }) => src === call.src && endMs > call.createdAtMs);
+const free = tracks.findIndex(({ endMs }) => endMs <= call.createdAtMs);
+const track = [shared, free].find((at) => at >= 0) ?? tracks.length;
+const endMs = Math.max(tracks[track]?.endMs ?? 0, call.finishedAtMs ?? Number.POSITIVE_INFINITY);
+tracks[track] = { src: call.src, endMs };
+for (const one of callBars(call, lastMs, bar)) bars.push({ ...one, track, name: shared < 0 ? one.name : undefined });
   }
   for (const { label, scheduledAtMs, dueAtMs } of activity?.timers ?? []) {
     bars.push(bar("timer", scheduledAtMs, Math.min(dueAtMs, lastMs), `timer ${label} runs`));
@@ -188,7 +192,8 @@ function callBars(
   lastMs: number,
   bar: (kind: Bar["kind"], fromMs: number, toMs: number, words: string, hasFailed?: boolean) => Bar,
 ): readonly Bar[] {
-  const { src, status, attempts, createdAtMs, startedAtMs, finishedAtMs, failedAtMs } = call;
+  const src = callLabel(call.src);
+const { status, attempts, createdAtMs, startedAtMs, finishedAtMs, failedAtMs } = call;
   const start = startedAtMs ?? createdAtMs;
   const end = finishedAtMs ?? lastMs;
   const attemptsSuffix = attempts > 1 ? `, ${attempts} attempts` : "";
@@ -196,7 +201,7 @@ function callBars(
     finishedAtMs === null
       ? `${status}, not finished`
       : `${status} after ${formatElapsed(createdAtMs, end)}`;
-  const failed = status === "dead";
+  const failed = status === "dead" || status === "failed";
   return [
     {
       ...bar("call", Math.min(createdAtMs, start), end, `${src} ${took}${attemptsSuffix}`, failed),

@@ -7,7 +7,7 @@ import { useSagaRun } from "@/components/saga/use-saga-run.ts";
 import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { JsonView } from "@/ui/json-view.tsx";
+import { JsonInline } from "@/ui/json-view.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
@@ -57,7 +57,7 @@ export function FailedStep({
               </span>
             )}
             {entry?.input !== undefined && (
-              <JsonView value={entry.input} className="max-h-18 min-w-0 overflow-y-auto" />
+              <span className="line-clamp-2 min-w-0 wrap-anywhere *:whitespace-normal!"><JsonInline value={entry.input} /></span>
             )}
             <span className="ml-auto text-ink-3">
               {run ? "Statuses are current." : "The saga has not started, or has expired."}

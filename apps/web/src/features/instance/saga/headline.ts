@@ -5,6 +5,9 @@ import type { Activity, Effect, SagaRun, StepRun } from "@/server/reads/sagas/sa
 type Cause = Diagnosis["causes"][number];
 
 const NAMED_MAX = 3;
+/** A deadline and a timer's label in a diagnosis. The step's row shows that time, in the viewer's zone. */
+const DEADLINE = /,? until \d{4}-\S+Z/;
+const TIMER = /for its timer \S+/;
 
 /**
  * A saga's own diagnosis in one sentence, for the banner above its step list: what happened and what to do. What only
@@ -19,7 +22,9 @@ export function headlineOf(run: SagaRun, cause: Cause, isListInView: boolean): s
   const at = undoing.length > 0 ? undoing : run.steps.filter(isProminent);
   if (at.length === 0) return cause.text;
   const where = `at ${undoing.length > 0 ? "the compensation of" : "step"} ${namesOf(at)}`;
-  return cause.text.replace(` in ${run.states.join(" and ")}`, () => ` ${where}`);
+  const wait = run.declared.find(({ name }) => name === at[0]?.name);
+return cause.text.replace(` in ${run.states.join(" and ")}`, () => ` ${where}`)
+.replace(DEADLINE, "").replace(TIMER, (timer) => (wait?.kind === "wait" ? `${where} for ${wait.event}.` : timer));
 }
 
 function activeClause(run: SagaRun, cause: Cause, isListInView: boolean): string | undefined {
@@ -55,7 +60,7 @@ function endedClause(run: SagaRun, cause: Cause): string | undefined {
       broken.effects[0]?.effect === "undone"
         ? ["was confirmed only later", "resume it"]
         : [`failed${because(broken.compensation)}`, "fix the cause and resume it"];
-    return `${endingOf(run, false)}, and undoing ${broken.name} ${outcome}; ${advice} to finish compensating`;
+    return `${endingOf(run, false)}, and undoing ${broken.name} ${outcome}; ${advice}`;
   }
   const ending = run.isTerminated ? "was terminated without compensation" : endingOf(run, true);
   const [unknown, standing] = [having("unknown", "pending"), having("applied", "declaredApplied")];
@@ -75,12 +80,10 @@ function endedClause(run: SagaRun, cause: Cause): string | undefined {
 
 function adviceOn(unknown: readonly StepRun[], { declared }: SagaRun, cause: Cause): string {
   if (cause.letterId === undefined) return ", so check it in its service";
-  const canUndo = unknown.every(({ name }) =>
+  const canUndo = unknown.some(({ name }) =>
     declared.some((step) => step.name === name && step.compensation),
   );
-  return canUndo
-    ? ", so replay its dead letter to undo it"
-    : ", so check it in its service and then settle its dead letter";
+  return `, so check it in its service, then ${canUndo ? "replay or " : ""}resolve its dead letter`;
 }
 
 function endingOf({ steps, isCancelled }: SagaRun, withError: boolean): string {

@@ -13,7 +13,7 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Label } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
-import { JsonView } from "@/ui/json-view.tsx";
+import { JsonInline, JsonView } from "@/ui/json-view.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { InstanceKey } from "../use-instance.ts";
@@ -84,7 +84,7 @@ function Entry(props: {
         {key !== undefined && (
           <span className="text-ink-3">
             {isSuperseded ? "Earlier key" : "Key"}{" "}
-            <IdText id={key} lengthMax={80} className="text-ink-2" />
+            <IdText id={key} lengthMax={80} className="ml-1 text-ink-2" />
           </span>
         )}
         {deadLetterId !== undefined && (
@@ -99,7 +99,7 @@ function Entry(props: {
             Attempt {one.attempt} {one.at && <Time at={one.at} show="ms" className="mx-1" />}
           </span>{" "}
           <span className="mono text-red">{errorText(one)}</span>
-          {one.fields && <JsonView value={one.fields} />}
+          {one.fields && <span className="ml-2 *:whitespace-normal!"><JsonInline value={one.fields} /></span>}
           {one.causes && (
             <p className="text-ink-2">Caused by {one.causes.map(errorText).join("; ")}</p>
           )}
