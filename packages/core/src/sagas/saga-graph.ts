@@ -34,24 +34,18 @@ export function isDrawnAsSaga({ states, transitions }: ChartGraph): boolean {
   );
 }
 
-/** The step that a generated state such as `chargeRetrying` or `chargeIf` belongs to. */
-function ownerOf(state: GraphState, suffix: string, graph: ChartGraph): string | undefined {
-  if (state.parent !== "steps" || !state.name.endsWith(suffix)) return undefined;
-  const step = state.name.slice(0, -suffix.length);
-  const isGenerated = state.invokes.length === 0 && state.kind === "atomic";
-  return isGenerated && graph.states.some(({ path }) => path === `steps.${step}`)
-    ? step
-    : undefined;
+/** Whether a state is the backoff of a step, such as `chargeRetrying`. */
+function isBackoff({ path, invokes, kind }: GraphState, graph: ChartGraph): boolean {
+  return (
+    kind === "atomic" &&
+    invokes.length === 0 &&
+    graph.states.some((step) => `${step.path}Retrying` === path)
+  );
 }
 
-/** Names a generated saga state after the step that the user declared. */
-export function sagaStateName(state: GraphState, graph: ChartGraph): string {
-  if (state.parent === "compensating") return `undo ${state.name}`;
-  if (state.path === "compensationFailed") return "compensation failed";
-  const retried = ownerOf(state, "Retrying", graph);
-  if (retried !== undefined) return `retry ${retried}`;
-  const optional = ownerOf(state, "If", graph);
-  return optional === undefined ? state.name : `run ${optional}?`;
+/** A state's name in a drawing without lanes, where a compensation would otherwise look like its step. */
+export function sagaStateName({ parent, name }: GraphState): string {
+  return parent === "compensating" ? `undo ${name}` : name;
 }
 
 /**
@@ -62,7 +56,7 @@ export function sagaCourses(
   graph: ChartGraph,
 ): (edge: { readonly from: string; readonly to: string }) => Course {
   const steps = graph.states.filter(
-    (state) => state.parent === "steps" && ownerOf(state, "Retrying", graph) === undefined,
+    (state) => state.parent === "steps" && !isBackoff(state, graph),
   );
   const line = ["idle", ...steps.map(({ path }) => path), "completed"];
   const stageOf = (path: string) => path.split(".").slice(0, 2).join(".");

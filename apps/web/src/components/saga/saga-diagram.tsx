@@ -97,12 +97,13 @@ function placed(id: string, { x, y, width, height }: Box): Omit<Node, "data"> {
 }
 
 function useSize(ref: RefObject<HTMLElement | null>): Pick<Box, "width" | "height"> {
-const [size, setSize] = useState({ width: 0, height: 0 });
+  const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const element = ref.current;
     if (!element) return;
-    const measure = (): void => setSize({ width: element.clientWidth, height: element.clientHeight });
-measure();
+    const measure = (): void =>
+      setSize({ width: element.clientWidth, height: element.clientHeight });
+    measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();

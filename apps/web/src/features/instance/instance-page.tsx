@@ -1,6 +1,5 @@
 "use client";
 
-import { NewerVersionNote } from "./newer-version-note.tsx";
 import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { type ReactNode, useMemo, useState } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
@@ -36,6 +35,7 @@ import { RestartNotice } from "./components/restart-notice.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
 import type { DrawnChart, Instance } from "./instance.ts";
+import { NewerVersionNote } from "./newer-version-note.tsx";
 import { SagaView } from "./saga/saga-view.tsx";
 import { type InstanceKey, useInstance } from "./use-instance.ts";
 import { useStepKeys } from "./use-step-keys.ts";
@@ -215,7 +215,12 @@ function InstanceDetails(props: InstanceDetailsProps) {
     return (
       <>
         {header}
-        <SagaView {...props.diagnosis}>{notices}{instance.newerVersion && <NewerVersionNote instance={instance} newer={instance.newerVersion} />}</SagaView>
+        <SagaView {...props.diagnosis}>
+          {notices}
+          {instance.newerVersion && (
+            <NewerVersionNote instance={instance} newer={instance.newerVersion} />
+          )}
+        </SagaView>
       </>
     );
   return (

@@ -58,7 +58,7 @@ function buildNode(
   const children = graph.states.filter((other) => other.parent === state.path);
   const parent = graph.states.find((other) => other.path === state.parent);
   const isContainer = children.length > 0;
-  const name = saga ? sagaStateName(state, graph) : state.name;
+  const name = saga ? sagaStateName(state) : state.name;
   const services = state.invokes.flatMap(({ src }) => invokedServiceLabel(src, state.name) ?? []);
   return {
     path: state.path,

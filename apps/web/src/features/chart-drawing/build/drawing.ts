@@ -3,7 +3,7 @@ import type { GraphInvoke, GraphState } from "@sagascope/core/internal/charts";
 /** A state and its size. */
 export interface DrawingNode {
   readonly path: string;
-  /** The displayed name. States that the saga builder generates are named after their step. */
+  /** The displayed name. A saga's compensation is named `undo <step>`. */
   readonly name: string;
   readonly kind: GraphState["kind"];
   readonly history: GraphState["history"];

@@ -14,14 +14,10 @@ function eventLabel({ kind, event, publishes }: GraphTransition): string {
   return kind === "after" ? delayLabel(event) : event;
 }
 
-/**
- * Labels a delay: `after.5000` becomes `after 5 s`, the saga builder's delays are named by their purpose, and other
- * named delays keep their name, as in `after gracePeriod`.
- */
+/** Labels a delay: `after.5000` becomes `after 5 s`, and a named delay keeps its name, as in `after gracePeriod`. */
 export function delayLabel(label: string): string {
   const delay = label.replace(/^after\./, "");
-  if (/.RetryDelay$/.test(delay)) return "after backoff";
-  if (/.Sleep$/.test(delay)) return "after sleeping";
+
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
 }
 

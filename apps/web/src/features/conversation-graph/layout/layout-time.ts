@@ -1,4 +1,4 @@
-import { callLabel } from "@sagascope/core/internal/sagas";
+import { groupLabel } from "@sagascope/core/internal/sagas";
 import { formatDuration } from "../../../lib/format-duration.ts";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { DrawnActivity } from "./envelope-activity.ts";
@@ -171,14 +171,20 @@ function barsOf(
     );
   }
   const tracks: { readonly src: string; readonly endMs: number }[] = [];
-for (const call of activity?.calls ?? []) {
-// Calls of one service share a track and a name, because a `forEach` can make thousands at once.
-const shared = tracks.findIndex(({ src, endMs }) => src === call.src && endMs > call.createdAtMs);
-const free = tracks.findIndex(({ endMs }) => endMs <= call.createdAtMs);
-const track = [shared, free].find((at) => at >= 0) ?? tracks.length;
-const endMs = Math.max(tracks[track]?.endMs ?? 0, call.finishedAtMs ?? Number.POSITIVE_INFINITY);
-tracks[track] = { src: call.src, endMs };
-for (const one of callBars(call, lastMs, bar)) bars.push({ ...one, track, name: shared < 0 ? one.name : undefined });
+  for (const call of activity?.calls ?? []) {
+    // Calls of one service share a track and a name, because a `forEach` can make thousands at once.
+    const shared = tracks.findIndex(
+      ({ src, endMs }) => src === call.src && endMs > call.createdAtMs,
+    );
+    const free = tracks.findIndex(({ endMs }) => endMs <= call.createdAtMs);
+    const track = [shared, free].find((at) => at >= 0) ?? tracks.length;
+    const endMs = Math.max(
+      tracks[track]?.endMs ?? 0,
+      call.finishedAtMs ?? Number.POSITIVE_INFINITY,
+    );
+    tracks[track] = { src: call.src, endMs };
+    for (const one of callBars(call, lastMs, bar))
+      bars.push({ ...one, track, name: shared < 0 ? one.name : undefined });
   }
   for (const { label, scheduledAtMs, dueAtMs } of activity?.timers ?? []) {
     bars.push(bar("timer", scheduledAtMs, Math.min(dueAtMs, lastMs), `timer ${label} runs`));
@@ -192,8 +198,8 @@ function callBars(
   lastMs: number,
   bar: (kind: Bar["kind"], fromMs: number, toMs: number, words: string, hasFailed?: boolean) => Bar,
 ): readonly Bar[] {
-  const src = callLabel(call.src);
-const { status, attempts, createdAtMs, startedAtMs, finishedAtMs, failedAtMs } = call;
+  const src = groupLabel(call.src);
+  const { status, attempts, createdAtMs, startedAtMs, finishedAtMs, failedAtMs } = call;
   const start = startedAtMs ?? createdAtMs;
   const end = finishedAtMs ?? lastMs;
   const attemptsSuffix = attempts > 1 ? `, ${attempts} attempts` : "";

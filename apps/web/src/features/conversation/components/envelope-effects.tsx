@@ -1,3 +1,4 @@
+import { groupLabel } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -63,7 +64,7 @@ export function EnvelopeEffects(props: {
             key={`${call.src} ${call.createdAtMs}`}
             state={CALL_STATES[call.status] ?? "active"}
           >
-            <b className="font-strong">called {call.src}</b>, {describeCall(call)}
+            <b className="font-strong">called {groupLabel(call.src)}</b>, {describeCall(call)}
           </Line>
         ))}
         {nothing && (
@@ -91,6 +92,7 @@ export function EnvelopeEffects(props: {
 const CALL_STATES: Readonly<Record<string, StateName>> = {
   done: "done",
   dead: "failed",
+  failed: "failed",
   cancelled: "visited",
 };
 

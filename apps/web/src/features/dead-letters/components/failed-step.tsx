@@ -57,7 +57,9 @@ export function FailedStep({
               </span>
             )}
             {entry?.input !== undefined && (
-              <span className="line-clamp-2 min-w-0 wrap-anywhere *:whitespace-normal!"><JsonInline value={entry.input} /></span>
+              <span className="line-clamp-2 min-w-0 wrap-anywhere *:whitespace-normal!">
+                <JsonInline value={entry.input} />
+              </span>
             )}
             <span className="ml-auto text-ink-3">
               {run ? "Statuses are current." : "The saga has not started, or has expired."}

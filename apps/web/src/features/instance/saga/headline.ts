@@ -23,8 +23,10 @@ export function headlineOf(run: SagaRun, cause: Cause, isListInView: boolean): s
   if (at.length === 0) return cause.text;
   const where = `at ${undoing.length > 0 ? "the compensation of" : "step"} ${namesOf(at)}`;
   const wait = run.declared.find(({ name }) => name === at[0]?.name);
-return cause.text.replace(` in ${run.states.join(" and ")}`, () => ` ${where}`)
-.replace(DEADLINE, "").replace(TIMER, (timer) => (wait?.kind === "wait" ? `${where} for ${wait.event}.` : timer));
+  return cause.text
+    .replace(` in ${run.states.join(" and ")}`, () => ` ${where}`)
+    .replace(DEADLINE, "")
+    .replace(TIMER, (timer) => (wait?.kind === "wait" ? `${where} for ${wait.event}.` : timer));
 }
 
 function activeClause(run: SagaRun, cause: Cause, isListInView: boolean): string | undefined {

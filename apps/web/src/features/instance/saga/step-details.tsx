@@ -99,7 +99,11 @@ function Entry(props: {
             Attempt {one.attempt} {one.at && <Time at={one.at} show="ms" className="mx-1" />}
           </span>{" "}
           <span className="mono text-red">{errorText(one)}</span>
-          {one.fields && <span className="ml-2 *:whitespace-normal!"><JsonInline value={one.fields} /></span>}
+          {one.fields && (
+            <span className="ml-2 *:whitespace-normal!">
+              <JsonInline value={one.fields} />
+            </span>
+          )}
           {one.causes && (
             <p className="text-ink-2">Caused by {one.causes.map(errorText).join("; ")}</p>
           )}

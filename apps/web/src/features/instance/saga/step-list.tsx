@@ -113,8 +113,15 @@ function StepRow(props: StepListProps & { readonly step: StepRun }) {
             </span>
           </span>
         </button>
-        <ActivityNote activity={step} lead={compensation && "The step failed: "} banner={banner} isSleep={declared?.kind === "sleep"} />
-        {compensation && <ActivityNote activity={compensation} banner={banner} lead="Undoing it failed: " />}
+        <ActivityNote
+          activity={step}
+          lead={compensation && "The step failed: "}
+          banner={banner}
+          isSleep={declared?.kind === "sleep"}
+        />
+        {compensation && (
+          <ActivityNote activity={compensation} banner={banner} lead="Undoing it failed: " />
+        )}
       </div>
       {isOpen && <StepDetails {...instance} run={run} step={step} declared={declared} />}
     </li>
@@ -138,7 +145,9 @@ function ActivityNote(props: {
   const { status, attempts, error, dueAt } = props.activity;
   const isNew = error !== undefined && !props.banner.includes(`(${error})`);
   if (!isNew && dueAt === undefined) return null;
-  const next = { retrying: `Attempt ${attempts + 1} is due`, failed: "No attempts left; moves on" }[status as string];
+  const next = { retrying: `Attempt ${attempts + 1} is due`, failed: "No attempts left; moves on" }[
+    status as string
+  ];
   return (
     <p className="-mt-0.5 flex flex-wrap gap-x-3 pr-3.5 pb-1.5 pl-8 text-12 max-narrow:pl-7">
       {isNew && (

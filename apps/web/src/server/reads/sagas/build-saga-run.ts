@@ -150,7 +150,12 @@ function openActivity(
     .sort((one, other) => one.dueAt.getTime() - other.dueAt.getTime());
   if (retried) {
     const dueAt = retried.isInFlight ? undefined : retried.dueAt;
-    return { status: "retrying", attempts: retried.attempts, error: retried.errors.at(-1)?.message, dueAt };
+    return {
+      status: "retrying",
+      attempts: retried.attempts,
+      error: retried.errors.at(-1)?.message,
+      dueAt,
+    };
   }
   const isQueued = open.length > 0 && !open.some(({ isInFlight }) => isInFlight);
   return { status: isQueued ? "queued" : "running", attempts, error };

@@ -1,7 +1,9 @@
 import type { DisplayRedaction } from "@sagascope/core/internal";
+import { groupLabel, labelsOf } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
+import { createChartCache } from "../charts/chart-cache.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { numberAttempts } from "../instances/list-calls.ts";
@@ -56,12 +58,15 @@ interface Own {
   readonly machineId: { in: string[] };
 }
 
+const getLabels = createChartCache(labelsOf);
+
 async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntry[]> {
   const rows = await prisma.history.findMany({
     where,
     select: {
       machineId: true,
       revision: true,
+      chartId: true,
       at: true,
       event: true,
       states: true,
@@ -70,7 +75,15 @@ async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntr
     orderBy: [{ at: "desc" }, { revision: "desc" }],
     take,
   });
-  return rows.map(({ machineId, revision, at, event, states, causeKind }) => ({
+  const labels = await getLabels(
+    prisma,
+    rows.map(({ chartId }) => chartId),
+  );
+  const labelled = rows.map((row) => {
+    const { state = String, event = String } = labels.get(row.chartId) ?? {};
+    return { ...row, states: row.states.map((path) => state(path)), event: event(row.event) };
+  });
+  return labelled.map(({ machineId, revision, at, event, states, causeKind }) => ({
     id: `step ${machineId} ${revision}`,
     kind: "step",
     at,
@@ -136,7 +149,7 @@ async function listFailures(
           kind: "failure",
           at,
           actor: row.machineId,
-          title: `${row.src} failed`,
+          title: `${groupLabel(row.src)} failed`,
           detail: `attempt ${attempt}: ${message || name}`,
           href: paths.instance(row.machineId, subject),
         }),
