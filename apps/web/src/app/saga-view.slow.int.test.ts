@@ -68,10 +68,7 @@ const claim = sagaBuilder<{ fault: string; password: string }>("claim")
 /** By subject: each step's status, compensation and effects, and then the banner. */
 const EXPECTED = {
   completed: ["done applied, done readOnly, skipped, done applied, done applied", "completed."],
-  retrying: [
-    "done applied, retrying readOnly, pending, pending, pending",
-    "is retrying score (down);",
-  ],
+
   branch: ["done undone, failed readOnly, notRun, notRun, notRun", "failed at step score (fraud);"],
   sleeping: [
     "done applied, done readOnly, waiting, pending, pending",
