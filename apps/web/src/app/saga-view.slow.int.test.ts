@@ -13,7 +13,9 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { letterChartOf } from "../features/dead-letters/letter-chart.ts";
 import { headlineOf } from "../features/instance/saga/headline.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
-import { callerAs } from "../server/trpc/testing/caller-as.ts";
+import { createCallerFactory } from "../server/trpc/init.ts";
+import { appRouter } from "../server/trpc/router.ts";
+import { actorAs, callerAs, contextAs } from "../server/trpc/testing/caller-as.ts";
 
 const DAY_MS = 86_400_000;
 const SECRET = "plum orchard";
@@ -69,6 +71,14 @@ const claim = sagaBuilder<{ fault: string; password: string }>("claim")
 const EXPECTED = {
   completed: ["done applied, done readOnly, skipped, done applied, done applied", "completed."],
 
+  retrying: [
+    "done applied, retrying readOnly, pending, pending, pending",
+    "is retrying score (down);",
+  ],
+  exhausted: [
+    "done applied, done readOnly, skipped, done applied, failed pending",
+    "has no attempts left for mail (down);",
+  ],
   branch: ["done undone, failed readOnly, notRun, notRun, notRun", "failed at step score (fraud);"],
   sleeping: [
     "done applied, done readOnly, waiting, pending, pending",
@@ -190,4 +200,20 @@ it("draws an item's unknown outcome at its step", async () => {
     activeStates: ["steps.pay"],
     failedState: { path: "steps.pay" },
   });
+});
+
+it.each([
+  ["claim", true],
+  ["other", false],
+])("shows the steps to a role that is limited to %s: %s", async (machine, isShown) => {
+  const actor = { ...actorAs("viewer"), machines: [machine] };
+  const { instances } = createCallerFactory(appRouter)({
+    ...contextAs(undefined, database),
+    actor,
+  });
+  const answers = [
+    await instances.saga(keyOf("retrying")),
+    await instances.sagaStep({ ...keyOf("closed"), step: "pay" }),
+  ];
+  expect(answers.map((answer) => answer !== null)).toEqual([isShown, isShown]);
 });

@@ -1,4 +1,4 @@
-import { STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { SHOWN_STATUS_TEXTS, shownStatusOf } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
@@ -28,9 +28,10 @@ export function SubjectTabs({ subject, current, children, ...props }: SubjectTab
         aria-label="Subject"
         className="-mb-px flex min-w-0 flex-wrap border-line max-narrow:w-full max-narrow:border-b"
       >
-        {instances.map(({ machineId, displayStatus }) => {
-          const { glyph, tone } = STATUS_STYLES[displayStatus];
-          const { label } = STATUS_TEXTS[displayStatus];
+        {instances.map(({ machineId, ...instance }) => {
+          const status = shownStatusOf(instance);
+          const { glyph, tone } = STATUS_STYLES[status];
+          const { label } = SHOWN_STATUS_TEXTS[status];
           return (
             <Tab
               key={machineId}

@@ -37,7 +37,12 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
   return (
     <>
       <PageTitle title={subject} mono>
-        {displayStatus && <StatusBadge status={displayStatus} />}
+        {displayStatus && (
+          <StatusBadge
+            status={displayStatus}
+            retries={instances.flatMap(({ retries = [] }) => retries)}
+          />
+        )}
       </PageTitle>
       <QueryView
         query={query}

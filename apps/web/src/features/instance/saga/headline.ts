@@ -30,6 +30,9 @@ export function headlineOf(run: SagaRun, cause: Cause, isListInView: boolean): s
 }
 
 function activeClause(run: SagaRun, cause: Cause, isListInView: boolean): string | undefined {
+  const spent = run.steps.find(({ status, dueAt }) => status === "failed" && dueAt);
+  if (spent && cause.status === "waiting")
+    return `has no attempts left for ${spent.name}${because(spent)}; it fails when the last backoff ends`;
   const current = (step: StepRun): Activity => step.compensation ?? step;
   const wanted = { blocked: "paused", retrying: "retrying", running: "running" }[
     cause.status as string

@@ -101,10 +101,13 @@ function activityOf(facts: StepFacts, records: RunRecords, isBehind: boolean): A
   // The failure of a `forEach` is a summary. The error of an item says more.
   const error = step.kind === "forEach" ? (ofLedger ?? failure) : (failure ?? ofLedger);
   if (progress.isAtStep) {
+    // Each attempt of a step is a call of its own, so only the saga knows that the one before it failed.
+    const earlier = { attempts, error: step.retryState && error };
     if (step.retryState === undefined || !isIn(records.instance.states, step.retryState))
-      return openActivity({ attempts, error }, step.state, "src" in step && own, records);
+      return openActivity(earlier, step.state, "src" in step && own, records);
     if (records.instance.status !== "active") return { status: "stopped", attempts, error };
-    return { status: "retrying", attempts, error, dueAt: timerIn(step.retryState, records) };
+    const status = records.exhausted.includes(step.name) ? "failed" : "retrying";
+    return { status, attempts, error, dueAt: timerIn(step.retryState, records) };
   }
   if (progress.isSkipped) return { status: "skipped", attempts: 0 };
   if (progress.result !== undefined || (step.kind === "sleep" && isBehind))
@@ -157,8 +160,9 @@ function openActivity(
       dueAt,
     };
   }
+  if (error !== undefined) return { status: "retrying", attempts, error };
   const isQueued = open.length > 0 && !open.some(({ isInFlight }) => isInFlight);
-  return { status: isQueued ? "queued" : "running", attempts, error };
+  return { status: isQueued ? "queued" : "running", attempts };
 }
 
 function timerIn(path: string, { timers }: RunRecords): Date | undefined {

@@ -1,4 +1,5 @@
-import { ownerOfCall, PAUSED_DUE_AT } from "@sagascope/core/internal";
+import { ownerOfCall, PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { itemCountsOf } from "../instances/list-calls.ts";
@@ -14,7 +15,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Sa
   const stored = await readSaga(prisma, key);
   if (stored === undefined) return null;
   const { saga, instance, redactor } = stored;
-  const [newestFirst, rows, timers] = await Promise.all([
+  const [newestFirst, rows, timers, [status]] = await Promise.all([
     prisma.history.findMany({
       where: key,
       select: { revision: true, at: true, event: true, states: true },
@@ -30,6 +31,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Sa
       where: { ...key, dueAt: { lt: PAUSED_DUE_AT } },
       select: { state: true, dueAt: true },
     }),
+    withDisplayStatus(fromPrisma(prisma), instance.status === "active" ? [key] : []),
   ]);
   const now = new Date();
   const restart = newestFirst.find(({ event }) => event === RESTART_EVENT);
@@ -50,6 +52,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Sa
       history: newestFirst.filter(isOfRun).reverse(),
       calls,
       timers,
+      exhausted: (status?.retries ?? []).flatMap((one) => (one.isExhausted ? one.step : [])),
       startedAt: restart?.at ?? stored.startedAt,
       until: stored.finishedAt ?? now,
     },

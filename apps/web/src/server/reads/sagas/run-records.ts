@@ -32,6 +32,8 @@ export interface RunRecords {
   }[];
   readonly calls: readonly CallRecord[];
   readonly timers: readonly { readonly state: string; readonly dueAt: Date }[];
+  /** The steps in the backoff that follows their last attempt. */
+  readonly exhausted: readonly string[];
   readonly startedAt: Date;
   /** When the saga finished, or else the time of the read. */
   readonly until: Date;
