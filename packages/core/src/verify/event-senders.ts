@@ -1,5 +1,5 @@
 import type { Project } from "../projects/define-project.ts";
-import { routedSourceOf } from "./event-sources.ts";
+import { publishersOf, routedSourceOf, routesOf } from "./event-sources.ts";
 import type { Model } from "./model.ts";
 import { type Edge, type Node, reachableFrom } from "./search.ts";
 
@@ -27,7 +27,10 @@ export function senderOf(
     .filter(({ transitions }) => transitions.length > 0);
   const canDefer = choices.bounds.size === 0 && !canRepeat(handling);
   const source = routedSourceOf(project, runtime.definition, event);
-  if (source === "machines" || declared.settings.oneTimeEvents?.includes(event))
+  const isPublished = routesOf(project, runtime.machineId, event).some(
+    (route) => publishersOf(project, route).length > 0,
+  );
+  if (isPublished || declared.settings.oneTimeEvents?.includes(event))
     return { sends: "once", canDefer };
   // A handler without a target, such as one that logs a webhook's duplicate, does not make a button of the event.
   const moving = handling.filter(({ entered }) => entered.length > 0);

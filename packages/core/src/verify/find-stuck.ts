@@ -40,10 +40,30 @@ function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): r
   const moving = new Set(all.filter(isProgress).map(({ from }) => from));
   const stopped = stuck.filter((node) => !moving.has(node) && !hasCallback(node));
   const isEndless = !canEnd(model.runtime.graph);
-  // A machine without a final state is meant to stay active, in a cycle or in a state that was written without an exit.
-  const defects = stopped.map((node) =>
-    defectOf(node, "has no way out", isEndless && isTerminal(model, node) ? "warning" : "silent"),
+  const evident = new Set(
+    all.filter((edge) => edge.from !== edge.to && !fallsThrough(model, edge)).map(({ to }) => to),
   );
+  const defects = stopped.map((node): Defect => {
+    // A machine without a final state is meant to stay active, in a cycle or in a state that was written without an exit.
+    if (evident.has(node))
+      return defectOf(
+        node,
+        "has no way out",
+        isEndless && isTerminal(model, node) ? "warning" : "silent",
+      );
+    // Until a machine declares its effects, any of its calls may have had one.
+    const { compensable, settings } = model.declared;
+    const isDeclared = compensable.size > 0 || settings.once !== undefined;
+    const hasEffect = !isDeclared || node.world.ledger.some(({ status }) => status === "applied");
+    return {
+      ...defectOf(
+        node,
+        "has no way out if none of its guards passes",
+        hasEffect ? "silent" : "warning",
+      ),
+      fix: "end the list with a transition that has no guard",
+    };
+  });
   if (isEndless) return defects;
   const explained = leadingTo(stopped);
   for (const node of stuck) {
@@ -53,6 +73,25 @@ function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): r
     defects.push(defectOf(cycle, "is in a cycle that never reaches a final state"));
   }
   return defects;
+}
+
+/**
+ * Whether a step stops because several alternative guards on unknown data all failed. They may cover every real value,
+ * which a single guard is not meant to do.
+ */
+function fallsThrough({ runtime }: Model, { guards, stimulus, transitions, to }: Edge): boolean {
+  const failed = guards.slice(guards.findLastIndex(({ passes }) => passes) + 1);
+  if (failed.length < 2) return false;
+  // Errors are left out, because no list of guards covers everything that a call can throw.
+  const isResult = stimulus.kind === "call" && stimulus.result === "success";
+  const kinds = isResult && transitions.length === 0 ? ["done", "always"] : ["always"];
+  return kinds.some((kind) =>
+    statesOf(to).some(
+      (state) =>
+        runtime.graph.transitions.filter((one) => one.kind === kind && one.from === state).length >
+        1,
+    ),
+  );
 }
 
 function isProgress({ stimulus, transitions, from, to }: Edge): boolean {

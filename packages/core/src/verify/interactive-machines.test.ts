@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Project } from "../projects/define-project.ts";
+import { defineProject, outboundTopicOf, type Project } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
@@ -64,6 +64,17 @@ describe("verify, on a machine without final states", () => {
     expect(await booksOf(project)).toEqual({ charge: 1 });
   });
 
+  it("finds a missing refund in a resting state inside a success state", async () => {
+    const states = { shipping: call("ship", "shipped", "lost"), shipped: {}, lost: {} };
+    const project = projectOf(
+      withoutFinals({ charging: call("charge", "paid"), paid: { initial: "shipping", states } }),
+      { ...REFUNDS, successStates: ["paid"], restingStates: ["paid.lost"] },
+    );
+
+    expect(verify(project).alarms).toEqual(["silent effect_left:charge"]);
+    expect(await booksOf(project)).toEqual({ charge: 1 });
+  });
+
   it("reports nothing once the refund is there", () => {
     expect(verify(projectOf(order("refunding"), declared))).toMatchObject({
       alarms: [],
@@ -81,6 +92,7 @@ describe("verify, on an instance that is used again after a success", () => {
         charging: call("charge", "paid"),
         paid: { on: { NEXT: next } },
         refunding: call("refund", "idle", "idle"),
+        shipping: call("ship", "idle", "idle"),
         cancelled: { on: { NEXT: "idle" } },
       }),
       { ...REFUNDS, successStates: ["paid"], externalEvents: ["PAY", "NEXT"], ...settings },
@@ -102,6 +114,18 @@ describe("verify, on an instance that is used again after a success", () => {
     ],
   ])("recognises %s", (_title, project, alarms) => {
     expect(verify(project).alarms).toEqual(alarms);
+  });
+
+  it("does not take the failure of a declared call for a new order", () => {
+    const { alarms } = verify(till("shipping", { once: ["ship"], restingStates: ["idle"] }));
+
+    expect(alarms).toContain("silent effect_left:charge");
+  });
+
+  it("names a call that it took for a new order, also if the effect has no compensation", () => {
+    const { notes } = verify(till("shipping", { undoes: {}, once: ["charge"] }));
+
+    expect(notes).toContain("'ship' was assumed to begin new work");
   });
 
   it("names the undeclared states in which an effect can remain", () => {
@@ -153,6 +177,28 @@ describe("verify, on an event that is ignored if it arrives early", () => {
 
     expect(alarms).toEqual([`${severity} lost_event:GO`]);
     expect(findings[0]?.fix.includes("meta.defer")).toBe(defers);
+  });
+
+  it("fails for a repeatable event that another machine publishes under a custom key", () => {
+    const bank = chartOf(
+      { paying: { on: { PAY: { target: "done", meta: { publish: { type: "paid" } } } } } },
+      { id: "bank" },
+    );
+    const project = defineProject({
+      name: "p",
+      machines: [looping, bank],
+      routes: [
+        {
+          topic: outboundTopicOf(bank),
+          type: "paid",
+          machine: "m",
+          event: "GO",
+          keyFrom: "/data/order",
+        },
+      ],
+    });
+
+    expect(verify(project).alarms).toEqual(["silent lost_event:GO"]);
   });
 
   it("only notes a button that can be pressed again", () => {

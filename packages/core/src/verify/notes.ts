@@ -82,17 +82,13 @@ function unreachedCalls({ declared }: Model, nodes: readonly Node[]): readonly s
 
 /** A chart does not show whether a return to a start state begins the next order, or cancels this one without a refund. */
 function assumedReuse({ declared }: Model, nodes: readonly Node[]): readonly string[] {
+  const hasSucceeded = ({ world }: Node) =>
+    world.ledger.some((one) => one.hasSucceeded && one.status === "applied");
   const restarts = nodes
-    .filter(({ world }) =>
-      world.ledger.some(
-        (one) => one.hasSucceeded && one.status === "applied" && declared.compensable.has(one.name),
-      ),
-    )
+    .filter(hasSucceeded)
     .flatMap(({ edges = [] }) => edges)
-    .filter(
-      ({ call, entered }) =>
-        call === undefined && declared.starts.some((path) => entered.includes(path)),
-    );
+    .filter(({ call }) => !declared.undoes.has((call && declared.nameOf(call)) ?? ""))
+    .filter(({ entered }) => declared.starts.some((path) => entered.includes(path)));
   return [...new Set(restarts.map(stimulusName))].map(
     (name) =>
       `after a success, ${name} was assumed to begin new work: if it cancels the work instead, a compensation is missing`,

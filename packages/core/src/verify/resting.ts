@@ -45,9 +45,15 @@ export function isSettled(model: Model, node: Node): boolean {
   return model.declared.resting.length > 0 && isTerminal(model, node);
 }
 
-/** Whether the instance is in a state in which its effects are meant to remain. */
+/**
+ * Whether the instance is in a state in which its effects are meant to remain. A resting state overrides a success state
+ * that contains it, or that is in another region.
+ */
 export function isSuccess({ declared }: Model, node: Node): boolean {
-  const { successStates } = declared.settings;
+  const { successStates, restingStates = [] } = declared.settings;
   if (successStates === undefined) return node.world.instance?.phase === "completed";
-  return successStates.some((path) => isActive(path, statesOf(node)));
+  const active = (paths: readonly string[]) =>
+    paths.filter((path) => isActive(path, statesOf(node)));
+  const successes = active(successStates);
+  return successes.length > 0 && active(restingStates).every((path) => isActive(path, successes));
 }

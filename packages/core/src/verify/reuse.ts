@@ -2,18 +2,21 @@ import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import type { Entry, Ledger } from "./ledger.ts";
 import type { Model } from "./model.ts";
-import type { World } from "./world.ts";
+import type { OpenCall, World } from "./world.ts";
 
 /**
  * Follow an instance that is used more than once. Effects that have reached a success state leave the ledger when the
  * instance enters a start state, so that the next order's charge is not a second charge. Until then they still count: a
  * paid order that is cancelled needs its refund.
+ *
+ * @param failed - the call whose failure caused the step, if any
  */
 export function applyReuse(
   { declared }: Model,
   before: World,
   ledger: Ledger,
   step: StepResult | undefined,
+  failed: OpenCall | undefined,
 ): Ledger {
   const { resting, starts, settings } = declared;
   const successes = resting.filter((path) => settings.successStates?.includes(path));
@@ -23,10 +26,12 @@ export function applyReuse(
   const unwanted = before.calls.flatMap(
     (call) => declared.undoes.get(declared.nameOf(call) ?? "") ?? [],
   );
+  // If a declared call fails, the work is incomplete until it reaches a success state again.
+  const hasFailed = failed?.kind === "invoke" && declared.nameOf(failed) !== undefined;
   const marked = ledger.map((one): Entry => {
     if (one.status !== "applied") return one;
     if (one.isConfirmed && enters(successes)) return { ...one, hasSucceeded: true };
-    return unwanted.includes(one.name) ? { ...one, hasSucceeded: undefined } : one;
+    return hasFailed || unwanted.includes(one.name) ? { ...one, hasSucceeded: undefined } : one;
   });
   // A deferred event, such as the second click of a double click, belongs to the use during which it arrived.
   const usesDeferred =

@@ -143,6 +143,8 @@ function applyPlan(
   const stopped = others.filter((call) => isStopped(call) && !call.isDead && declared.nameOf(call));
   const isUndo = (call: OpenCall) => declared.undoes.has(declared.nameOf(call) ?? "");
   const ledger = ledgerAfter(model, world, move, plan);
+  const { stimulus } = move;
+  const failed = stimulus.kind === "call" && stimulus.result !== "success" ? move.call : undefined;
   const hasThrown = plan.reason === "max_attempts" && error?.message !== UNKNOWN;
 
   // Assume that an interrupted call took effect, which is the worst case. For an interrupted compensation either case
@@ -169,7 +171,11 @@ function applyPlan(
       calls,
       assumptions,
       timers: isOver ? [] : timersAfter(world.timers, move.timer, commit),
-      ledger: reportCalls(applyReuse(model, world, all, step), commit.deadLetters, world.instance),
+      ledger: reportCalls(
+        applyReuse(model, world, all, step, failed),
+        commit.deadLetters,
+        world.instance,
+      ),
       isReported: world.isReported || commit.deadLetters.some(({ source }) => source === "state"),
     };
     return [outcome, next];
