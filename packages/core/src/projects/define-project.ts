@@ -1,5 +1,4 @@
 import type { JsonObject } from "../kernel/json.ts";
-import { findRedactionSettingsProblem } from "../kernel/redaction/redaction-settings.ts";
 import { checkedSources } from "./checked-sources.ts";
 import { declaredDataSchemas, requireRouteSchemas } from "./data-schemas.ts";
 import { requireDirectSinks } from "./direct-sink.ts";
@@ -9,14 +8,14 @@ import { feedSettingsOf } from "./feed-settings.ts";
 import { requireKeySources } from "./instance-key.ts";
 import { letterTopic } from "./letter-topic.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
+import {
+  requireCount,
+  requireMachineSettings,
+  requireRedaction,
+  withValidPrevious,
+} from "./machine-settings.ts";
 import { requireObservers } from "./observers.ts";
-import type {
-  MachineDefinition,
-  ObserverDefinition,
-  ProjectDefinition,
-  ServicePolicy,
-  TopicDefinition,
-} from "./project.ts";
+import type { ObserverDefinition, ProjectDefinition, TopicDefinition } from "./project.ts";
 import { type ProjectOptions, withDefaults } from "./project-defaults.ts";
 import { requireCommandDelivery } from "./request-delivery.ts";
 import { requireConsumerNames } from "./require-consumer-names.ts";
@@ -25,7 +24,6 @@ import { requireMachineCode } from "./require-machine-code.ts";
 import { requireName } from "./require-name.ts";
 import { requireSchedules } from "./schedule.ts";
 import { requireSearchable } from "./searchable-fields.ts";
-import { requireLimits } from "./service-limits.ts";
 import { withSharedSettings } from "./shared-settings.ts";
 
 export { machineIdOf, outboundTopicOf };
@@ -61,7 +59,7 @@ export function defineProject(options: ProjectOptions): Project {
   requireKeySources(definition);
   requireAttemptSettings(definition);
   for (const [index, machine] of definition.machines.entries()) requireMachineCode(machine, index);
-  requireRedaction(definition);
+  requireRedaction("redaction", definition.redaction);
   requireSearchable(definition);
   requireCount("letterRetention.resolvedMs", definition.letterRetention?.resolvedMs);
   requireCount("letterRetention.unresolvedMs", definition.letterRetention?.unresolvedMs);
@@ -80,7 +78,9 @@ export function defineProject(options: ProjectOptions): Project {
   requireDocumentSettings(definition);
   const schemas = declaredDataSchemas(definition);
   requireRouteSchemas(definition, schemas);
-  const machines = definition.machines.map((one) => withSharedSettings(one, definition.redaction));
+  const machines = definition.machines.map((one, index) =>
+    withSharedSettings(withValidPrevious(`machines[${index}]`, one), definition.redaction),
+  );
   return { ...definition, machines, topics, observers, schemas };
 }
 
@@ -115,32 +115,9 @@ function requireUnique(field: string, names: readonly string[]): void {
   if (duplicate !== undefined) throw new InvalidProjectError(field, `'${duplicate}' appears twice`);
 }
 
-/** Each definition, including those under `previous`, with its field name. */
-function definitionsIn(
-  list: string,
-  machines: readonly MachineDefinition[] = [],
-): readonly (readonly [string, MachineDefinition])[] {
-  return machines.flatMap((machine, index) => [
-    [`${list}[${index}]`, machine] as const,
-    ...definitionsIn(`${list}[${index}].previous`, machine.previous),
-  ]);
-}
-
 function requireAttemptSettings({ machines, relays = [], topics }: ProjectDefinition): void {
-  for (const [field, { attemptsMax, receiptTtlMs, services = {} }] of definitionsIn(
-    "machines",
-    machines,
-  )) {
-    requireCount(`${field}.attemptsMax`, attemptsMax);
-    requireCount(`${field}.receiptTtlMs`, receiptTtlMs ?? undefined);
-    for (const [name, policy] of Object.entries(services)) {
-      requireCount(`${field}.services.${name}.attemptsMax`, policy.attemptsMax);
-      requireCount(`${field}.services.${name}.timeoutMs`, policy.timeoutMs);
-      requireCount(`${field}.services.${name}.concurrency`, policy.concurrency);
-      requireOnePolicy(`${field}.services.${name}`, policy);
-      requireLimits(`${field}.services.${name}`, policy);
-    }
-  }
+  for (const [index, machine] of machines.entries())
+    requireMachineSettings(`machines[${index}]`, machine);
   for (const [index, relay] of relays.entries()) {
     requireCount(`relays[${index}].attemptsMax`, relay.attemptsMax);
     requireCount(`relays[${index}].timeoutMs`, relay.timeoutMs);
@@ -154,32 +131,6 @@ function requireAttemptSettings({ machines, relays = [], topics }: ProjectDefini
       `must be 'dead_letter' or 'ignore', got '${String(onUnknown)}'`,
     );
   }
-}
-
-function requireOnePolicy(field: string, { retry, attemptsMax, backoffMs }: ServicePolicy): void {
-  if (retry === undefined) return;
-  requireCount(`${field}.retry.maxAttempts`, retry.maxAttempts);
-  if (attemptsMax === undefined && backoffMs === undefined) return;
-  throw new InvalidProjectError(field, "takes 'retry', or 'attemptsMax' and 'backoffMs', not both");
-}
-
-function requireRedaction({ redaction, machines }: ProjectDefinition): void {
-  for (const [index, { includeSnapshot = true }] of machines.entries()) {
-    if (typeof includeSnapshot === "boolean") continue;
-    throw new InvalidProjectError(`machines[${index}].includeSnapshot`, "must be true or false");
-  }
-  const all = [["", { redaction }] as const, ...definitionsIn("machines", machines)];
-  for (const [field, { redaction: settings }] of all) {
-    const wrong = settings === undefined ? undefined : findRedactionSettingsProblem(settings);
-    if (wrong === undefined) continue;
-    const owner = field && `${field}.`;
-    throw new InvalidProjectError(`${owner}redaction${wrong.field}`, wrong.problem);
-  }
-}
-
-function requireCount(field: string, value: number | undefined): void {
-  if (value === undefined || (Number.isSafeInteger(value) && value >= 1)) return;
-  throw new InvalidProjectError(field, `must be an integer of at least 1, got ${value}`);
 }
 
 function requireRoutes(

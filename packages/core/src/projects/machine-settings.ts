@@ -1,0 +1,78 @@
+import {
+  findRedactionSettingsProblem,
+  type RedactionSettings,
+} from "../kernel/redaction/redaction-settings.ts";
+import { InvalidProjectError } from "./errors.ts";
+import type { MachineDefinition, ServicePolicy } from "./project.ts";
+import { requireLimits } from "./service-limits.ts";
+
+/** @throws {InvalidProjectError} naming the setting under `field` that is invalid */
+export function requireMachineSettings(field: string, settings: Partial<MachineDefinition>): void {
+  const { attemptsMax, receiptTtlMs, services = {}, includeSnapshot = true, redaction } = settings;
+  requireCount(`${field}.attemptsMax`, attemptsMax);
+  requireCount(`${field}.receiptTtlMs`, receiptTtlMs ?? undefined);
+  for (const [name, policy] of Object.entries(services)) {
+    requireCount(`${field}.services.${name}.attemptsMax`, policy.attemptsMax);
+    requireCount(`${field}.services.${name}.timeoutMs`, policy.timeoutMs);
+    requireCount(`${field}.services.${name}.concurrency`, policy.concurrency);
+    requireOnePolicy(`${field}.services.${name}`, policy);
+    requireLimits(`${field}.services.${name}`, policy);
+  }
+  if (typeof includeSnapshot !== "boolean")
+    throw new InvalidProjectError(`${field}.includeSnapshot`, "must be true or false");
+  requireRedaction(`${field}.redaction`, redaction);
+}
+
+/**
+ * Drop each invalid setting of a previous version, which then inherits it, and add a warning. Releases up to 0.3 did not
+ * validate these settings, so they cannot be refused.
+ */
+export function withValidPrevious(field: string, machine: MachineDefinition): MachineDefinition {
+  const warnings: string[] = [];
+  const isValid = (at: string, setting: Partial<MachineDefinition>): boolean => {
+    try {
+      requireMachineSettings(at, setting);
+      return true;
+    } catch (error) {
+      if (!(error instanceof InvalidProjectError)) throw error;
+      warnings.push(`${error.message}; that version inherits '${Object.keys(setting)}' instead`);
+      return false;
+    }
+  };
+  const cleaned = (owner: string, { previous = [] }: MachineDefinition): MachineDefinition[] =>
+    previous.map((version, index) => {
+      const at = `${owner}.previous[${index}]`;
+      const valid = Object.entries(version).filter(([name, value]) =>
+        isValid(at, { [name]: value }),
+      );
+      const { chart, logic } = version;
+      return { ...Object.fromEntries(valid), chart, logic, previous: cleaned(at, version) };
+    });
+  const previous = cleaned(field, machine);
+  if (warnings.length === 0) return machine;
+  const { logic } = machine;
+  return {
+    ...machine,
+    previous,
+    logic: { ...logic, warnings: [...(logic.warnings ?? []), ...warnings] },
+  };
+}
+
+/** @throws {InvalidProjectError} naming the setting under `field` that is invalid */
+export function requireRedaction(field: string, settings: RedactionSettings | undefined): void {
+  const wrong = settings === undefined ? undefined : findRedactionSettingsProblem(settings);
+  if (wrong !== undefined) throw new InvalidProjectError(`${field}${wrong.field}`, wrong.problem);
+}
+
+/** @throws {InvalidProjectError} unless the value is absent or a positive integer */
+export function requireCount(field: string, value: number | undefined): void {
+  if (value === undefined || (Number.isSafeInteger(value) && value >= 1)) return;
+  throw new InvalidProjectError(field, `must be an integer of at least 1, got ${value}`);
+}
+
+function requireOnePolicy(field: string, { retry, attemptsMax, backoffMs }: ServicePolicy): void {
+  if (retry === undefined) return;
+  requireCount(`${field}.retry.maxAttempts`, retry.maxAttempts);
+  if (attemptsMax === undefined && backoffMs === undefined) return;
+  throw new InvalidProjectError(field, "takes 'retry', or 'attemptsMax' and 'backoffMs', not both");
+}
