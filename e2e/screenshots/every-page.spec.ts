@@ -36,6 +36,7 @@ const PAGES = {
   subject: "/subjects/order-48",
   "subject-completed": "/subjects/order-43",
   "failed-sagas": "/failed-sagas",
+  retrying: "/retrying",
   docs: "/docs/tutorial",
   machine: "/machines/order",
   conversations: "/conversations",

@@ -57,6 +57,7 @@ const ADDRESSES = [
   "/machines",
   "/docs/tutorial",
   "/failed-sagas",
+  "/retrying",
   "/choreography",
   "/choreography?at=machine:payment",
   "/choreography?view=table",

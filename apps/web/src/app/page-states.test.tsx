@@ -7,6 +7,7 @@ import { AuditPage } from "@/features/audit/audit-page.tsx";
 import { LetterPage } from "@/features/dead-letters/letter-page.tsx";
 import { LettersPage } from "@/features/dead-letters/letters-page.tsx";
 import { FailedSagasPage } from "@/features/failed-sagas/failed-sagas-page.tsx";
+import { RetryingPage } from "@/features/failed-sagas/retrying-page.tsx";
 import { OverviewPage } from "@/features/overview/overview-page.tsx";
 import { PipesPage } from "@/features/pipes/pipes-page.tsx";
 import { JobPage } from "@/features/replay-jobs/job-page.tsx";
@@ -35,7 +36,8 @@ const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["dead letters", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["causes", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["the dead letter", <LetterPage key="page" id="l-1" renderChart={() => null} />, /not found/],
-  ["failed sagas", <FailedSagasPage key="page" />, /^No failed sagas/],
+  ["step failures", <FailedSagasPage key="page" />, /^No step failures/],
+  ["retries", <RetryingPage key="page" />, /^No instance is retrying/],
   ["replay jobs", <JobsPage key="page" />, /^No replay jobs/],
   ["the job", <JobPage key="page" id="j-1" />, /not found/],
 ];

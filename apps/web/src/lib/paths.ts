@@ -22,6 +22,7 @@ export const paths = {
   choreography: (query: Query = {}) => withQuery("/choreography", query),
   deadLetters: (query: Query = {}) => withQuery("/dead-letters", query),
   deadLetter: (id: string) => `/dead-letters/${segment(id)}`,
+  retrying: (query: Query = {}) => withQuery("/retrying", query),
   failedSagas: (query: Query = {}) => withQuery("/failed-sagas", query),
   replayJobs: (query: Query = {}) => withQuery("/replay-jobs", query),
   replayJob: (id: string, query: Query = {}) => withQuery(`/replay-jobs/${segment(id)}`, query),

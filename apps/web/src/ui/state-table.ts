@@ -63,6 +63,7 @@ export const STATES = {
   },
   done: { label: "Done", tone: "green", glyph: "st-done", outline: "done", double: true },
   dead: { label: "Dead letter", tone: "red", glyph: "st-dead", outline: "failed", double: true },
+  retrying: { label: "Retrying", tone: "amber", glyph: "replay", outline: "warning", token: true },
   stuck: { label: "Stuck", tone: "amber", glyph: "st-stuck", outline: "warning", token: true },
   overdue: {
     label: "Overdue",

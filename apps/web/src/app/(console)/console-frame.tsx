@@ -15,6 +15,7 @@ import { useLiveState } from "@/trpc/live-provider.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { usePendingApprovals } from "@/trpc/use-pending-approvals.ts";
 import { navSections } from "./nav.ts";
 
 const REFRESH_MS = 1_000; // the sidebar's counts need not update faster
@@ -35,11 +36,12 @@ export function ConsoleFrame(props: {
     { anyInstance: true, deadLetters: true, workers: true },
     { intervalMs: REFRESH_MS },
   );
+  const approvalsPending = usePendingApprovals();
   const banners = bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined);
   return (
     <AppShell
       project={{ name: projectName(counts?.projects) }}
-      nav={navSections(counts ?? {})}
+      nav={navSections(counts ?? {}, approvalsPending)}
       user={props.user}
       onSignOut={signOut}
       live={error && state !== "paused" ? "unavailable" : state}

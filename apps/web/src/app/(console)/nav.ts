@@ -5,6 +5,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 /** The one table behind the sidebar, the section tabs, the `g` shortcuts and the palette's "Go to" list. */
 export function navSections(
   counts: Partial<RouterOutputs["shell"]["counts"]>,
+  approvalsPending = 0,
 ): readonly NavSection[] {
   const sections: readonly NavSection[] = [
     {
@@ -24,7 +25,10 @@ export function navSections(
     {
       label: "Failures",
       needsMachines: true,
-      pages: [{ href: paths.failedSagas(), label: "Failed sagas", glyph: "st-failed", key: "f" }],
+      pages: [
+        { href: paths.failedSagas(), label: "Step failures", glyph: "st-failed", key: "f" },
+        { href: paths.retrying(), label: "Retrying", glyph: "replay" },
+      ],
     },
     {
       label: "Dead letters",
@@ -34,6 +38,8 @@ export function navSections(
     },
     {
       label: "Jobs",
+      count: approvalsPending || undefined,
+      tone: "bad",
       pages: [{ href: paths.replayJobs(), label: "Jobs", glyph: "replay", key: "r" }],
     },
     {

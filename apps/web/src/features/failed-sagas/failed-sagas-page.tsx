@@ -16,7 +16,7 @@ import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { endedRangeSuffix, type FailureGroup, RANGES } from "./failure-group.ts";
-import { GroupRow } from "./group-row.tsx";
+import { FailureRow } from "./failure-row.tsx";
 import { RestartDialog } from "./restart-dialog.tsx";
 
 const REFRESH_MS = 2_000;
@@ -48,10 +48,10 @@ export function FailedSagasPage() {
   return (
     <>
       <PageTitle
-        title="Failed sagas"
+        title="Step failures"
         sub={
           data && data.sagaCount > 0
-            ? `${formatPlural(data.sagaCount, "saga")}${scope} failed${endedRangeSuffix(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error.`
+            ? `${formatPlural(data.sagaCount, "saga")}${scope} ended after a step failed${endedRangeSuffix(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error. Each is Compensated, Outcome unknown or Failed.`
             : "Grouped by failed step and error."
         }
       />
@@ -73,14 +73,14 @@ export function FailedSagasPage() {
           </span>
         )}
       </div>
-      <Card label="Failed sagas" className="flex min-h-0 flex-1 flex-col">
-        <QueryView query={query} what="failed sagas" consequence="Sagas are unaffected." rows={6}>
+      <Card label="Step failures" className="flex min-h-0 flex-1 flex-col">
+        <QueryView query={query} what="step failures" consequence="Sagas are unaffected." rows={6}>
           {({ groups, groupCount, ungrouped }) =>
             rows.length > 0 ? (
               <HeldList hold={hold}>
                 <ul className="min-h-0 flex-1 overflow-auto">
                   {rows.map((group) => (
-                    <GroupRow
+                    <FailureRow
                       key={group.fingerprint}
                       group={group}
                       ended={ended}
@@ -98,18 +98,18 @@ export function FailedSagasPage() {
               <Note
                 kind="info"
                 className="m-3.5"
-                title={`${formatPlural(ungrouped, "failed saga")} not grouped yet.`}
+                title={`${formatPlural(ungrouped, "saga")} not grouped yet.`}
               >
                 A running worker groups them within seconds.
               </Note>
             ) : machine !== undefined || ended !== undefined ? (
               <EmptyState
-                title={`No failed sagas${scope}${endedRangeSuffix(ended)}.`}
+                title={`No step failures${scope}${endedRangeSuffix(ended)}.`}
                 because="filtered"
                 action={<Button onClick={showAll}>Show all</Button>}
               />
             ) : (
-              <EmptyState title="No failed sagas." checkedAt={new Date(query.dataUpdatedAt)}>
+              <EmptyState title="No step failures." checkedAt={new Date(query.dataUpdatedAt)}>
                 A saga is listed here when one of its steps fails, until it is restarted or expires.
               </EmptyState>
             )

@@ -1,4 +1,4 @@
-import { DISPLAY_STATUSES, STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { SHOWN_STATUS_TEXTS, SHOWN_STATUSES } from "@sagascope/core/internal/status";
 import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
@@ -16,9 +16,9 @@ export type Order = NonNullable<ListInput["order"]>;
 type Choice<Value extends string> = readonly { readonly value: Value; readonly label: string }[];
 
 /** The options of the `is` filter. */
-export const STATUS_CHOICES = DISPLAY_STATUSES.map((value) => ({
+export const STATUS_CHOICES = SHOWN_STATUSES.map((value) => ({
   value,
-  label: STATUS_TEXTS[value].label,
+  label: SHOWN_STATUS_TEXTS[value].label,
 }));
 
 /**
@@ -88,6 +88,7 @@ export const FILTER_PARAMS = [
   "attention",
   "preview",
   "failure",
+  "retrying",
 ] as const satisfies readonly (keyof InstanceFilter)[];
 
 /** Parse the filter from the URL, ignoring unknown values. */
@@ -109,6 +110,7 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     attention: choiceOf(ATTENTIONS, url.get("attention")),
     preview: url.get("preview"),
     failure: url.get("failure"),
+    retrying: url.get("retrying"),
   };
 }
 
@@ -128,7 +130,8 @@ export function describeInstanceListFilter(filter: InstanceFilter): string {
     if (value === undefined) return [];
     if (name === "q") return [`subject “${value}”`];
     if (name === "field") return [];
-    if (name === "failure") return ["one group of failed sagas"];
+    if (name === "failure") return ["one group of step failures"];
+    if (name === "retrying") return ["one group of retries"];
     if (name === "preview") return ["the saved deploy preview"];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
     if (name === "age" || name === "ended") return labelsOf([...AGES, ...ENDED], value);

@@ -147,7 +147,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
                   <span className="flex flex-wrap justify-center gap-2">
                     {filter.is === "failed" && (
                       <ButtonLink href={paths.failedSagas({ machine: filter.machine })}>
-                        Open Failed sagas
+                        Open Step failures
                       </ButtonLink>
                     )}
                     <Button onClick={clear}>Clear filters</Button>
@@ -156,7 +156,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               >
                 Filters: {describeInstanceListFilter(filter)}.
                 {filter.is === "failed" &&
-                  " A saga that failed and was undone has the status Compensated, and is listed under Failed sagas."}
+                  " A saga that was undone after a step failed has the status Compensated, and is listed under Step failures."}
               </EmptyState>
             ) : (
               <EmptyState title="No instances yet." because="filtered">

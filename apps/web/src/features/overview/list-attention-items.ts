@@ -2,7 +2,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { AttentionItem } from "./attention-item.ts";
-import { failureAttentionItems } from "./failure-attention.ts";
+import { failureAttentionItems, retryAttentionItems } from "./failure-attention.ts";
 import { heldInstancesPhrase } from "./held-phrase.ts";
 import { inputAttentionItems } from "./input-attention.ts";
 import type { Overview } from "./overview.ts";
@@ -12,8 +12,8 @@ const GROWING_MIN = 3; // the fewest dead letters in this hour and the previous 
 const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is reported, because a burst no longer explains it
 
 /**
- * Problems that need an operator, most severe first: no worker, sources and intakes, held instances, backlog, failed
- * sagas, dead letters, stuck and overdue instances.
+ * Problems that need an operator, most severe first: no worker, sources and intakes, held instances, backlog, approvals,
+ * retries, step failures, dead letters, stuck and overdue instances.
  */
 export function listAttentionItems(overview: Overview): AttentionItem[] {
   return [
@@ -21,6 +21,8 @@ export function listAttentionItems(overview: Overview): AttentionItem[] {
     ...inputAttentionItems(overview),
     ...heldItems(overview),
     ...backlogItems(overview),
+    ...approvalItems(overview),
+    ...retryAttentionItems(overview),
     ...failureAttentionItems(overview),
     ...causeItems(overview),
     ...stuckItems(overview),
@@ -43,6 +45,20 @@ function workerItems(overview: Overview): AttentionItem[] {
       detail: "events and timers are not processed",
       since: undefined,
       action,
+    },
+  ];
+}
+
+function approvalItems({ approvalsPending: count = 0 }: Overview): AttentionItem[] {
+  if (count === 0) return [];
+  return [
+    {
+      key: "approvals",
+      state: "waiting",
+      what: formatPlural(count, "request"),
+      detail: `${count === 1 ? "is" : "are"} waiting for a second person’s approval`,
+      since: undefined,
+      action: { label: "Review", href: paths.replayJobs() },
     },
   ];
 }

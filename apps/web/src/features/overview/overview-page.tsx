@@ -2,6 +2,7 @@
 
 import { QueryView } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
+import { usePendingApprovals } from "@/trpc/use-pending-approvals.ts";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { AttentionCard } from "./components/attention-card.tsx";
 import { CausesCard } from "./components/causes-card.tsx";
@@ -12,6 +13,7 @@ import { PipesCard } from "./components/pipes-card.tsx";
 import { StalledNotes } from "./components/stalled-notes.tsx";
 import { TotalsCard } from "./components/totals-card.tsx";
 import { listAttentionItems } from "./list-attention-items.ts";
+import type { Overview } from "./overview.ts";
 import { GetStartedCard } from "./start/get-started-card.tsx";
 import { useOverview } from "./use-overview.tsx";
 
@@ -20,6 +22,7 @@ const COLUMNS = "grid min-h-0 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]";
 /** Shows problems that need attention, then totals, machines and queues. */
 export function OverviewPage() {
   const { query, rangeChoice } = useOverview();
+  const approvalsPending = usePendingApprovals();
   return (
     <>
       <PageTitle title="Overview" actions={rangeChoice} />
@@ -29,9 +32,9 @@ export function OverviewPage() {
             <HeldNote held={overview.held} />
             <StalledNotes stalled={overview.stalled} />
             {overview.machines.length > 0 && !overview.hasInstances ? (
-              <NewProject overview={overview} />
+              <NewProject overview={{ ...overview, approvalsPending }} />
             ) : (
-              <RunningProject overview={overview} />
+              <RunningProject overview={{ ...overview, approvalsPending }} />
             )}
           </>
         )}
@@ -40,7 +43,7 @@ export function OverviewPage() {
   );
 }
 
-type Props = { readonly overview: RouterOutputs["overview"]["get"] };
+type Props = { readonly overview: RouterOutputs["overview"]["get"] & Overview };
 
 /** Until the first instance exists, instructions for starting one replace the all-zero totals. */
 function NewProject({ overview }: Props) {

@@ -3,4 +3,4 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 export type Overview = Omit<
   RouterOutputs["overview"]["get"],
   "range" | "hasOnlySources" | "hasInstances"
->;
+> & { readonly approvalsPending?: number };

@@ -14,8 +14,11 @@ export function useOverview() {
   const query = useLiveQuery(
     trpc.overview.get.queryOptions({ range: chosen }, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
-    // Poll while there are sources or intakes, because no notification is sent when their status changes.
-    { intervalMs: REFRESH_MS, pollWhile: ({ inputs }) => inputs.length > 0 },
+    // Poll while there are sources, intakes or retries, because no notification is sent when their status changes.
+    {
+      intervalMs: REFRESH_MS,
+      pollWhile: ({ inputs, retrying }) => inputs.length > 0 || retrying.groupCount > 0,
+    },
   );
   const rangeChoice = (
     <RangeChoice value={chosen ?? query.data?.range} onChange={(range) => url.set({ range })} />

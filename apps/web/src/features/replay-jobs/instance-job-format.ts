@@ -4,6 +4,7 @@ type Job = RouterOutputs["replayJobs"]["get"];
 
 const VERBS: Readonly<Partial<Record<Job["kind"], string>>> = {
   send: "Send",
+  retry: "Retry now",
   resume: "Resume",
   compensate: "Cancel and compensate",
   restart: "Restart",
@@ -35,7 +36,9 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   q: "subject",
   failedIn: "failed in job",
   preview: "deploy preview",
-  failure: "group of failed sagas",
+  failure: "group of step failures",
+  retrying: "group of retries",
+  succeededIn: "would succeed in dry run",
   failedStep: "failed at",
   failedCompensation: "failed while compensating",
   failedWith: "error:",
@@ -46,7 +49,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
 /** Describes the filter that selected a job's instances. */
 export function describeInstanceJobFilter(filter: Job["filter"]): string {
   return Object.entries(filter)
-    .filter(([name]) => name !== "failure" || !("failedWith" in filter))
+    .filter(([name]) => (name !== "failure" && name !== "retrying") || !("failedWith" in filter))
     .map(([name, value]) => `${FILTER_NAMES[name] ?? name} ${String(value)}`)
     .join(", ");
 }

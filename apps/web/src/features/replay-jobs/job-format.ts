@@ -135,7 +135,7 @@ export function jobSucceededLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">
  * step that had failed.
  */
 function inFlightLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
-  return kind === "restart" && !dryRun ? "awaiting outcome" : "in flight";
+  return (kind === "restart" || kind === "retry") && !dryRun ? "awaiting outcome" : "in flight";
 }
 
 function failedLabel({ dryRun }: Pick<Job, "dryRun">): string {
@@ -230,6 +230,10 @@ export function jobItemBadge(
   if (sentAt) return { label: "would be sent", tone: "teal" };
   if (kind === "compensate" && outcome === "processed")
     return { ...appearance, label: dryRun ? "would be cancelled" : "cancellation accepted" };
+  if (kind === "retry" && outcome === "ignored")
+    return { label: "nothing to retry", tone: "plain" };
+  if (kind === "retry" && outcome === "processed")
+    return { ...appearance, label: dryRun ? "would be retried" : "attempt succeeded" };
   if (kind === "restart" && outcome === "processed")
     return { ...appearance, label: dryRun ? "would be restarted" : "restarted" };
   if (

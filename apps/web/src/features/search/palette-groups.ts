@@ -1,4 +1,9 @@
-import { type DisplayStatus, STATUS_TEXTS } from "@sagascope/core/internal/status";
+import {
+  type DisplayStatus,
+  type Retry,
+  SHOWN_STATUS_TEXTS,
+  shownStatusOf,
+} from "@sagascope/core/internal/status";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
@@ -13,7 +18,7 @@ const GROUPS = {
   subject: { title: "Subjects", glyph: "instances" },
   instance: { title: "Instances", glyph: "instances" },
   conversation: { title: "Conversations", glyph: "conversation" },
-  failure: { title: "Failed sagas", glyph: "st-failed" },
+  failure: { title: "Failures", glyph: "st-failed" },
   letter: { title: "Dead letters", glyph: "st-dead" },
   envelope: { title: "Envelopes", glyph: "send" },
   type: { title: "Types", glyph: "asyncapi" },
@@ -36,14 +41,14 @@ function noteOf({ kind, hits, more }: Group): string | undefined {
 }
 
 function toItem(hit: Hit): PaletteItem {
-  const { title, subtitle, href } = hit;
+  const { title, subtitle, href, displayStatus, retries } = hit;
   return {
     id: `${hit.kind} ${hit.id}`,
     title,
     subtitle,
     href,
     ...searchHitIcon(hit),
-    aside: hit.displayStatus && STATUS_TEXTS[hit.displayStatus].label,
+    aside: displayStatus && SHOWN_STATUS_TEXTS[shownStatusOf({ displayStatus, retries })].label,
   };
 }
 
@@ -51,9 +56,10 @@ function toItem(hit: Hit): PaletteItem {
 export function searchHitIcon(hit: {
   readonly kind: Hit["kind"];
   readonly displayStatus?: DisplayStatus;
+  readonly retries?: readonly Retry[] | undefined;
 }): { readonly glyph: GlyphName; readonly tone?: Tone } {
-  const { kind, displayStatus } = hit;
-  if (displayStatus !== undefined) return STATUS_STYLES[displayStatus];
+  const { kind, displayStatus, retries } = hit;
+  if (displayStatus !== undefined) return STATUS_STYLES[shownStatusOf({ displayStatus, retries })];
   return kind === "letter"
     ? { glyph: GROUPS.letter.glyph, tone: "red" }
     : { glyph: GROUPS[kind].glyph };

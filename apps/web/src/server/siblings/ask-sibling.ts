@@ -39,7 +39,7 @@ const hit = z.object({
   displayStatus: z.enum(DISPLAY_STATUSES).optional().catch(undefined),
   phase: z.string().optional(),
   attention: z.enum(["letters", "stuck", "overdue"]).optional().catch(undefined),
-} satisfies Record<Exclude<keyof SearchHit, "at">, z.ZodType>);
+} satisfies Record<Exclude<keyof SearchHit, "at" | "retries">, z.ZodType>);
 const group = z.object({ kind: z.enum(KINDS), hits: z.array(hit), more: z.boolean() });
 const answer = z.object({ groups: z.array(group), indexing: z.array(z.string()).optional() });
 /**

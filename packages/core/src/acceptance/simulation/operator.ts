@@ -86,11 +86,13 @@ export async function playOperator(world: World, orders: readonly Order[]): Prom
 }
 
 /** Request Retry now for these orders, whatever they are doing. The oracle checks that no deadline moves and no effect repeats. */
-export async function retryNow(world: World, orders: readonly Order[]): Promise<void> {
+export async function retryNow(world: World, orders: readonly Order[]): Promise<readonly string[]> {
+  const commandIds: string[] = [];
   for (const order of orders) {
     const state = await world.backend.client.get(order.saga.name, order.subject);
-    if (state?.status === "active") await act(world, order, { kind: "retry" });
+    if (state?.status === "active") commandIds.push(await act(world, order, { kind: "retry" }));
   }
+  return commandIds;
 }
 
 export function needsAction(order: Order, { source, reason }: Letter): boolean {

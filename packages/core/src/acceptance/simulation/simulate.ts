@@ -58,6 +58,8 @@ export interface Run extends Reports {
   /** The events that were published before any restart. */
   readonly published: readonly { subject: string; type: string; tick: number }[];
   readonly log: readonly LogLine[];
+  /** The outcome of each request to retry now. */
+  readonly retries: readonly string[];
   /**
    * The ticks in which a healthy worker ran until nothing was due. Healthy means that it held all the leases and had
    * the code of every version.
@@ -92,6 +94,7 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   };
   const watched = scenario.orders.filter(({ isWatched }) => isWatched);
   const healthyTicks: number[] = [];
+  const retryIds: string[] = [];
   let release: Release = { version: 0, listsPrevious: true };
   let worker: Worker | undefined = await startWorker(world, release);
   let restartTick = -TAKEOVER_TICKS;
@@ -106,7 +109,8 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
     const replies = remote.takeReplies();
     if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
     if (tick % 2 === 0 && tick <= scenario.lastTick) await playOperator(world, watched);
-    if (tick % 2 === 1 && tick <= scenario.lastTick) await retryNow(world, watched);
+    if (tick % 2 === 1 && tick <= scenario.lastTick)
+      retryIds.push(...(await retryNow(world, watched)));
     if (tick === restartTick) worker = await startWorker(world, release);
     const outage = scenario.outages.find((one) => one.tick === tick);
     const wasBusy = (await worker?.run(outage)) ?? false;
@@ -146,6 +150,9 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
     healthyTicks,
     requests: providers.requests,
     log: world.log,
+    retries: (await Promise.all(retryIds.map(backend.findCommand))).map(
+      (command) => Object(command?.result).outcome,
+    ),
   };
 }
 

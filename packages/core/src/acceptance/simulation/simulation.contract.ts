@@ -27,6 +27,7 @@ const SITUATIONS = [
   ...["applied", "undone", "resolved"].map((what) => `ledger declared ${what}`),
   ...["read-only unknown", "cancellation too late", "earlier attempt after the compensation"],
   ...["restart processed", "restart refused", "hidden effect adopted by a restart"],
+  ...["retry processed", "retry refused"],
   ...["purged", "unknown_outcome kept by a purge"],
   ...["crash", "stop", "deploy", "hold"],
   ...["completed", "failed", "cancelled", "stuck", "uneventful order", "compensated again"],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { JobCounts, ReplayJobRecord } from "../../ports/replay-jobs.ts";
+import { withEnded } from "./count-job.ts";
 import { decideJob } from "./decide-job.ts";
 
 const NONE: JobCounts = { open: 0, succeeded: 0, failed: 0, held: 0, skipped: 0 };
@@ -55,6 +56,32 @@ describe("decideJob", () => {
     const failed = job({ ...canary, handedOut: 3, counts: { succeeded: 2, failed: 1 } });
     expect(decideJob(failed)).toMatchObject({ state: "paused", why: "1 of the first 3 failed" });
   });
+
+  it.each([
+    ["restart", "refused", "refused"],
+    ["retry", "done", "ignored"],
+  ] as const)(
+    "keeps the canary and failure limit of a %s for the items that call a service",
+    (kind, status, outcome) => {
+      const started = job({
+        kind,
+        canary: 3,
+        canaryPassed: false,
+        handedOut: 3,
+        counts: { open: 3 },
+      });
+      const untried = { status, outcome };
+      const after = (third: string) =>
+        withEnded(started, [untried, untried, { status: "done", outcome: third }], 0);
+      expect(after("completed").lately).toEqual({ ended: 1, failed: 0 });
+      expect(decideJob(after("completed"))).toEqual({
+        state: "running",
+        handOut: 2,
+        canaryPassed: false,
+      });
+      expect(decideJob(after("failed_again")).why).toBe("1 of the first 1 failed");
+    },
+  );
 
   it("pauses a job when the fraction of failed replays exceeds pauseShare, once enough have finished", () => {
     const lately = (ended: number, failed: number) => decideJob(job({ lately: { ended, failed } }));

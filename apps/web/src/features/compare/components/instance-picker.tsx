@@ -71,7 +71,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                           </button>
                         </Td>
                         <Td>
-                          <StatusBadge status={row.displayStatus} />
+                          <StatusBadge status={row.displayStatus} retries={row.retries} />
                         </Td>
                         <Td className="mono">{row.states.join(", ")}</Td>
                         <Td>{row.version}</Td>

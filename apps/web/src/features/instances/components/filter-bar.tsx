@@ -1,4 +1,4 @@
-import { STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -142,14 +142,14 @@ export function FilterBar(props: {
         <option value="oldest">Oldest first</option>
       </Select>
       <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
-      {filter.failure && (
+      {(filter.failure || filter.retrying) && (
         <Button
           size="sm"
           after="x"
           title="Remove this filter"
-          onClick={() => change({ failure: undefined })}
+          onClick={() => change({ failure: undefined, retrying: undefined })}
         >
-          One group of failed sagas
+          One group of {filter.failure ? "step failures" : "retries"}
         </Button>
       )}
       {isNarrowed(filter) && (
@@ -162,7 +162,7 @@ export function FilterBar(props: {
 }
 
 /** The statuses that need an operator. */
-const URGENT = ["held", "stuck", "outcome_unknown", "failed", "overdue"] as const;
+const URGENT = ["held", "stuck", "outcome_unknown", "failed", "overdue", "retrying"] as const;
 
 /** A shortcut to each urgent status that has instances, or is selected. */
 function UrgentStatuses(props: {
@@ -185,7 +185,7 @@ function UrgentStatuses(props: {
       aria-pressed={status === filter.is}
       onClick={() => onChange({ is: status === filter.is ? undefined : status })}
     >
-      {STATUS_TEXTS[status].label} {facets && countOf(facets.displayStatuses, status)}
+      {SHOWN_STATUS_TEXTS[status].label} {facets && countOf(facets.displayStatuses, status)}
     </Button>
   ));
 }

@@ -1,3 +1,4 @@
+import { retriedName } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -99,7 +100,13 @@ function InstanceCell(props: {
   readonly className: string | undefined;
 }): ReactNode {
   const { id, row, className } = props;
-  const { attention, states } = row;
+  const { attention, states, retries } = row;
+  const retried = retries
+    ?.map(
+      (one) =>
+        `${retriedName(one)}, ${one.isExhausted ? "no attempt left" : `attempt ${one.attempt}`}: ${one.error}`,
+    )
+    .join("; ");
   switch (id) {
     case "machine":
       return (
@@ -110,10 +117,16 @@ function InstanceCell(props: {
     case "is":
       return (
         <Td>
-          <StatusBadge status={row.displayStatus} />
+          <StatusBadge status={row.displayStatus} retries={row.retries} />
         </Td>
       );
     case "state":
+      if (retried)
+        return (
+          <Td className="max-w-96 truncate" title={retried}>
+            {retried}
+          </Td>
+        );
       return (
         <Td className="mono max-w-72 truncate" title={states.join(", ")}>
           {states.join(", ")}

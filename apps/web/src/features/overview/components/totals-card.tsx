@@ -10,7 +10,7 @@ import { Stat } from "@/ui/stat.tsx";
 import { type StateName, stateStyle, TONE_TEXT } from "@/ui/state-table.ts";
 import type { Overview } from "../overview.ts";
 
-/** The six totals, each linked to its list. */
+/** The totals, each linked to its list. */
 export function TotalsCard({
   overview,
   range,
@@ -18,7 +18,7 @@ export function TotalsCard({
   readonly overview: Overview;
   readonly range: ChartRange;
 }) {
-  const { inFlight, completed, compensated, stuck, overdue, letters, at } = overview;
+  const { inFlight, completed, compensated, stuck, overdue, letters, retrying, at } = overview;
   const span = RANGE_WORDS[range];
   const ended =
     completed.count + compensated.count + overview.failed.count + overview.outcomeUnknown;
@@ -26,7 +26,7 @@ export function TotalsCard({
   return (
     <Card
       label="Numbers"
-      className="grid flex-none grid-cols-2 overflow-hidden narrow:grid-cols-3 drawer:grid-cols-6 [&>*]:border-line max-narrow:[&>*:nth-child(even)]:border-l max-narrow:[&>*:nth-child(n+3)]:border-t narrow:max-drawer:[&>*:nth-child(n+4)]:border-t narrow:max-drawer:[&>*:not(:nth-child(3n+1))]:border-l drawer:[&>*:not(:first-child)]:border-l"
+      className="grid flex-none grid-cols-2 overflow-hidden *:shadow-[1px_0_var(--line),0_1px_var(--line)] gap-px narrow:grid-cols-3 drawer:grid-cols-[repeat(9,auto)] max-narrow:*:last:col-span-2"
     >
       <Stat
         state="active"
@@ -35,6 +35,15 @@ export function TotalsCard({
         detail={`${formatCount(inFlight.started)} started in ${span}`}
         href={paths.instances({ status: "active" })}
         trend={trendOf("active", inFlight.trend)}
+      />
+      <Stat
+        state="retrying"
+        label="Retrying"
+        value={`${formatCount(retrying.instanceCount)}${retrying.isTruncated ? "+" : ""}`}
+        detail={
+          retrying.groupCount > 0 ? formatPlural(retrying.groupCount, "group") : "none retrying"
+        }
+        href={paths.retrying()}
       />
       <Stat
         state="done"
@@ -55,6 +64,22 @@ export function TotalsCard({
         }
         href={paths.instances({ is: "compensated", ended: range })}
         trend={trendOf("compensated", compensated.trend)}
+      />
+      <Stat
+        state="dead"
+        label="Outcome unknown"
+        definition={STATUS_TEXTS.outcome_unknown.meaning}
+        value={formatCount(overview.unresolved.outcomeUnknown)}
+        detail="unresolved"
+        href={paths.instances({ is: "outcome_unknown" })}
+      />
+      <Stat
+        state="failed"
+        label="Failed"
+        definition={STATUS_TEXTS.failed.meaning}
+        value={formatCount(overview.unresolved.failed)}
+        detail="not resumed"
+        href={paths.instances({ is: "failed" })}
       />
       <Stat
         state="stuck"

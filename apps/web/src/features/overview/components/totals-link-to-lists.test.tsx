@@ -12,6 +12,8 @@ const overview = {
   inFlight: { ...trend, started: 1 },
   causeCount: 1,
   outcomeUnknown: 0,
+  unresolved: { outcomeUnknown: 8, failed: 9 },
+  retrying: { instanceCount: 0, groupCount: 0 },
   completed: trend,
   compensated: trend,
   failed: trend,
@@ -72,6 +74,12 @@ describe("the overview's totals", () => {
       expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
     },
   );
+
+  it("count Outcome unknown and Failed regardless of the time range", () => {
+    render(<TotalsCard overview={overview} range="1h" />);
+    expect(hrefOf(/^Outcome unknown\s*8/)).toBe("/instances?is=outcome_unknown");
+    expect(hrefOf(/^Failed\s*9/)).toBe("/instances?is=failed");
+  });
 
   it("explain 'Stuck' in a tooltip", () => {
     render(<TotalsCard overview={overview} range="1h" />);

@@ -15,18 +15,21 @@ import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { describeJobAction, isNothingToApply } from "../instance-job-format.ts";
 import type { Job } from "../job-format.ts";
+import { SelectSucceededButton } from "./select-succeeded-button.tsx";
 
 /** Applies an instance dry run for real: asks for a reason, a canary size and a rate limit, and starts the job. */
 export function ApplyButton({ job }: { readonly job: Job }) {
   const [open, setOpen] = useState(false);
   const title = `Apply to ${formatPlural(job.letters, "instance")}`;
   const close = () => setOpen(false);
+  const isMixed = job.state === "done" && job.failed > 0;
   if (isNothingToApply(job)) {
     return <span className="text-12 text-ink-2">Nothing to apply: no instance would succeed.</span>;
   }
   return (
     <>
-      <Button kind="solid" onClick={() => setOpen(true)}>
+      {isMixed && <SelectSucceededButton job={job} />}
+      <Button kind={isMixed ? "plain" : "solid"} onClick={() => setOpen(true)}>
         {title}…
       </Button>
       <Dialog open={open} onClose={close} label={title}>

@@ -43,10 +43,10 @@ export function ApprovalRequests() {
     <Card label="Approval requests" className="flex-none">
       <CardHeader
         title="Approval requests"
-        sub={`${formatCount(query.data.filter(({ state }) => state === "pending").length)} pending; the requester starts the action once it is approved`}
+        sub={`${formatCount(query.data.filter(({ state }) => state === "pending").length)} pending`}
       />
       <HeldList hold={hold}>
-        <ScrollArea className="max-h-[50vh] overflow-auto">
+        <ScrollArea className="overflow-auto narrow:max-h-[50vh]">
           <ul className="divide-y divide-line">
             {rows.map((request) => (
               <Request
@@ -95,12 +95,13 @@ function Request(props: {
   const disabled = props.isRemoved || decide.isPending || start.isPending || start.isSuccess;
   return (
     <li data-row={id} className="grid gap-2 px-3.5 py-2.5">
-      <div className="flex flex-wrap items-center gap-2.5">
+      <div className="flex flex-wrap items-center gap-2.5 max-narrow:[&>button]:h-10 max-narrow:[&>button]:flex-1">
         <b className="font-strong wrap-anywhere">{approvalTitle(request)}</b>
-        <span className="flex-1 text-12 text-ink-2">
+        <span className="flex-1 text-12 text-ink-2 max-narrow:basis-full">
           {state === "pending"
             ? `Needs approval by a second person with the ${permission} permission`
             : `${state === "approved" ? "Approved" : "Rejected"} by ${request.decidedBy}`}
+          {state === "approved" && "; the requester can now start it"}
         </span>
         {isPermitted && state !== "rejected" && (
           <Button

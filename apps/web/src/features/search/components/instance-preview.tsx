@@ -51,7 +51,7 @@ function Head({ instance }: { readonly instance: Instance }) {
           {machineId} v{version}, started <Time at={startedAt} />
         </span>
       </div>
-      <StatusBadge status={displayStatus} />
+      <StatusBadge status={displayStatus} retries={instance.retries} />
     </div>
   );
 }

@@ -14,7 +14,12 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
         <>
           <div className="flex items-start gap-2">
             <b className="mono min-w-0 flex-1 truncate text-16 font-semibold">{subject}</b>
-            {displayStatus && <StatusBadge status={displayStatus} />}
+            {displayStatus && (
+              <StatusBadge
+                status={displayStatus}
+                retries={instances.flatMap(({ retries = [] }) => retries)}
+              />
+            )}
           </div>
           <p className="mt-2 text-12 wrap-anywhere">{diagnosis?.summary}</p>
           <KeyValues

@@ -46,3 +46,13 @@ export async function listRisenGroups(prisma: PrismaClient, now: Date): Promise<
   const { groups } = await listFailureGroups(sql, { fingerprints, since });
   return [...groups].sort((one, other) => other.count - one.count);
 }
+
+/** The fewest sagas of a large group. */
+const LARGE_MIN = 20;
+
+/** The large groups, counting the last seven days, largest first. A long outage becomes its own baseline, so it is not a rise. */
+export async function listLargeGroups(prisma: PrismaClient, now: Date): Promise<FailureGroup[]> {
+  const since = new Date(bucketsOf("7d", now).sinceMs);
+  const { groups } = await listFailureGroups(fromPrisma(prisma), { since, countMin: LARGE_MIN });
+  return [...groups].sort((one, other) => other.count - one.count);
+}

@@ -11,7 +11,7 @@ import {
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../../database/database.ts";
 import { liveHub } from "../../live/process-hub.ts";
@@ -103,10 +103,14 @@ beforeAll(async () => {
   engine = await startTestEngine(database, project, { timings: { effectLeaseMs: 120_000 } });
   const listening = await listenTRPC();
   server = listening.server;
+  await database.prisma.user.create({
+    data: { id: "bob", name: "Bob", email: "bob@example.com", role: "responder" },
+  });
   const { token } = await createApiToken(fromPg(database.pool), {
     name: "ci",
     scopes: ["operate"],
     createdBy: "test",
+    userId: "bob",
   });
   connections.database = { DATABASE_URL: database.url };
   connections.console = { SAGASCOPE_CONSOLE: listening.base, SAGASCOPE_TOKEN: token };
@@ -220,6 +224,17 @@ describe("one outage", () => {
       expect((await limitedTo(machine).instances.list({ filter: { retrying } })).count).toBe(3);
       expect((await limitedTo("nap").failedSagas.retrying({})).groups).toEqual([]);
 
+      const facets = await api().instances.facets({ filter: { machine } });
+      expect(facets.displayStatuses).toContainEqual({
+        value: "retrying",
+        count: 3,
+        atLeast: false,
+      });
+      expect((await limitedTo(machine).overview.get({})).retrying.instanceCount).toBe(3);
+      expect(JSON.stringify(await api().search.all({ text: "bank answered" }))).toContain(
+        `3 ${machine} instances are retrying pay`,
+      );
+
       const runJob = async () => {
         const { id, hash } = await json(
           "instances",
@@ -256,12 +271,42 @@ describe("one outage", () => {
     },
   );
 
+  it("waits for a second person's approval, which the CLI gives only through a console", async () => {
+    await start("both", "both-2");
+    await awaitBackoff("both-2", 2, 2);
+    answers.set("both-2", Promise.resolve());
+    await api().approvals.setRequired({ required: true });
+    onTestFinished(() => api().approvals.setRequired({ required: false }));
+    const { id, hash } = await api().instanceJobs.preview({
+      machine: "both",
+      action: { kind: "retry" },
+    });
+    const job = ["replay-job", "start", id, "--hash", hash, "--wait", "1m"];
+    await cli("database", ...job);
+    const request = async (): Promise<string> =>
+      /request (\S+)/.exec((await cli("database", ...job, ...REAL)).stderr)?.[1] ?? "";
+    const rejected = await cli("console", "approvals", "reject", await request(), "--yes");
+    expect(rejected.stdout).toMatch(/state\s+rejected by/);
+    const approve = ["approvals", "approve", await request()];
+    const listed = await cli("console", "approvals", "list");
+    expect(listed.stdout).toMatch(/pending.*1 \(machine both\)/s);
+    expect(await cli("database", "approvals", "list")).toEqual(listed);
+    expect((await cli("database", ...approve, "--yes")).stderr).toContain("use --console");
+    expect((await cli("console", ...approve)).code).toBe(2);
+    expect((await cli("console", ...approve, "--yes")).stdout).toMatch(/state\s+approved by/);
+    expect(keysOf("both-2")).toHaveLength(2);
+    expect((await cli("database", ...job, ...REAL)).code).toBe(0);
+    expect(keysOf("both-2")).toHaveLength(4);
+  });
+
   it("is one group of failed sagas, however many items each had", async () => {
-    for (const size of [1, 2, 3, 6]) await start("payout", `payout-${size}`, Array(size).fill(0));
+    for (let n = 0; n < 20; n += 1)
+      await start("payout", `payout-${n}`, Array(1 + (n % 5)).fill(0));
     const groups = await eventually("the grouping", async () => {
       const found = await api().failedSagas.groups({ machine: "payout" });
-      return found.sagaCount === 4 ? found.groups : undefined;
+      return found.sagaCount === 20 ? found.groups : undefined;
     });
+    expect((await api().overview.get({})).largeFailures).toMatchObject([{ count: 20 }]);
     expect(groups).toMatchObject([
       { title: expect.stringMatching(/^bank answered 503 for payout-\d/) },
     ]);

@@ -141,6 +141,7 @@ describe("failed sagas", () => {
     expect((await api().overview.get({})).risenFailures).toMatchObject([
       { title: expect.stringMatching(TITLE), count: OUTAGE.length },
     ]);
+    expect((await api().overview.get({})).unresolved).toEqual({ outcomeUnknown: 1, failed: 1 });
     expect(await createSignalReader(fromPgPool(database.pool))()).toContainEqual({
       signal: "failed-sagas",
       subject: "fulfil",
@@ -149,7 +150,7 @@ describe("failed sagas", () => {
     const hits = async (text: string) =>
       (await api().search.all({ text })).groups.find(({ kind }) => kind === "failure")?.hits;
     expect(await hits("carrier answered 503")).toMatchObject([
-      { subtitle: "12 fulfil sagas failed at ship" },
+      { subtitle: "ship failed in 12 fulfil sagas" },
     ]);
     expect(await hits("qx7z")).toMatchObject([{ href: "/instances/fulfil/declined" }]);
     expect(await hits("hunter22")).toBeUndefined();

@@ -26,12 +26,35 @@ export async function listFacets(
   filter: InstanceFilter,
 ): Promise<InstanceFacets> {
   const charts = await listChartNames(prisma);
-  const [statusGroups, attention, states] = await Promise.all([
+  const [statusGroups, attention, states, retrying] = await Promise.all([
     countStatusGroups(prisma, filter, charts),
     Promise.all(ATTENTIONS.map((kind) => countAttention(prisma, kind, filter, charts))),
     filter.machine ? countStates(prisma, filter, charts) : [],
+    countRetrying(prisma, filter, charts),
   ]);
-  return { ...statusGroupFacets(statusGroups, charts, filter), attention, states };
+  const all = statusGroupFacets(statusGroups, charts, filter);
+  const ofRetrying = statusGroupFacets(retrying, charts, filter);
+  return {
+    ...(filter.is === "retrying" ? ofRetrying : all),
+    displayStatuses: [...all.displayStatuses, ...ofRetrying.displayStatuses],
+    attention,
+    states,
+  };
+}
+
+/** Retrying instances are counted separately, because each also counts under its display status. */
+async function countRetrying(
+  prisma: PrismaClient,
+  filter: InstanceFilter,
+  charts: readonly ChartName[],
+): Promise<StatusGroupCount[]> {
+  const source = await chooseSource(
+    prisma,
+    { ...withoutPlace(filter), is: "retrying" },
+    charts,
+    filter.machine,
+  );
+  return (await groupRows(prisma, source)).map((row) => ({ ...row, displayStatus: "retrying" }));
 }
 
 /**
@@ -127,14 +150,15 @@ async function countAttention(
   filter: InstanceFilter,
   charts: readonly ChartName[],
 ): Promise<Facet> {
+  const isRetrying = filter.is === "retrying";
   const source = await chooseSource(
     prisma,
-    { ...withoutPlace(filter), attention: kind },
+    { ...withoutPlace(filter), attention: kind, is: isRetrying ? filter.is : undefined },
     charts,
     filter.machine,
   );
   const counts = source.keys ? await groupKeys(prisma, source, source.keys) : [];
-  return sumOfFilter(kind, counts, charts, filter);
+  return sumOfFilter(kind, counts, charts, isRetrying ? { ...filter, is: undefined } : filter);
 }
 
 /**

@@ -1,8 +1,7 @@
-import { listFailureGroups } from "@sagascope/core/internal";
+import { listFailureGroups, listRetryGroups } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { failedWhere } from "@/lib/failure-words.ts";
-import { formatPlural } from "@/lib/format-number.ts";
+import { describeFailureGroup, describeRetryGroup, failedStepName } from "@/lib/failure-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { readRedaction } from "../redacted.ts";
 import { errorQueryOf, showsWords } from "./error-words.ts";
@@ -42,15 +41,32 @@ export async function findFailures(prisma: PrismaClient, text: string): Promise<
     const hit = { kind: "failure", id: fingerprint, exact: false } as const;
     if (only !== undefined && others.length === 0 && found.length < MATCHES_MAX) {
       const { subject, error: title, at } = only;
-      const subtitle = `${subject}: ${machineId} failed ${failedWhere(group)}`;
+      const subtitle = `${subject}: ${failedStepName(group)} failed in ${machineId}`;
       return { ...hit, title, subtitle, at, href: paths.instance(machineId, subject) };
     }
     return {
       ...hit,
       title: group.title,
-      subtitle: `${formatPlural(group.count, `${machineId} saga`)} failed ${failedWhere(group)}`,
+      subtitle: describeFailureGroup(group),
       href: paths.instances({ machine: machineId, failure: fingerprint }),
       at: group.lastAt,
     };
   });
+}
+
+/** Find groups of retrying instances by the words in their errors. */
+export async function findRetries(prisma: PrismaClient, text: string): Promise<SearchHit[]> {
+  if (errorQueryOf(text) === undefined) return [];
+  const { groups } = await listRetryGroups(fromPrisma(prisma));
+  return groups
+    .filter((group) => showsWords(`${group.error} retrying ${group.step}`, text))
+    .map((group) => ({
+      kind: "failure",
+      id: group.fingerprint,
+      exact: false,
+      title: group.error,
+      subtitle: describeRetryGroup(group),
+      href: paths.instances({ machine: group.machineId, retrying: group.fingerprint }),
+      at: undefined,
+    }));
 }

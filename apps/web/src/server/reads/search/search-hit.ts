@@ -1,4 +1,4 @@
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
 import type { SearchKind } from "./parse-query.ts";
 
 export interface SearchHit {
@@ -13,6 +13,7 @@ export interface SearchHit {
   readonly at: Date | undefined;
   /** Set for a subject or an instance. */
   readonly displayStatus?: DisplayStatus;
+  readonly retries?: readonly Retry[] | undefined;
   /** An instance's phase or `PhaseDetail`. */
   readonly phase?: string;
   /** Why a subject or an instance needs attention. */

@@ -3,7 +3,7 @@ import { listSearchableFields } from "../instances/searchable-fields.ts";
 import { findByField } from "./find-by-field.ts";
 import { findConversations } from "./find-conversations.ts";
 import { findEnvelopes } from "./find-envelopes.ts";
-import { findFailures } from "./find-failures.ts";
+import { findFailures, findRetries } from "./find-failures.ts";
 import { findLetters } from "./find-letters.ts";
 import { findMachines } from "./find-machines.ts";
 import { findSubjects } from "./find-subjects.ts";
@@ -57,7 +57,10 @@ export async function search(prisma: PrismaClient, typed: string): Promise<Searc
     subject: async () => (await subjects).map(subjectHit),
     instance: async () => (await subjects).flatMap(instanceHits),
     conversation: () => byId(findConversations),
-    failure: () => findFailures(prisma, text),
+    failure: async () => [
+      ...(await findRetries(prisma, text)),
+      ...(await findFailures(prisma, text)),
+    ],
     letter: () => byId(findLetters),
     envelope: () => byId(findEnvelopes),
     type: () => findTypes(prisma, text, limit),

@@ -1,4 +1,5 @@
-import { mostUrgentStatus } from "@sagascope/core/internal/status";
+import { attemptText, mostUrgentStatus, retriedName } from "@sagascope/core/internal/status";
+import { formatAge } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { InstanceRow } from "../instances/describe-instances.ts";
@@ -17,7 +18,7 @@ export function subjectHit({
   const parts = [
     field && `${field.field}: ${field.value}`,
     openLetters > 0 && formatPlural(openLetters, "open dead letter"),
-    ...instances.map(({ machineId, states }) => `${machineId} ${states.join(", ")}`),
+    ...instances.map((row) => `${row.machineId} ${positionOf(row)}`),
   ];
   return {
     kind: "subject",
@@ -28,6 +29,7 @@ export function subjectHit({
     exact,
     at: first?.startedAt,
     displayStatus: mostUrgentStatus(instances),
+    retries: instances.find(({ retries }) => retries)?.retries,
     phase: first?.phaseDetail ?? first?.phase,
     attention: openLetters > 0 ? "letters" : first?.attention?.kind,
   };
@@ -38,12 +40,21 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     kind: "instance",
     id: `${row.machineId}/${row.subject}`,
     title: row.subject,
-    subtitle: `${row.machineId} v${row.version}, ${row.states.join(", ")}`,
+    subtitle: `${row.machineId} v${row.version}, ${positionOf(row)}`,
     href: paths.instance(row.machineId, row.subject),
     exact,
     at: row.startedAt,
     displayStatus: row.displayStatus,
+    retries: row.retries,
     phase: row.phaseDetail ?? row.phase,
     attention: row.openLetters > 0 ? "letters" : row.attention?.kind,
   }));
+}
+
+function positionOf({ states, retries }: InstanceRow): string {
+  const when = (time: Date): string => `in ${formatAge(Math.max(0, time.getTime() - Date.now()))}`;
+  const retried = retries?.map(
+    (one) => `${retriedName(one)}: ${one.error}; ${attemptText(one, when)}`,
+  );
+  return (retried ?? states).join(", ");
 }

@@ -1,5 +1,8 @@
+import { listRetryGroups } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
-import { listRisenGroups } from "../../reads/failed-sagas/list-groups.ts";
+import { listLargeGroups, listRisenGroups } from "../../reads/failed-sagas/list-groups.ts";
+import { countUnresolved } from "../../reads/overview/count-unresolved.ts";
 import { fittingRange } from "../../reads/overview/fitting-range.ts";
 import { getOverview } from "../../reads/overview/get-overview.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
@@ -17,6 +20,9 @@ export const overviewRouter = router({
         ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })),
         range,
         risenFailures: await listRisenGroups(ctx.prisma, now),
+        largeFailures: await listLargeGroups(ctx.prisma, now),
+        retrying: await listRetryGroups(fromPg(ctx.pool)),
+        unresolved: await countUnresolved(ctx.prisma),
         hasOnlySources: await hasOnlySources(ctx.pool, isLimitedRole),
         hasInstances:
           (await ctx.prisma.instance.findFirst({

@@ -24,6 +24,8 @@ export interface FailureFilter {
   readonly fingerprints?: readonly string[] | undefined;
   /** Count only sagas that failed at or after this time. */
   readonly since?: Date | undefined;
+  /** Omit groups with fewer sagas. */
+  readonly countMin?: number;
 }
 
 /** Groups, most recent first. The totals include groups beyond the limit of the list. */
@@ -43,7 +45,7 @@ const LIST_GROUPS = `
     FROM sagascope.saga_failure
     WHERE fingerprint IS NOT NULL AND ($2::text[] IS NULL OR fingerprint = ANY ($2::text[]))
       AND failed_at >= coalesce($3::timestamptz, '-infinity')
-    GROUP BY fingerprint) g
+    GROUP BY fingerprint HAVING count(*) >= $4::int) g
   CROSS JOIN LATERAL (
     SELECT machine_id AS "machineId", subject, step, reason, error FROM sagascope.saga_failure
     WHERE fingerprint = g.fingerprint ORDER BY failed_at DESC LIMIT 1) l
@@ -60,13 +62,14 @@ type Row = Omit<FailureGroup, "title" | "pattern"> &
 /** Failed sagas by failed step and error. Errors are masked by the current rules, which may be stricter than when they were grouped. */
 export async function listFailureGroups(
   sql: Sql,
-  { machine, fingerprints, since }: FailureFilter = {},
+  { machine, fingerprints, since, countMin = 1 }: FailureFilter = {},
 ): Promise<FailureGroups> {
   const [rows, [ungrouped], redaction] = await Promise.all([
     sql.query<Row>("list failure groups", LIST_GROUPS, [
       machine ?? null,
       fingerprints ?? null,
       since ?? null,
+      countMin,
     ]),
     sql.query<{ count: number }>("read ungrouped count", COUNT_UNGROUPED, [
       machine ?? null,
