@@ -24,13 +24,13 @@ test("an operator follows the Overview page to the sagas that failed during an o
   const need = page
     .getByRole("region", { name: "Needs attention" })
     .getByRole("listitem")
-    .filter({ hasText: `${ORDERS.length} fulfil sagas failed at ship` });
+    .filter({ hasText: `ship failed in ${ORDERS.length} fulfil sagas` });
   await expect(need).toContainText("carrier answered 503", { timeout: 60_000 });
   await world.change({ carrier: { down: false } });
   await need.getByRole("link", { name: "Open group" }).click();
 
   const group = page
-    .getByRole("region", { name: "Failed sagas" })
+    .getByRole("region", { name: "Step failures" })
     .getByRole("listitem")
     .filter({ hasText: "carrier answered 503" });
   await group.getByRole("link", { name: `${ORDERS.length} sagas` }).click();
@@ -66,8 +66,8 @@ test("an operator follows the Overview page to the sagas that failed during an o
     .getByRole("navigation", { name: "Main" })
     .getByRole("link", { name: "Failures" })
     .click();
-  await expect(page.getByRole("region", { name: "Failed sagas" })).toContainText(
-    /No failed sagas|Latest:/,
+  await expect(page.getByRole("region", { name: "Step failures" })).toContainText(
+    /No step failures|Latest:/,
   );
   await expect(group).toHaveCount(0);
 });
