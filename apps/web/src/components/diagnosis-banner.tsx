@@ -76,7 +76,7 @@ export function DiagnosisBanner(props: {
               )}
               {isFailedSaga && (
                 <ButtonLink href={paths.failedSagas({ machine: machineId })}>
-                  Failed sagas
+                  Step failures
                 </ButtonLink>
               )}
               {at === 0 && props.action}

@@ -133,6 +133,13 @@ export function instanceVerdict(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const say = (dry: string, real: string) => (dryRun ? dry : real);
   const unchanged = say("Nothing would be changed.", "Nothing was changed.");
+  if (report.kind === "retry" && report.outcome === "processed")
+    return {
+      title: say("Would retry", "Retrying"),
+      detail: "The backoff ends. Whether the attempt succeeds depends on the service.",
+      tone: "blue",
+      glyph: "replay",
+    };
   switch (outcome) {
     case "processed":
       return {
@@ -185,7 +192,6 @@ export function instanceVerdict(report: Report): Verdict {
 }
 
 function describeTransition({ kind, checks, before, after }: Report): string {
-  if (kind === "retry") return "The backoff ends, and the next attempt starts.";
   if (after === undefined) return "The instance stays as it is.";
   const from = before ? statesText(before.states) : "nowhere";
   const to = statesText(after.states);

@@ -109,7 +109,7 @@ function JobTable(props: {
       <TableHead sticky>
         <Th>Job</Th>
         <Th>Status</Th>
-        <Th className="w-56">Dead letters</Th>
+        <Th className="w-56">Progress</Th>
         <Th className="max-narrow:hidden">Reason</Th>
         <Th className="max-drawer:hidden">By</Th>
         <Th end className="max-narrow:hidden">

@@ -48,7 +48,7 @@ export function InstanceTitle(props: {
       <Chip mono>
         {machineId} v{version}
       </Chip>
-      <StatusBadge status={displayStatus} />
+      <StatusBadge status={displayStatus} retries={instance.retries} />
     </PageTitle>
   );
 }

@@ -1,5 +1,5 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
-import { type DisplayStatus, mostUrgentStatus } from "@sagascope/core/internal/status";
+import { type DisplayStatus, mostUrgentStatus, type Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { rowSelect } from "../instances/describe-instances.ts";
@@ -9,6 +9,7 @@ export interface ConversationRow {
   readonly subject: string;
   /** The most urgent status among the conversation's instances. */
   readonly displayStatus: DisplayStatus;
+  readonly retries?: readonly Retry[] | undefined;
   readonly machines: readonly string[];
   readonly envelopes: number;
   readonly openLetters: number;
@@ -67,6 +68,7 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
       correlationId,
       subject: first.subject,
       displayStatus: mostUrgentStatus(own) ?? first.displayStatus,
+      retries: own.find(({ retries }) => retries)?.retries,
       machines: [...new Set(own.map(({ machineId }) => machineId))],
       envelopes: countOf(envelopes, correlationId),
       openLetters: countOf(letters, correlationId),

@@ -1,4 +1,5 @@
 import type { Server } from "node:http";
+import { setTimeout as delay } from "node:timers/promises";
 import {
   defineProject,
   type Engine,
@@ -33,6 +34,7 @@ const keysOf = (subject: string) =>
 
 async function invoke({ subject, idempotencyKey }: (typeof calls)[number]): Promise<void> {
   calls.push({ subject, idempotencyKey });
+  await delay(100); // so that a job also polls while an attempt is running
   if (answers.has(subject)) return answers.get(subject);
   throw new RetryAfterError(`bank answered 503 for ${subject}, login hunter22`, {
     retryAfterMs: HOUR_MS,
