@@ -137,7 +137,7 @@ export function instanceVerdict(report: Report): Verdict {
     return {
       title: say("Would retry", "Retrying"),
       detail: "The backoff ends. Whether the attempt succeeds depends on the service.",
-      tone: "blue",
+      tone: "teal",
       glyph: "replay",
     };
   switch (outcome) {
