@@ -24,9 +24,10 @@ export interface VerifySettings {
   readonly startStates?: readonly string[];
   /**
    * States that mean a call was refused, such as a charge that returns "declined". A call whose result leads to one of
-   * them is treated as having had no effect.
+   * them is treated as having had no effect. If other results lead there too, map each call to the targets of the
+   * `onDone` transitions that handle its refusals.
    */
-  readonly refusalStates?: readonly string[];
+  readonly refusalStates?: readonly string[] | Readonly<Record<string, readonly string[]>>;
   /** Chart events that a client or another system sends. */
   readonly externalEvents?: readonly string[];
   /** External events that are sent only once, such as a payment provider's webhook. Ignoring one fails the check. */

@@ -15,6 +15,8 @@ interface CallNames {
 /** Which calls have effects, and which undo them. */
 export interface Declarations {
   readonly settings: VerifySettings;
+  /** The names of the calls and compensations whose effects are tracked. */
+  readonly names: readonly string[];
   /** The call's name in the ledger; undefined if its effect is not tracked. */
   nameOf(call: CallNames): string | undefined;
   /** For each compensation, the names of the calls that it undoes. */
@@ -33,6 +35,13 @@ export interface Declarations {
  */
 export function callLabel({ ref, src }: CallNames): string {
   return /(^|\/)\d+\.[^/]*$/.test(ref) && !src.includes("xstate.invoke.") ? src : ref;
+}
+
+/** Whether `refusalStates` lists its states for each call. */
+export function isPerCall(
+  states: VerifySettings["refusalStates"],
+): states is Readonly<Record<string, readonly string[]>> {
+  return typeof states === "object" && states !== null && !Array.isArray(states);
 }
 
 const SETTINGS = Object.keys({
@@ -67,6 +76,7 @@ export function declarationsOf(runtime: MachineRuntime, saga: SagaModel | undefi
   const { restingStates = [], successStates = [] } = settings;
   return {
     settings,
+    names: [...names].filter((name) => !readOnly.has(name)),
     undoes,
     compensable,
     resting: [
@@ -112,7 +122,11 @@ function checkSettings(runtime: MachineRuntime, settings: VerifySettings): void 
   checkNames("successStates", settings.successStates, "state", paths);
   checkNames("restingStates", settings.restingStates, "state", paths);
   checkNames("startStates", settings.startStates, "state", paths);
-  checkNames("refusalStates", settings.refusalStates, "state", paths);
+  if (isPerCall(settings.refusalStates)) {
+    checkNames("refusalStates", Object.keys(settings.refusalStates), "call", calls);
+    for (const [call, targets] of Object.entries(settings.refusalStates))
+      checkNames(`refusalStates.${call}`, targets, "state", paths);
+  } else checkNames("refusalStates", settings.refusalStates, "state", paths);
   checkNames("externalEvents", settings.externalEvents, "event", runtime.eventKeys);
   checkNames("oneTimeEvents", settings.oneTimeEvents, "event", runtime.eventKeys);
   for (const [id, reason] of Object.entries(settings.accept ?? {})) {

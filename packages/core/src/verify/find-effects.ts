@@ -5,6 +5,7 @@ import { type Defect, quoted } from "./findings.ts";
 import { isForEach } from "./for-each.ts";
 import type { Entry } from "./ledger.ts";
 import type { Model } from "./model.ts";
+import { refusalHint } from "./refusals.ts";
 import { isSettled, isSuccess } from "./resting.ts";
 import {
   type Edge,
@@ -55,7 +56,8 @@ function leftInPlace(model: Model, node: Node): readonly LeftEffect[] {
     const { name, status, isConfirmed } = entry;
     if (status !== "applied") return [];
     const base = { kind: "effect_left" as const, name, isConfirmed, path: () => pathTo(node) };
-    const hint = entry.hasSucceeded ? REUSE_HINT : "";
+    const hint =
+      (isConfirmed ? refusalHint(model, name) : "") + (entry.hasSucceeded ? REUSE_HINT : "");
     if (declared.compensable.has(name)) {
       const hasDeadUndo = calls.some((call) =>
         declared.undoes.get(declared.nameOf(call) ?? "")?.includes(name),
@@ -116,10 +118,10 @@ function appliedTwice(model: Model, node: Node): readonly Defect[] {
   });
 }
 
-function twiceFix({ saga }: Model, first: Entry | undefined): string {
-  if (saga !== undefined) return "remove 'keyPerAttempt', so that the attempts share one key";
+function twiceFix(model: Model, first: Entry | undefined): string {
+  if (model.saga !== undefined) return "remove 'keyPerAttempt', so that the attempts share one key";
   return first?.isConfirmed
-    ? `the first call succeeded, so continue after it instead of entering its state again${REUSE_HINT}`
+    ? `the first call succeeded, so continue after it instead of entering its state again${refusalHint(model, first.name)}${REUSE_HINT}`
     : "entering a state again makes a new key: retry with 'attemptsMax' in the machine's 'services' instead, and pass the call's 'idempotencyKey' to the provider; if you pass a stable key of your own, accept the finding";
 }
 
@@ -140,13 +142,23 @@ function withoutRetry(model: Model, nodes: readonly Node[], name: string): reado
   if (first?.call === undefined) return [];
   const effect = { ...first.call, machineId: runtime.machineId, chartId: runtime.chartId };
   if (policyOf(env, effect as EffectRecord).attemptsMax > 1) return [];
-  const after = reachableFrom(failures.map(({ to }) => to));
+  // Once the call starts again, later compensations and dead letters belong to its new effect.
+  const isSameWork = ({ from, to }: Edge): boolean =>
+    to.world.calls
+      .filter((call) => undone.includes(declared.nameOf(call) ?? ""))
+      .every(({ ref }) => from.world.calls.some((call) => call.ref === ref));
+  const sameWorkAfter = (edges: readonly Edge[]) =>
+    reachableFrom(
+      edges.filter(isSameWork).map(({ to }) => to),
+      isSameWork,
+    );
+  const after = sameWorkAfter(failures);
   const isRetried = [...after.keys()].some(
     ({ world, edges }) =>
       edges === undefined || world.calls.some((call) => isUndo(call) && !call.isDead),
   );
   if (isRetried) return [];
-  const following = reachableFrom([first.to]);
+  const following = sameWorkAfter([first]);
   const isReported = ({ world }: Node) =>
     world.isReported || world.calls.some(({ isDead }) => isDead);
   const ends = [...following.keys()].filter((node) => isSettled(model, node) || isReported(node));

@@ -1,5 +1,6 @@
 import { type Defect, quoted } from "./findings.ts";
 import type { Model } from "./model.ts";
+import { isRefused } from "./refusals.ts";
 import { isIdle, isSettled, isSuccess, isTerminal } from "./resting.ts";
 import { type Node, pathTo, pathWithin, reachableFrom, statesOf } from "./search.ts";
 
@@ -67,11 +68,8 @@ function successAfterCompensation(model: Model, node: Node): readonly Defect[] {
  * A compensation of a call that never started, or whose result was a refusal. A call that failed does not count: the
  * same `onError` handles its timeout, which needs the compensation.
  */
-function withoutEffect(
-  { declared }: Model,
-  nodes: readonly Node[],
-  name: string,
-): readonly Defect[] {
+function withoutEffect(model: Model, nodes: readonly Node[], name: string): readonly Defect[] {
+  const { declared } = model;
   const undone = declared.undoes.get(name) ?? [];
   const runs = ({ world }: Node, names: readonly string[]) =>
     world.calls.some((call) => names.includes(declared.nameOf(call) ?? ""));
@@ -81,10 +79,7 @@ function withoutEffect(
     .flatMap(({ edges = [] }) => edges)
     .filter(({ stimulus }) => stimulus.kind === "call" && stimulus.result === "success")
     .filter(({ call }) => call !== undefined && undone.includes(declared.nameOf(call) ?? ""))
-    .filter(
-      ({ to, entered }) =>
-        hasNoEffect(to) && declared.settings.refusalStates?.some((one) => entered.includes(one)),
-    );
+    .filter((edge) => hasNoEffect(edge.to) && isRefused(model, edge.call, edge));
   const reached = reachableFrom([...nodes.slice(0, 1), ...refusals.map(({ to }) => to)], ({ to }) =>
     hasNoEffect(to),
   );

@@ -6,6 +6,8 @@ import type { Severity } from "./report.ts";
 import { canEnd, isResting, isTerminal } from "./resting.ts";
 import { type Edge, type Node, pathTo, statesOf } from "./search.ts";
 
+const NOT_DURABLE = "NotDurableError: ";
+
 /**
  * Find states from which no path reaches a final state, and calls and steps at which an instance waits for an operator.
  */
@@ -135,6 +137,19 @@ function halted({ choices }: Model, edge: Edge): readonly Defect[] {
     severity: "dead_letter" as const,
     path: () => [...pathTo(from), edge],
   };
+  if (thrown?.startsWith(NOT_DURABLE)) {
+    const step = stimulus.kind === "start" ? "its start" : `the step for ${stimulusName(edge)}`;
+    const problem = `the engine cannot store this machine, so ${step} would also fail in production`;
+    const reason = thrown.slice(NOT_DURABLE.length);
+    choices.bounds.add(`${problem}, and nothing after it was checked: ${reason}`);
+    return [
+      {
+        ...base,
+        message: `${problem}: ${reason}`,
+        fix: "change the machine so that it can be stored, then verify it again",
+      },
+    ];
+  }
   if (thrown !== undefined) {
     const message = `the step for ${stimulusName(edge)} throws ${thrown}`;
     choices.bounds.add(`${message}, so the paths after it were not explored`);

@@ -138,7 +138,7 @@ describe("verify, on an instance that is used again after a success", () => {
     const { notes } = verify(till("idle", { once: ["ship"] }));
 
     expect(notes).toContain("'NEXT' was assumed to begin new work");
-    expect(notes).toContain("no searched path calls 'ship'");
+    expect(notes).toContain("no searched path calls 'refund', 'ship', so they were not checked");
   });
 
   it("finds the second charge of a double click on a deferred button", async () => {
@@ -152,6 +152,85 @@ describe("verify, on an instance that is used again after a success", () => {
 
     expect(verify(project).alarms).toEqual(["silent effect_twice:charge"]);
     expect(await booksOf(project)).toEqual({ charge: 2 });
+  });
+});
+
+describe("verify, on a compensation in a machine that takes one order after another", () => {
+  it.each<[string, afterFailure: string, isFound: boolean]>([
+    ["does not count the next order's compensation", "idle", true],
+    ["does not count that of an order that starts at once", "charging", true],
+    ["counts another attempt for the same order", "pause", false],
+  ])("%s as a retry", (_title, afterFailure, isFound) => {
+    const machine = withoutFinals({
+      idle: { on: { PAY: "charging" } },
+      charging: call("charge", "shipping"),
+      shipping: call("ship", "paid", "refunding"),
+      refunding: call("refund", "idle", afterFailure),
+      pause: { after: { 1000: "refunding" } },
+      paid: { on: { PAY: "idle" } },
+    });
+    const settings = { ...REFUNDS, successStates: ["paid"], externalEvents: ["PAY"] };
+
+    const { alarms } = verify(projectOf({ ...machine, services: {} }, settings));
+
+    expect(alarms.includes("silent compensation_without_retry:refund")).toBe(isFound);
+  });
+});
+
+describe("verify, on a call that returns its refusal as a result", () => {
+  const till = (refusalStates: VerifySettings["refusalStates"], states: object = {}) =>
+    projectOf(
+      withoutFinals({
+        idle: { on: { PAY: "charging" } },
+        charging: call("charge", [{ guard: "isApproved", target: "shipping" }, "idle"]),
+        shipping: call("ship", "paid", "refunding"),
+        refunding: call("refund", "idle"),
+        paid: {},
+        ...states,
+      }),
+      {
+        ...REFUNDS,
+        successStates: ["paid"],
+        restingStates: ["idle"],
+        externalEvents: ["PAY"],
+        refusalStates,
+      },
+    );
+  const perCall = { charge: ["idle"] };
+  const both = ["silent effect_left:charge", "silent effect_twice:charge"];
+
+  it("advises a declaration for that call, which removes the findings", () => {
+    const { alarms, findings } = verify(till([]));
+
+    expect(alarms).toEqual(both);
+    for (const { fix } of findings)
+      expect(fix).toContain(`'verify.refusalStates', as { "charge": [`);
+    expect(verify(till(perCall)).alarms).toEqual([]);
+  });
+
+  it.each<[string, object]>([
+    ["a later failure", { shipping: call("ship", "paid", "idle") }],
+    [
+      "an approval, in the same step",
+      { shipping: { always: [{ guard: "isInsured", target: "paid" }, "idle"] } },
+    ],
+    [
+      "a timeout",
+      { charging: call("charge", [{ guard: "isApproved", target: "paid" }, "idle"], "idle") },
+    ],
+  ])("still finds a charge that reaches the same state after %s", (_title, states) => {
+    expect(verify(till(perCall, states)).alarms).toEqual(both);
+  });
+
+  it("says so if the declaration covers every result", () => {
+    expect(verify(till({ charge: ["idle", "shipping"] })).notes).toContain(
+      "a successful 'charge' was not checked",
+    );
+  });
+
+  it("refuses an unknown call or state", () => {
+    expect(() => verify(till({ pay: ["idle"] }))).toThrow("unknown call 'pay'");
+    expect(() => verify(till({ charge: ["idel"] }))).toThrow("unknown state 'idel'");
   });
 });
 

@@ -1,6 +1,7 @@
 import { callLabel } from "./declarations.ts";
 import { quoted, stimulusName } from "./findings.ts";
 import type { Model } from "./model.ts";
+import { isRefused } from "./refusals.ts";
 import type { Finding } from "./report.ts";
 import { canEnd, isIdle, isSettled, isSuccess, isTerminal } from "./resting.ts";
 import { hasEnded, type Node, statesOf } from "./search.ts";
@@ -14,12 +15,13 @@ export function notesOf(
   const stale = Object.keys(model.declared.settings.accept ?? {})
     .filter((id) => !findings.some((finding) => finding.id === id))
     .map((id) => `'verify.accept' lists '${id}', which was not found`);
-  if (model.saga !== undefined) return stale;
+  if (model.saga !== undefined) return [...stale, ...unreachedCalls(model, nodes)];
   return [
     ...stale,
     ...uncheckedCalls(model, nodes),
     ...uncheckedStates(model, nodes),
     ...unreachedCalls(model, nodes),
+    ...alwaysRefused(model, nodes),
     ...assumedSuccesses(model, nodes),
     ...assumedReuse(model, nodes),
   ];
@@ -71,13 +73,41 @@ function assumedSuccesses(model: Model, nodes: readonly Node[]): readonly string
   ];
 }
 
-function unreachedCalls({ declared }: Model, nodes: readonly Node[]): readonly string[] {
-  const reached = new Set(
-    nodes.flatMap(({ world }) => world.calls.flatMap(({ ref, src }) => [ref, src])),
-  );
-  const names = [...declared.compensable, ...(declared.settings.once ?? [])];
-  const unreached = names.filter((name) => !reached.has(name));
-  return unreached.length === 0 ? [] : [`no searched path calls ${quoted(unreached)}`];
+function unreachedCalls(
+  { declared, saga, choices }: Model,
+  nodes: readonly Node[],
+): readonly string[] {
+  // A call that had only started when the search stopped does not count. A saga's requests appear only in the ledger.
+  const entries = nodes.flatMap(({ world }) => world.ledger);
+  const reached = new Set([
+    ...nodes.flatMap(({ edges = [] }) =>
+      edges.flatMap(({ call }) => (call ? [call.ref, call.src] : [])),
+    ),
+    ...entries.map(({ name }) => name),
+  ]);
+  // A sound saga may never need a compensation, such as that of its last step.
+  const isCovered = (step: string): boolean =>
+    choices.bounds.size === 0 ||
+    entries.some(({ name, status }) => name === step && status === "undone");
+  const unreached = declared.names
+    .filter((name) => !reached.has(name))
+    .filter((name) => saga === undefined || !declared.undoes.get(name)?.every(isCovered));
+  if (unreached.length === 0) return [];
+  const subject = unreached.length === 1 ? "it was" : "they were";
+  return [`no searched path calls ${quoted(unreached)}, so ${subject} not checked`];
+}
+
+function alwaysRefused(model: Model, nodes: readonly Node[]): readonly string[] {
+  const { declared } = model;
+  const results = nodes
+    .flatMap(({ edges = [] }) => edges)
+    .filter(({ stimulus }) => stimulus.kind === "call" && stimulus.result === "success");
+  return declared.names.flatMap((name) => {
+    const own = results.filter(({ call }) => call !== undefined && declared.nameOf(call) === name);
+    return own.length > 0 && own.every((edge) => isRefused(model, edge.call, edge))
+      ? `a successful '${name}' was not checked, because 'verify.refusalStates' makes each of its results a refusal`
+      : [];
+  });
 }
 
 /** A chart does not show whether a return to a start state begins the next order, or cancels this one without a refund. */

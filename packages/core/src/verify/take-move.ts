@@ -15,6 +15,7 @@ import { failedItemKey, isForEach, planWithItems } from "./for-each.ts";
 import type { Branch } from "./guard-choices.ts";
 import { applyCall, type Ledger, reportCalls } from "./ledger.ts";
 import type { Model } from "./model.ts";
+import { isRefused } from "./refusals.ts";
 import type { CallResult, PathStep, Stimulus } from "./report.ts";
 import { applyReuse } from "./reuse.ts";
 import { applySagaStep, timedOutRequests } from "./saga-steps.ts";
@@ -190,10 +191,7 @@ function ledgerAfter(
 ): Ledger {
   const result = stimulus.kind === "call" ? stimulus.result : "failure";
   const isSuccess = result === "success";
-  const { refusalStates = [] } = model.declared.settings;
-  const isRefusal = isSuccess
-    ? refusalStates.some((path) => step?.entered.includes(path))
-    : result.endsWith("failure");
+  const isRefusal = isSuccess ? isRefused(model, call, step) : result.endsWith("failure");
   if (call !== undefined && !isSuccess && isForEach(model, call)) {
     const first = withCall(model, ledger, call, true);
     const failed = { ...call, idempotencyKey: failedItemKey(model, call) };

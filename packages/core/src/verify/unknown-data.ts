@@ -47,6 +47,8 @@ interface Watch {
   /** The unknown values that the code read, excluding those it only passed through to reach one of their fields. */
   readonly leaves: Set<object>;
   reads: number;
+  /** The step's event and its view, if the code also gets it through `params`. Its type is known, unlike its data. */
+  forwarded?: { readonly event: unknown; readonly view: unknown };
 }
 
 /** The value behind each proxy; undefined for a proxy of an unknown value. */
@@ -76,7 +78,12 @@ export function observe(
   const onEvent = () => Object.assign(facts, { hasReadEvent: true });
   if (isData(seen.context))
     seen.context = viewOf(seen.context, watch, onField, allowsSpread ? facts.spread : undefined);
-  if (isData(seen.event)) seen.event = viewOf(seen.event, watch, onEvent);
+  const { event } = seen;
+  if (isData(event)) {
+    seen.event = viewOf(event, watch, onEvent);
+    if (params === event || (isData(params) && Object.values(params).includes(event)))
+      watch.forwarded = { event, view: seen.event };
+  }
   const { input } = seen;
   if ("input" in seen) Object.defineProperty(seen, "input", { get: () => read(input, watch) });
   const timeReads = engineTimeReads();
@@ -164,6 +171,7 @@ export function isUnknown(value: unknown): boolean {
 }
 
 function read(value: unknown, watch: Watch): unknown {
+  if (watch.forwarded !== undefined && value === watch.forwarded.event) return watch.forwarded.view;
   if (isUnknown(value)) return anything(watch);
   return isData(value) ? viewOf(value, watch) : value;
 }
