@@ -29,8 +29,8 @@ const UNCHANGED: Labels = {
   isGeneratedField: () => false,
 };
 
-export function labelsOf(chart: Chart): Labels {
-  const model = sagaModelOf(chart);
+export function labelsOf(chart: Chart | undefined): Labels {
+  const model = chart && sagaModelOf(chart);
   if (model === undefined) return UNCHANGED;
   const state = (path: string): string => stateLabel(model, path);
   const call = (name: string): string =>

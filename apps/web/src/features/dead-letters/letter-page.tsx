@@ -1,5 +1,6 @@
 "use client";
 
+import { labelsOf } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
@@ -28,6 +29,7 @@ import { WhereItFailed } from "./components/where-it-failed.tsx";
 import { correlationPath } from "./correlation-path.ts";
 import type { LetterChart } from "./letter-chart.ts";
 import { deadLetterTitle, isBrokerMessage, letterMachineLabel } from "./letter-format.ts";
+import { useLetterChart } from "./use-letter-chart.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
@@ -94,6 +96,7 @@ function LetterDetails(props: {
 function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: boolean }) {
   const { letter, mayArchive } = props;
   const { subject, eventType, capturedAt, resolvedAt, correlationId } = letter;
+  const labels = labelsOf(useLetterChart(letter));
   const send = currentSend(letter);
   return (
     <PageTitle
@@ -126,7 +129,7 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
           </Chip>
         </Link>
       )}
-      {eventType !== "" && <Chip mono>{eventType}</Chip>}
+      {eventType !== "" && <Chip mono>{labels.event(eventType)}</Chip>}
       {letter.archivedAt && <Chip>archived</Chip>}
       {send && <SendChip send={send} />}
       {resolvedAt && !send && (

@@ -8,6 +8,7 @@ import { useOnceFor } from "@/lib/use-once-for.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { Resolved } from "./replay-notes.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -83,14 +84,14 @@ export function CommandCard(props: {
           </Button>
         )}
       </CardHeader>
-      <div className="min-h-0 flex-1 overflow-y-auto">
+      <ScrollArea className="min-h-0 flex-1 overflow-y-auto -outline-offset-2">
         {denial ||
           (showsResolution ? (
             <Resolved letter={letter} />
           ) : (
             <RunView command={command} run="dry" waiting={letter.waiting} />
           ))}
-      </div>
+      </ScrollArea>
       {alternative && (
         <div className="flex-none border-t border-line px-3.5 py-2">{alternative}</div>
       )}

@@ -1,3 +1,4 @@
+import { labelsOf } from "@sagascope/core/internal/sagas";
 import { useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { errorText } from "@/lib/error-text.ts";
@@ -11,6 +12,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import { deadLetterReasonLabel, failedAgainLabel, isFailedWork } from "../letter-format.ts";
+import { useLetterChart } from "../use-letter-chart.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 type LetterError = Letter["errors"][number];
@@ -80,6 +82,7 @@ function describeSameCause(open: number): string {
 
 function ErrorOrigin({ error, letter }: { readonly error: LetterError; readonly letter: Letter }) {
   const [open, setOpen] = useState(false);
+  const labels = labelsOf(useLetterChart(letter));
   const frames = error.stack?.split("\n") ?? [];
   const source = error.source ?? letter.call?.src;
   if (!source && letter.states.length === 0 && frames.length === 0) return null;
@@ -88,12 +91,12 @@ function ErrorOrigin({ error, letter }: { readonly error: LetterError; readonly 
       <p className="flex flex-wrap gap-x-2">
         {source && (
           <span>
-            in <span className="mono">{source}</span>
+            in <span className="mono">{labels.call(source)}</span>
           </span>
         )}
         {letter.states.length > 0 && (
           <span>
-            while in <span className="mono">{letter.states.join(", ")}</span>
+            while in <span className="mono">{letter.states.map(labels.state).join(", ")}</span>
           </span>
         )}
         {frames.length > 0 && (
