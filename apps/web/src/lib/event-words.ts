@@ -30,11 +30,6 @@ function afterWords(event: string): string {
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
 }
 
-/** A readable service name. The single call that represents all items of a `forEach` is stored as `forEach_pay`. */
-export function serviceWords(src: string): string {
-  return src.replace(/^forEach_(.+)$/, "$1 for each item");
-}
-
 /** `a`, `a or b`, `a, b or c`. */
 export function joinOr(words: readonly string[]): string {
   if (words.length <= 1) return words[0] ?? "";

@@ -1,6 +1,6 @@
 import type { Chart } from "@sagascope/core/charts";
 import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
-import { serviceWords } from "@/lib/event-words.ts";
+import { groupLabel } from "@sagascope/core/internal/sagas";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import type { DrawnChart } from "@/trpc/use-charts.ts";
@@ -52,7 +52,7 @@ export function callStateOf(call: Call, now: Date): CallState {
 
 /** The service of a call, with the index if it is an item of a `forEach`: `charge[17]`. */
 export function callNameOf({ src, ref }: Call): string {
-  return ref.startsWith(`${src}[`) ? ref : serviceWords(src);
+  return ref.startsWith(`${src}[`) ? ref : groupLabel(src);
 }
 
 /** The progress of a `forEach`. */
