@@ -10,7 +10,7 @@ import type { Model } from "./model.ts";
 import type { CallResult } from "./report.ts";
 import { replyIdOf } from "./saga-steps.ts";
 import type { Move } from "./take-move.ts";
-import type { OpenCall, World } from "./world.ts";
+import { isActive, type OpenCall, type World } from "./world.ts";
 
 /** The events that can arrive from outside the instance. */
 export interface Alphabet {
@@ -137,9 +137,4 @@ export function accepts({ runtime }: Model, states: readonly string[], event: st
   return runtime.graph.transitions.some(
     (one) => one.kind === "event" && matchesEvent(event, one.event) && isActive(one.from, states),
   );
-}
-
-/** Whether the state at `path` is one of the active leaf `states`, or an ancestor of one. */
-export function isActive(path: string, states: readonly string[]): boolean {
-  return path === "" || states.some((state) => state === path || state.startsWith(`${path}.`));
 }

@@ -1,8 +1,8 @@
 import type { StepResult } from "../instances/step-result.ts";
 import { isPerCall } from "./declarations.ts";
-import { isActive } from "./list-moves.ts";
 import type { Model } from "./model.ts";
 import type { OpenCall } from "./world.ts";
+import { isActive } from "./world.ts";
 
 /** Whether the step that handled a call's result shows, by `refusalStates`, that the call had no effect. */
 export function isRefused(

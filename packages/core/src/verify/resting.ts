@@ -1,8 +1,8 @@
 import type { ChartGraph } from "../charts/graph.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
-import { isActive } from "./list-moves.ts";
 import type { Model } from "./model.ts";
 import { hasEnded, type Node, statesOf } from "./search.ts";
+import { isActive } from "./world.ts";
 
 /** Whether the chart has final states that end the instance, as opposed to one of its compound states. */
 export function canEnd({ states }: ChartGraph): boolean {

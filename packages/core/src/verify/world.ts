@@ -103,3 +103,8 @@ function stableStringify(value: JsonValue | undefined): string {
   const fields = Object.entries(value).map(([key, part]) => `${key}:${stableStringify(part)}`);
   return `{${fields.sort()}}`;
 }
+
+/** Whether the state at `path` is one of the active leaf `states`, or an ancestor of one. */
+export function isActive(path: string, states: readonly string[]): boolean {
+  return path === "" || states.some((state) => state === path || state.startsWith(`${path}.`));
+}
