@@ -24,7 +24,7 @@ import { isExportTruncated } from "../export/export-instances.ts";
 import { KEYS_MAX } from "../reads/attention/attention-keys.ts";
 import { SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
 import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
-import { chooseSource, listChartNames } from "../reads/instances/instance-source.ts";
+import { chooseSource, isAmong, listChartNames } from "../reads/instances/instance-source.ts";
 import { matchingInstances } from "../reads/instances/matching-instances.ts";
 import { getJob } from "./replay-job.ts";
 
@@ -74,9 +74,7 @@ async function listTargets(
     ? Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`
     : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
   const retrying =
-    action.kind === "retry"
-      ? Prisma.raw(`AND (i.machine_id, i.subject) IN (${RETRYING_KEYS})`)
-      : Prisma.empty;
+    action.kind === "retry" ? Prisma.sql`AND ${isAmong(Prisma.raw(RETRYING_KEYS))}` : Prisma.empty;
   const condition = Prisma.sql`${source.condition} ${named} ${retrying} AND ${applies}`;
   const place = source.place && {
     ...source.place,

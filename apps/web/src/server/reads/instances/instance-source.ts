@@ -54,9 +54,8 @@ export async function chooseSource(
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const retrying = await retryingKeys(prisma, filter);
   const plain = conditionOf(filter, patterns, states);
-  const others = retrying
-    ? Prisma.sql`${plain} AND (i.machine_id, i.subject) IN (${retrying})`
-    : plain;
+  const hasOtherKeys = filter.attention || filter.preview;
+  const others = retrying && hasOtherKeys ? Prisma.sql`${plain} AND ${isAmong(retrying)}` : plain;
   // `completed` needs no extra condition: the columns of `Place` determine it, so it can be counted from the index
   // alone.
   const condition =
@@ -89,6 +88,11 @@ export async function chooseSource(
     return { ...source, by: "state" };
   }
   return { ...source, by: place ? "place" : "order" };
+}
+
+/** Whether row `i` has one of these keys. `IS TRUE` makes PostgreSQL hash them; as a join, it may compare every pair. */
+export function isAmong(keys: Prisma.Sql): Prisma.Sql {
+  return Prisma.sql`((i.machine_id, i.subject) IN (${keys})) IS TRUE`;
 }
 
 /** A query for the keys of the retrying instances that the filter asks for, if it does. */
