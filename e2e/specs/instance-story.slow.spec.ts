@@ -56,7 +56,7 @@ test.describe("the instance and comparison pages", () => {
     await expect(submit).toBeEnabled();
     await submit.focus();
     await page.keyboard.press("Enter");
-    await expect(outcome).toContainText("It ends in steps.charge, without compensation.");
+    await expect(outcome).toContainText("It ends in charge, without compensation.");
     await expect(outcome).toContainText("Done");
     await page.keyboard.press("Escape");
     await expect(dialog).toBeHidden();

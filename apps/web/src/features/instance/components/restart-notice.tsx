@@ -5,8 +5,7 @@ import type { Moment, Step } from "../instance.ts";
 import { restartOf } from "../restart-of.ts";
 
 /** Notes that a saga was restarted, how the previous run ended, and which run the chart shows. */
-export function RestartNotice(props: { readonly moment: Moment; readonly className?: string }) {
-  const { moment, className } = props;
+export function RestartNotice({ moment }: { readonly moment: Moment }) {
   const restarts = moment.steps.filter(({ event }) => event === RESTART_EVENT);
   const last = restarts.at(-1);
   if (!last) return null;
@@ -18,7 +17,7 @@ export function RestartNotice(props: { readonly moment: Moment; readonly classNa
     </>
   );
   return (
-    <Note kind="info" title={title} className={className}>
+    <Note kind="info" title={title}>
       {isSeveral
         ? "The earlier runs failed and were compensated"
         : "The earlier run failed and was compensated"}
