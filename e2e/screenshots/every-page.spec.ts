@@ -5,7 +5,7 @@ import { consoleRoutes, matchesConsoleRoute } from "../fixtures/console-routes.t
 import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ROOT } from "../fixtures/test-stack.ts";
-import { orderDetails, type Till } from "../fixtures/till.ts";
+import { orderDetails, type Till, tillEvent } from "../fixtures/till.ts";
 import type { World } from "../fixtures/world.ts";
 import type { OperationsPages } from "../pages/operations-pages.ts";
 
@@ -28,6 +28,7 @@ const UNDELIVERABLE_ADDRESS = {
 };
 /** A service latency long enough for the test to change the services' behaviour while a shipment is being booked. */
 const SLOW = { latencyMinMs: 4_000, latencyMaxMs: 4_000 };
+const USUAL = { latencyMinMs: 400, latencyMaxMs: 1_200 };
 
 const PAGES = {
   overview: "/",
@@ -112,6 +113,16 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   await take("welcome");
   await account.createAdmin(ADMIN);
   await expect(shell.person).toBeVisible();
+
+  await world.change({ card: USUAL, warehouse: USUAL, carrier: USUAL });
+  const undeliverable = { ...orderDetails(), address: UNDELIVERABLE_ADDRESS };
+  await till.postEvent(tillEvent("shop.purchase.start", "order-30", undeliverable));
+  await instance.open("purchase", "order-30");
+  await expect(instance.node("reserve")).toContainText("Undone", { timeout: 60_000 });
+  await instance.open("purchase", "order-30");
+  await expect(instance.row("ship")).toContainText("No effect");
+  await take("saga");
+  await world.calm();
 
   await openShop(till, world);
   await letters.open();
