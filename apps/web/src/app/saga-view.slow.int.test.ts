@@ -191,6 +191,36 @@ it("lists the failed item first with its error's own fields, and masks secrets t
   expect(JSON.stringify(details)).not.toContain(SECRET);
 });
 
+it.each([
+  ["undoRetrying", /^compensating\./, /^undo /],
+  ["terminated", /^steps\./, /^\w+$/],
+])(
+  "labels generated names in lists, and keeps the stored ones: %s",
+  PATIENT,
+  async (subject, stored, label) => {
+    const filter = { machine: "claim", q: subject };
+    const read = async () => (await api().instances.list({ filter })).rows[0];
+    await expect.poll(read, { timeout: 30_000 }).toMatchObject({
+      states: [expect.stringMatching(stored)],
+      stateLabels: [expect.stringMatching(label)],
+    });
+    const { states, stateLabels } = await api().instances.facets({ filter });
+    const options = states.map(
+      ({ value }) => stateLabels.find((one) => one.value === value)?.label ?? value,
+    );
+    expect(new Set(options).size).toBe(states.length);
+    const { labelled } = await api().subjects.diagnosis({ subject });
+    const { entries } = await api().subjects.timeline({ subject });
+    expect(labelled.instances[0]?.states).toEqual([expect.stringMatching(label)]);
+    const shown = [
+      ...options,
+      labelled.summary,
+      ...entries.flatMap(({ title, detail }) => [title, detail]),
+    ];
+    expect(shown.join("\n")).not.toMatch(/forEach_|compensate_|(steps|compensating)\.\w/);
+  },
+);
+
 it("draws an item's unknown outcome at its step", async () => {
   const details = await api().instances.sagaStep({ ...keyOf("lost"), step: "pay" });
   const letter = await api().deadLetters.get({ id: details?.entries[0]?.deadLetterId ?? "" });

@@ -2,7 +2,7 @@
 
 import type { Chart } from "../charts/chart.ts";
 import { guardWords } from "./saga-graph.ts";
-import { type SagaModel, sagaModelOf } from "./saga-model.ts";
+import { findStep, type SagaModel, sagaModelOf } from "./saga-model.ts";
 import { SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
 
 /** Translates a chart's names into those that its author wrote. Any other name is returned unchanged. */
@@ -15,6 +15,8 @@ export interface Labels {
   readonly guard: (guard: string) => string;
   /** Translates the quoted states and calls in a message of the engine. */
   readonly message: (text: string) => string;
+  /** Translates the unquoted states, timers and calls in a sentence, such as a diagnosis. */
+  readonly prose: (text: string) => string;
   /** Whether a context field is bookkeeping: a step's attempts, or the compensations that were run or skipped. */
   readonly isGeneratedField: (path: string) => boolean;
 }
@@ -26,6 +28,7 @@ const UNCHANGED: Labels = {
   event: same,
   guard: same,
   message: same,
+  prose: same,
   isGeneratedField: () => false,
 };
 
@@ -45,6 +48,13 @@ export function labelsOf(chart: Chart | undefined): Labels {
         /'([^'\s]+)'/g,
         (_all, name: string) => `'${model.calls.has(name) ? name : call(state(name))}'`,
       ),
+    prose: (text) =>
+      text.replace(/[\w-]+(?:\.[\w-]+)*/g, (word) => {
+        if (word.includes(".") || word === SAGA_STATES.compensationFailed)
+          return eventLabel(model, state(word));
+        const service = serviceOfGroup(word) ?? word;
+        return findStep(model, stepOfCompensation(service) ?? service) ? call(word) : word;
+      }),
     isGeneratedField: (path) =>
       /^compensated(\[|$)/.test(path) ||
       model.steps.some(({ name }) =>

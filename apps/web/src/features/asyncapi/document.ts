@@ -59,7 +59,9 @@ export function findMessages(messages: readonly Message[], text: string): readon
 }
 
 /** Describes the state and trigger at which the chart publishes a message. */
-export function describePublication({ from, event }: Message["publishedAt"][number]): string {
+export function describePublication(at: Message["publishedAt"][number]): string {
+  const from = at.stateLabel ?? at.from;
+  const event = at.eventLabel ?? at.event;
   return event === null ? `on entering ${from}` : `${triggerWords(event)} in ${from}`;
 }
 

@@ -18,7 +18,8 @@ const overview = (over: Partial<Overview>) =>
 const stuck = (count: number): Overview["stuckGroups"][number] => ({
   machineId: "payment",
   chartId: 1,
-  states: ["capturing"],
+  states: ["steps.capturing"],
+  stateLabels: ["capturing"],
   gaveUp: true,
   count,
   oldestAt: AT,

@@ -120,7 +120,7 @@ function stuckItems({ stuckGroups }: Overview): AttentionItem[] {
     key: `${group.chartId} ${group.states.join()} ${group.gaveUp}`,
     state: "stuck",
     what: `${formatPlural(group.count, "instance")} of ${group.machineId}`,
-    detail: `${group.count === 1 ? "is" : "are"} stuck in ${group.states.join(", ")}: ${
+    detail: `${group.count === 1 ? "is" : "are"} stuck in ${group.stateLabels.join(", ")}: ${
       group.gaveUp ? "a service call failed permanently" : "no timer or event can advance it"
     }`,
     since: group.oldestAt,

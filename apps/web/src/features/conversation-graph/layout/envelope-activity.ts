@@ -8,11 +8,13 @@ export interface DrawnActivity {
   readonly publishedBy: {
     readonly revision: number;
     readonly event: string;
+    readonly eventLabel?: string;
     readonly kind: string;
   } | null;
   readonly taken: readonly { readonly machineId: string; readonly atMs: number }[];
   readonly calls: readonly {
     readonly src: string;
+    readonly srcLabel?: string;
     readonly status: string;
     readonly attempts: number;
     /** How many attempts earlier calls of the same saga step made. */
@@ -24,6 +26,7 @@ export interface DrawnActivity {
   }[];
   readonly timers: readonly {
     readonly label: string;
+    readonly eventLabel?: string;
     readonly scheduledAtMs: number;
     readonly dueAtMs: number;
   }[];

@@ -1,4 +1,3 @@
-import { groupLabel } from "@sagascope/core/internal/sagas";
 import { formatDuration } from "../../../lib/format-duration.ts";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { DrawnActivity } from "./envelope-activity.ts";
@@ -186,8 +185,8 @@ function barsOf(
     for (const one of callBars(call, lastMs, bar))
       bars.push({ ...one, track, name: shared < 0 ? one.name : undefined });
   }
-  for (const { label, scheduledAtMs, dueAtMs } of activity?.timers ?? []) {
-    bars.push(bar("timer", scheduledAtMs, Math.min(dueAtMs, lastMs), `timer ${label} runs`));
+  for (const { label, eventLabel = label, scheduledAtMs, dueAtMs } of activity?.timers ?? []) {
+    bars.push(bar("timer", scheduledAtMs, Math.min(dueAtMs, lastMs), `timer ${eventLabel} runs`));
   }
   return bars;
 }
@@ -198,7 +197,7 @@ function callBars(
   lastMs: number,
   bar: (kind: Bar["kind"], fromMs: number, toMs: number, words: string, hasFailed?: boolean) => Bar,
 ): readonly Bar[] {
-  const src = groupLabel(call.src);
+  const src = call.srcLabel ?? call.src;
   const { status, attempts, createdAtMs, startedAtMs, finishedAtMs, failedAtMs } = call;
   const start = startedAtMs ?? createdAtMs;
   const end = finishedAtMs ?? lastMs;
@@ -228,8 +227,9 @@ function callBars(
 function describeTrigger(activity: DrawnActivity | undefined): string {
   const by = activity?.publishedBy;
   if (!by) return "";
-  if (by.kind === "timer") return `after the timer ${by.event} fired, `;
-  return by.kind === "effect" ? `once ${by.event}, ` : "";
+  const event = by.eventLabel ?? by.event;
+  if (by.kind === "timer") return `after the timer ${event} fired, `;
+  return by.kind === "effect" ? `once ${event}, ` : "";
 }
 
 function formatElapsed(fromMs: number, toMs: number): string {

@@ -1,4 +1,3 @@
-import { groupLabel } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -25,14 +24,14 @@ export function EnvelopeEffects(props: {
     <section>
       <h2 className="mb-1 text-13 font-semibold">Effects</h2>
       <ul className="flex flex-col gap-1.5 text-12">
-        {consumptions.map(({ machineId, subject, revision, states, at }) => (
+        {consumptions.map(({ machineId, subject, revision, stateLabels, at }) => (
           <Line key={`${machineId}/${subject}/${revision}`} state="done">
             <b className="font-strong">{machineId} processed it</b>,{" "}
             <Time at={at} show="ms" className="text-ink-3" />
             <br />
             step {revision} →{" "}
             <Link href={paths.instance(machineId, subject, { rev: revision })} className={LINK}>
-              {states.join(" and ")}
+              {stateLabels.join(" and ")}
             </Link>
           </Line>
         ))}
@@ -64,7 +63,7 @@ export function EnvelopeEffects(props: {
             key={`${call.src} ${call.createdAtMs}`}
             state={CALL_STATES[call.status] ?? "active"}
           >
-            <b className="font-strong">called {groupLabel(call.src)}</b>, {describeCall(call)}
+            <b className="font-strong">called {call.srcLabel}</b>, {describeCall(call)}
           </Line>
         ))}
         {nothing && (

@@ -1,3 +1,4 @@
+import { type Labels, labelsOf } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { errorText } from "@/lib/error-text.ts";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -14,6 +15,7 @@ import { JsonView } from "@/ui/json-view.tsx";
 import { Link } from "@/ui/link.tsx";
 import { correlationPath } from "../correlation-path.ts";
 import { deadLetterReasonLabel, isBrokerMessage, letterMachineLabel } from "../letter-format.ts";
+import { useLetterChart } from "../use-letter-chart.ts";
 import type { LetterRow } from "./letter-table.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -43,6 +45,7 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
 }
 
 function Preview({ letter }: { readonly letter: Letter }) {
+  const labels = labelsOf(useLetterChart(letter));
   const error = letter.errors.at(-1);
   const data = isBrokerMessage(letter)
     ? letter.envelope
@@ -53,7 +56,7 @@ function Preview({ letter }: { readonly letter: Letter }) {
         <p className="mono mb-1.5 text-12 font-strong break-words">
           {error ? errorText(error) : deadLetterReasonLabel(letter.reason)}
         </p>
-        <KeyValues entries={factsOf(letter)} />
+        <KeyValues entries={factsOf(letter, labels)} />
       </Pane>
       <Pane
         title={isBrokerMessage(letter) ? "Message" : "Data"}
@@ -78,7 +81,7 @@ function Preview({ letter }: { readonly letter: Letter }) {
   );
 }
 
-function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
+function factsOf(letter: Letter, labels: Labels): (readonly [string, ReactNode])[] {
   const { machineVersion, attempts, correlationId, machineId, subject, instance } = letter;
   const machine = letterMachineLabel(letter);
   return [
@@ -93,7 +96,7 @@ function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
           [
             "state",
             <span key="s" className="mono">
-              {letter.states.join(", ")}
+              {letter.states.map(labels.state).join(", ")}
             </span>,
           ] as const,
         ]
@@ -116,7 +119,9 @@ function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
               <Link href={paths.instance(machineId, subject)} className="link mono">
                 {machineId}
               </Link>{" "}
-              <span className="text-ink-3">now in {instance.states.join(", ")}</span>
+              <span className="text-ink-3">
+                now in {instance.states.map(labels.state).join(", ")}
+              </span>
             </span>,
           ] as const,
         ]

@@ -26,6 +26,7 @@ const row = (machineId: string, subject: string) => ({
   status: "active",
   phase: "forward",
   states: ["open"],
+  stateLabels: ["open"],
   correlationId: `till-${subject}`,
   startedAt: new Date(),
   updatedAt: new Date(),

@@ -16,13 +16,15 @@ export function FacetSelect(props: {
   readonly choices: readonly Facet[] | undefined;
   /** Display labels for some values. A value listed here is always offered. */
   readonly words?: readonly { readonly value: string; readonly label: string }[];
+  /** Like `words`, but does not add to the offered values. */
+  readonly labels?: readonly { readonly value: string; readonly label: string }[] | undefined;
   readonly onChange: (value: string | undefined) => void;
 }) {
-  const { facets, choices = [], words = [], ...select } = props;
+  const { facets, choices = [], words = [], labels = words, ...select } = props;
   const values = new Set([...words, ...choices].map(({ value }) => value));
   if (select.value !== undefined) values.add(select.value);
   const labelOf = (each: string) =>
-    (words.find(({ value }) => value === each)?.label ?? each) +
+    (labels.find(({ value }) => value === each)?.label ?? each) +
     (facets ? ` (${countOf(facets, each)})` : "");
   return <FilterSelect {...select} options={[...values]} labelOf={labelOf} className="max-w-52" />;
 }

@@ -72,6 +72,7 @@ export function FilterBar(props: {
             value={filter.state}
             facets={facets?.states}
             choices={choices?.states}
+            labels={choices?.stateLabels}
             onChange={(state) => change({ state })}
           />
         </>

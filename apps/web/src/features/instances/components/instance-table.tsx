@@ -100,7 +100,7 @@ function InstanceCell(props: {
   readonly className: string | undefined;
 }): ReactNode {
   const { id, row, className } = props;
-  const { attention, states, retries } = row;
+  const { attention, stateLabels, retries } = row;
   const retried = retries
     ?.map(
       (one) =>
@@ -128,8 +128,8 @@ function InstanceCell(props: {
           </Td>
         );
       return (
-        <Td className="mono max-w-72 truncate" title={states.join(", ")}>
-          {states.join(", ")}
+        <Td className="mono max-w-72 truncate" title={stateLabels.join(", ")}>
+          {stateLabels.join(", ")}
         </Td>
       );
     case "step":

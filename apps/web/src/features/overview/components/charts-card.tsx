@@ -87,7 +87,7 @@ function RetriesCard({ overview: { charts }, range }: Props) {
       sub={RANGE_WORDS[range]}
       value={`${formatCount(times)} retried`}
       href={dispatchersHref(range)}
-      hint={`Deliveries and service calls. ${formatPlural(charts.retriedRuns, "saga")} completed after retrying a step.`}
+      hint={`Deliveries, service calls and saga steps. A step’s retry counts when its backoff ends. ${formatPlural(charts.retriedRuns, "saga")} completed after retrying a step.`}
       legend={series}
     >
       <TimeChart

@@ -1,9 +1,11 @@
+import { type Labels, labelsOf } from "@sagascope/core/internal/sagas";
 import { useQuery } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { useCharts } from "@/trpc/use-charts.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
@@ -19,6 +21,9 @@ export function InstancePreview(key: { readonly machineId: string; readonly subj
   const trpc = useTRPC();
   const instance = useQuery(trpc.instances.get.queryOptions(key));
   const history = useQuery(trpc.instances.history.queryOptions(key));
+  const steps = history.data?.steps.slice(-STEPS_SHOWN) ?? [];
+  const chartOf = useCharts([instance.data?.chartId, ...steps.map(({ chartId }) => chartId)]);
+  const labels = ({ chartId }: Instance | Step): Labels => labelsOf(chartOf(chartId)?.data?.chart);
   return (
     <QueryView query={instance} what="the instance" consequence="It may still exist." rows={4}>
       {(found) => (
@@ -30,11 +35,19 @@ export function InstancePreview(key: { readonly machineId: string; readonly subj
             </p>
           )}
           <ol className="mt-3 flex flex-col gap-1.5">
-            {history.data?.steps.slice(-STEPS_SHOWN).map((step) => (
-              <StepLine key={step.revision} step={step} isLast={step.revision === found.revision} />
+            {steps.map((step) => (
+              <StepLine
+                key={step.revision}
+                step={step}
+                labels={labels(step)}
+                isLast={step.revision === found.revision}
+              />
             ))}
           </ol>
-          <KeyValues className="mt-3 border-t border-line-strong pt-2.5" entries={factsOf(found)} />
+          <KeyValues
+            className="mt-3 border-t border-line-strong pt-2.5"
+            entries={factsOf(found, labels(found))}
+          />
         </>
       )}
     </QueryView>
@@ -56,35 +69,40 @@ function Head({ instance }: { readonly instance: Instance }) {
   );
 }
 
-function StepLine({ step, isLast }: { readonly step: Step; readonly isLast: boolean }) {
+function StepLine(props: {
+  readonly step: Step;
+  readonly labels: Labels;
+  readonly isLast: boolean;
+}) {
+  const { step, labels, isLast } = props;
   const failed = step.event.startsWith("error.platform.");
   return (
     <li className="flex items-center gap-2.5 text-12">
       <StateGlyph state={failed ? "failed" : "visited"} decorative />
       <span className={cx("min-w-0 flex-1 truncate", isLast && "font-strong")}>
-        {step.states.join(", ")}{" "}
-        <span className="font-normal text-ink-3">{eventWords(step.event)}</span>
+        {step.states.map(labels.state).join(", ")}{" "}
+        <span className="font-normal text-ink-3">{eventWords(labels.event(step.event))}</span>
       </span>
       <Time at={step.at} show="clock" className="text-ink-3" />
     </li>
   );
 }
 
-function awaitedBy(instance: Instance): string {
+function awaitedBy(instance: Instance, labels: Labels): string {
   const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
   if (instance.heldBecause !== undefined) return "a worker with its code";
-  if (call?.status === "dead") return `an operator (${call.src})`;
-  if (call) return `${call.src}, attempt ${call.attempts}`;
+  if (call?.status === "dead") return `an operator (${labels.call(call.src)})`;
+  if (call) return `${labels.call(call.src)}, attempt ${call.attempts}`;
   if (instance.attention?.kind === "stuck") return "an operator";
   if (instance.status !== "active") return "nothing";
   return instance.timers.length > 0 ? "an event or its timer" : "an event";
 }
 
-function factsOf(instance: Instance) {
+function factsOf(instance: Instance, labels: Labels) {
   const [timer] = instance.timers;
   const open = instance.letters.filter(({ resolvedAt }) => resolvedAt === null).length;
   return [
-    ["waiting for", awaitedBy(instance)],
+    ["waiting for", awaitedBy(instance, labels)],
     [
       "timer",
       timer ? (

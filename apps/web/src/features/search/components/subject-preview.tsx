@@ -10,7 +10,7 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
   const query = useQuery(trpc.subjects.diagnosis.queryOptions({ subject }));
   return (
     <QueryView query={query} what="the subject" consequence="It may still exist." rows={4}>
-      {({ diagnosis, displayStatus, instances }) => (
+      {({ displayStatus, instances, labelled }) => (
         <>
           <div className="flex items-start gap-2">
             <b className="mono min-w-0 flex-1 truncate text-16 font-semibold">{subject}</b>
@@ -21,10 +21,13 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
               />
             )}
           </div>
-          <p className="mt-2 text-12 wrap-anywhere">{diagnosis?.summary}</p>
+          <p className="mt-2 text-12 wrap-anywhere">{labelled.summary}</p>
           <KeyValues
             className="mt-3 border-t border-line-strong pt-2.5"
-            entries={instances.map(({ machineId, states }) => [machineId, states.join(", ")])}
+            entries={labelled.instances.map(({ machineId, states }) => [
+              machineId,
+              states.join(", "),
+            ])}
           />
         </>
       )}

@@ -3,6 +3,7 @@ import { type PublicationSpec, parseChart, publicationsOf } from "@sagascope/cor
 import type { StoredDocument } from "@sagascope/core/internal";
 import { type MessageData, messageData, type OutlineMessage } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
+import { readLabels } from "../charts/chart-labels.ts";
 
 /** A message, with details from its chart and routes. */
 export interface MessageView
@@ -26,7 +27,12 @@ export interface MessageView
   /** The chart event that the message maps to. */
   readonly event: string | undefined;
   /** The places in the chart that publish the message. */
-  readonly publishedAt: readonly { readonly from: string; readonly event: string | null }[];
+  readonly publishedAt: readonly {
+    readonly from: string;
+    readonly event: string | null;
+    readonly stateLabel?: string;
+    readonly eventLabel?: string | null;
+  }[];
 }
 
 const ROUTES_MAX = 1_000;
@@ -39,6 +45,7 @@ export async function viewMessages(
 ): Promise<MessageView[]> {
   const events = await listEvents(prisma, stored);
   const publications = await listPublications(prisma, stored);
+  const labels = (await readLabels(prisma, [stored]))(stored);
   return messages.map((message) => ({
     key: message.key,
     direction: message.direction,
@@ -62,7 +69,12 @@ export async function viewMessages(
       message.direction === "sends"
         ? publications
             .filter(({ type }) => type === message.type)
-            .map(({ from, event }) => ({ from, event }))
+            .map(({ from, event }) => ({
+              from,
+              event,
+              stateLabel: labels.state(from),
+              eventLabel: event && labels.event(event),
+            }))
         : [],
   }));
 }

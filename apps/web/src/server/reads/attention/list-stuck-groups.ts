@@ -1,5 +1,6 @@
 import { HAS_NO_PENDING_WORK } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { withStateLabels } from "../charts/chart-labels.ts";
 import { readStatusSql } from "../instances/status-sql.ts";
 
 /** Stuck instances in the same states of the same chart. */
@@ -7,6 +8,7 @@ export interface StuckGroup {
   readonly machineId: string;
   readonly chartId: number;
   readonly states: readonly string[];
+  readonly stateLabels: readonly string[];
   /** Whether a service call of these instances was dead-lettered. */
   readonly gaveUp: boolean;
   readonly count: number;
@@ -30,7 +32,7 @@ export async function fromStuckInstances(prisma: PrismaClient): Promise<Prisma.S
 
 /** The stuck instances by state, the longest stuck first. */
 export async function listStuckGroups(prisma: PrismaClient): Promise<StuckGroup[]> {
-  return prisma.$queryRaw<StuckGroup[]>`
+  const groups = await prisma.$queryRaw<Omit<StuckGroup, "stateLabels">[]>`
     SELECT i.machine_id AS "machineId", i.chart_id AS "chartId", i.states,
       EXISTS (
         SELECT FROM sagascope.effect e
@@ -39,4 +41,5 @@ export async function listStuckGroups(prisma: PrismaClient): Promise<StuckGroup[
     ${await fromStuckInstances(prisma)}
     GROUP BY 1, 2, 3, 4
     ORDER BY min(i.updated_at)`;
+  return withStateLabels(prisma, groups);
 }

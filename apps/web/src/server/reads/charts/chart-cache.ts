@@ -7,9 +7,18 @@ const CHARTS_MAX = 2_000;
  * Cache what `derive` computes from a chart version. The cache key includes the content hash, because after a failover
  * or a restore the same id can refer to a different chart.
  *
+ * @param fallback - the value for a chart that cannot be read; without it, the lookup throws
  * @returns a lookup by chart ids, whose result omits unknown ids
  */
-export function createChartCache<Value>(derive: (chart: Chart) => Value) {
+export function createChartCache<Value>(derive: (chart: Chart) => Value, fallback?: Value) {
+  const read = (chart: unknown): Value => {
+    try {
+      return derive(parseChart(chart));
+    } catch (error) {
+      if (fallback === undefined) throw error;
+      return fallback;
+    }
+  };
   const byHash = new Map<string, Value>();
   return async (
     prisma: PrismaClient,
@@ -33,7 +42,7 @@ export function createChartCache<Value>(derive: (chart: Chart) => Value) {
     });
     if (byHash.size + missing.length > CHARTS_MAX) byHash.clear();
     for (const { id, contentHash, chart } of missing) {
-      const value = derive(parseChart(chart));
+      const value = read(chart);
       byHash.set(`${id} ${contentHash}`, value);
       found.set(id, value);
     }

@@ -1,11 +1,13 @@
 import { isCauseOfStep, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
+import { readInstanceLabels, readLabels } from "../charts/chart-labels.ts";
 
 /** A service call that an envelope caused, either directly or through intermediate calls and timers. */
 export interface EnvelopeActivityCall {
   readonly machineId: string;
   readonly subject: string;
   readonly src: string;
+  readonly srcLabel: string;
   readonly status: string;
   readonly attempts: number;
   /** For a call with failed attempts: how many attempts earlier calls of the same saga step made. */
@@ -24,6 +26,7 @@ export interface EnvelopeActivity {
   readonly publishedBy: {
     readonly revision: number;
     readonly event: string;
+    readonly eventLabel: string;
     readonly kind: string;
   } | null;
   /** The steps that consumed the envelope, oldest first. */
@@ -38,6 +41,7 @@ export interface EnvelopeActivity {
   readonly timers: readonly {
     readonly machineId: string;
     readonly label: string;
+    readonly eventLabel: string;
     readonly scheduledAtMs: number;
     readonly dueAtMs: number;
   }[];
@@ -60,7 +64,7 @@ export async function listEnvelopeActivity(
   input: { readonly correlationId: string; readonly seqs: readonly string[] },
 ): Promise<EnvelopeActivity[]> {
   const events = await prisma.$queryRaw<EventRow[]>`
-    SELECT e.seq::text, e.id, h.revision, h.event, h.cause_kind AS kind
+    SELECT e.seq::text, e.id, h.revision, h.event, h.cause_kind AS kind, h.chart_id AS "chartId"
     FROM sagascope.event e
     LEFT JOIN sagascope.history h ON h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision = e.revision
     WHERE e.seq = ANY(${input.seqs.map(BigInt)}::bigint[]) AND (e.correlation_id = ${input.correlationId} OR EXISTS (
@@ -79,8 +83,8 @@ export async function listEnvelopeActivity(
   const machines = instances.map(({ machineId }) => machineId);
   const subjects = instances.map(({ subject }) => subject);
   // PostgreSQL cannot read any field of JSON that contains an escaped NUL or lone surrogate, so replace Unicode escapes.
-  const [calls, timers] = await Promise.all([
-    prisma.$queryRaw<WithCause<EnvelopeActivityCall>[]>`
+  const [calls, timers, stepLabels, labels] = await Promise.all([
+    prisma.$queryRaw<WithCause<Omit<EnvelopeActivityCall, "srcLabel">>[]>`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, src, status, attempts,
              coalesce(CASE WHEN errors::text <> '[]'
                       THEN (replace(call::text, ${"\\u"}, ${"\\/"})::json->>'earlierAttempts')::int END, 0) AS "earlierAttempts",
@@ -93,15 +97,19 @@ export async function listEnvelopeActivity(
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.effect USING (machine_id, subject)
       WHERE cause_event_id = ANY(${ids}) AND status <> 'waiting' ORDER BY id LIMIT ${ROWS_MAX}`,
-    prisma.$queryRaw<WithCause<EnvelopeActivity["timers"][number] & { subject: string }>[]>`
+    prisma.$queryRaw<
+      WithCause<Omit<EnvelopeActivity["timers"][number], "eventLabel"> & { subject: string }>[]
+    >`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, label,
              floor(extract(epoch FROM scheduled_at) * 1000)::float8 AS "scheduledAtMs",
              floor(extract(epoch FROM due_at) * 1000)::float8 AS "dueAtMs"
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.timer USING (machine_id, subject)
       WHERE cause_event_id = ANY(${ids}) AND due_at < ${new Date(PAUSED_DUE_AT)} ORDER BY due_at LIMIT ${ROWS_MAX}`,
+    readLabels(prisma, events),
+    readInstanceLabels(prisma, instances),
   ]);
-  return events.map(({ seq, id, revision, event, kind }) => {
+  return events.map(({ seq, id, revision, event, kind, chartId }) => {
     const steps = taken.filter((step) => step.seq === seq);
     // Calls and timers identify their cause by id only, so they belong to this event only if their instance consumed
     // it.
@@ -111,15 +119,24 @@ export async function listEnvelopeActivity(
     return {
       seq,
       publishedBy:
-        revision === null || event === null || kind === null ? null : { revision, event, kind },
+        revision === null || event === null || kind === null
+          ? null
+          : { revision, event, eventLabel: stepLabels({ chartId }).event(event), kind },
       taken: steps.map(({ seq: _seq, ...step }) => step),
-      calls: causedBy(calls.filter(isOwn), id),
-      timers: causedBy(timers.filter(isOwn), id).map(({ subject: _subject, ...timer }) => timer),
+      calls: causedBy(calls.filter(isOwn), id).map((call) => ({
+        ...call,
+        srcLabel: labels(call).call(call.src),
+      })),
+      timers: causedBy(timers.filter(isOwn), id).map(({ subject, ...timer }) => ({
+        ...timer,
+        eventLabel: labels({ ...timer, subject }).event(timer.label),
+      })),
     };
   });
 }
 
 interface EventRow {
+  readonly chartId: number | null;
   readonly seq: string;
   readonly id: string;
   readonly revision: number | null;

@@ -15,6 +15,8 @@ export interface InstanceFacets {
   readonly versions: readonly Facet[];
   /** The selected machine's states, most frequent first. */
   readonly states: readonly Facet[];
+  /** The labels of the selected machine's generated states. */
+  readonly stateLabels: readonly { readonly value: string; readonly label: string }[];
   /** The values of the `is` filter. */
   readonly displayStatuses: readonly Facet[];
   readonly statuses: readonly Facet[];

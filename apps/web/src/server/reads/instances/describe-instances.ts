@@ -3,6 +3,7 @@ import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
+import { readLabels } from "../charts/chart-labels.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 
 export const rowSelect = {
@@ -34,6 +35,7 @@ export interface InstanceRow {
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;
   readonly states: readonly string[];
+  readonly stateLabels: readonly string[];
   readonly correlationId: string;
   readonly startedAt: Date;
   readonly updatedAt: Date;
@@ -59,7 +61,7 @@ export async function describeInstances(
     }),
   };
   const rowsMax = ROWS_MAX + rows.length * ROWS_EACH;
-  const [effects, timers, letters, rated] = await Promise.all([
+  const [effects, timers, letters, rated, labels] = await Promise.all([
     prisma.effect.findMany({
       where: { ...own, status: { in: ["pending", "dead"] } },
       select: {
@@ -90,6 +92,7 @@ export async function describeInstances(
       _count: { _all: true },
     }),
     withDisplayStatus(fromPrisma(prisma), rows),
+    readLabels(prisma, rows),
   ]);
   const now = new Date();
   return rated.map((row) => {
@@ -105,6 +108,7 @@ export async function describeInstances(
     const { chartId: _chart, resumedAt: _resumed, machineVersion, finishedAt, ...shown } = row;
     return {
       ...shown,
+      stateLabels: row.states.map(labels(row).state),
       version: machineVersion.version,
       finishedAt: finishedAt ?? undefined,
       attention: attentionOf(facts, now),

@@ -1,6 +1,7 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { type AttentionKind, KEYS_MAX } from "../attention/attention-keys.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
+import { readLabels } from "../charts/chart-labels.ts";
 import {
   type Facet,
   type InstanceFacets,
@@ -26,11 +27,12 @@ export async function listFacets(
   filter: InstanceFilter,
 ): Promise<InstanceFacets> {
   const charts = await listChartNames(prisma);
-  const [statusGroups, attention, states, retrying] = await Promise.all([
+  const [statusGroups, attention, states, retrying, stateLabels] = await Promise.all([
     countStatusGroups(prisma, filter, charts),
     Promise.all(ATTENTIONS.map((kind) => countAttention(prisma, kind, filter, charts))),
     filter.machine ? countStates(prisma, filter, charts) : [],
     countRetrying(prisma, filter, charts),
+    labelStates(prisma, selectedCharts(filter, charts)),
   ]);
   const all = statusGroupFacets(statusGroups, charts, filter);
   const ofRetrying = statusGroupFacets(retrying, charts, filter);
@@ -39,6 +41,7 @@ export async function listFacets(
     displayStatuses: [...all.displayStatuses, ...ofRetrying.displayStatuses],
     attention,
     states,
+    stateLabels,
   };
 }
 
@@ -191,15 +194,47 @@ async function countStates(
   ];
 }
 
+function selectedCharts(
+  { machine, version }: InstanceFilter,
+  charts: readonly ChartName[],
+): ChartName[] {
+  return charts.filter(
+    (chart) => chart.machineId === machine && (version === undefined || chart.version === version),
+  );
+}
+
+async function labelStates(
+  prisma: PrismaClient,
+  charts: readonly ChartName[],
+): Promise<InstanceFacets["stateLabels"]> {
+  const [labels, graphs] = await Promise.all([
+    readLabels(prisma, charts),
+    getChartGraphs(
+      prisma,
+      charts.map(({ chartId }) => chartId),
+    ),
+  ]);
+  const found = new Map<string, string>();
+  for (const [chartId, { states }] of graphs) {
+    const { state } = labels({ chartId });
+    for (const { path, parent } of states) {
+      const label = state(path);
+      if (label === path) continue;
+      // The states inside one step share its label, but the filter must tell them apart.
+      const isShared = parent && state(parent) === label;
+      found.set(path, isShared ? `${label} (${path.split(".").at(-1)})` : label);
+    }
+  }
+  return [...found].map(([value, label]) => ({ value, label }));
+}
+
 /** The machine's leaf states. */
 async function statesOfCharts(
   prisma: PrismaClient,
-  { machine, version }: InstanceFilter,
+  filter: InstanceFilter,
   charts: readonly ChartName[],
 ): Promise<string[]> {
-  const own = charts.filter(
-    (chart) => chart.machineId === machine && (version === undefined || chart.version === version),
-  );
+  const own = selectedCharts(filter, charts);
   const graphs = await getChartGraphs(
     prisma,
     own.map(({ chartId }) => chartId),

@@ -5,6 +5,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 import { paths } from "@/lib/paths.ts";
 import type { Actor } from "../../access/actor.ts";
+import { withStateLabels } from "../charts/chart-labels.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
 
@@ -82,16 +83,16 @@ async function findInstances(
   if (keys.length === 0) return new Map();
   const rows = await prisma.instance.findMany({
     where: { OR: keys.map(([machineId, subject]) => ({ machineId, subject })) },
-    select: { machineId: true, subject: true, phase: true, states: true },
+    select: { machineId: true, subject: true, phase: true, states: true, chartId: true },
   });
   return new Map(
-    (await withDisplayStatus(fromPrisma(prisma), rows)).map(
-      ({ machineId, subject, displayStatus, phase, states }) => [
+    (await withDisplayStatus(fromPrisma(prisma), await withStateLabels(prisma, rows))).map(
+      ({ machineId, subject, displayStatus, phase, stateLabels }) => [
         `${machineId}/${subject}`,
         {
           kind: "instance",
           title: subject,
-          subtitle: `${machineId}, ${states.join(", ")}`,
+          subtitle: `${machineId}, ${stateLabels.join(", ")}`,
           href: paths.instance(machineId, subject),
           displayStatus,
           phase,

@@ -51,10 +51,10 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
   }));
 }
 
-function positionOf({ states, retries }: InstanceRow): string {
+function positionOf({ stateLabels, retries }: InstanceRow): string {
   const when = (time: Date): string => `in ${formatAge(Math.max(0, time.getTime() - Date.now()))}`;
   const retried = retries?.map(
     (one) => `${retriedName(one)}: ${one.error}; ${attemptText(one, when)}`,
   );
-  return (retried ?? states).join(", ");
+  return (retried ?? stateLabels).join(", ");
 }

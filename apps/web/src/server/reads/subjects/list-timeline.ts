@@ -1,9 +1,8 @@
 import type { DisplayRedaction } from "@sagascope/core/internal";
-import { groupLabel, labelsOf } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
-import { createChartCache } from "../charts/chart-cache.ts";
+import { readInstanceLabels, readLabels } from "../charts/chart-labels.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { numberAttempts } from "../instances/list-calls.ts";
@@ -58,8 +57,6 @@ interface Own {
   readonly machineId: { in: string[] };
 }
 
-const getLabels = createChartCache(labelsOf);
-
 async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntry[]> {
   const rows = await prisma.history.findMany({
     where,
@@ -75,12 +72,9 @@ async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntr
     orderBy: [{ at: "desc" }, { revision: "desc" }],
     take,
   });
-  const labels = await getLabels(
-    prisma,
-    rows.map(({ chartId }) => chartId),
-  );
+  const labels = await readLabels(prisma, rows);
   const labelled = rows.map((row) => {
-    const { state = String, event = String } = labels.get(row.chartId) ?? {};
+    const { state, event } = labels(row);
     return { ...row, states: row.states.map((path) => state(path)), event: event(row.event) };
   });
   return labelled.map(({ machineId, revision, at, event, states, causeKind }) => ({
@@ -131,16 +125,18 @@ async function listFailures(
     {
       id: string;
       machineId: string;
+      subject: string;
       src: string;
       errors: unknown;
       call: unknown;
       createdAt: Date;
     }[]
   >`
-    SELECT e.id::text, e.machine_id AS "machineId", e.src, e.errors, e.call, e.created_at AS "createdAt"
+    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.errors, e.call, e.created_at AS "createdAt"
     FROM sagascope.effect e
     WHERE e.machine_id = ANY (${machineId.in}::text[]) AND e.subject = ${subject} AND e.errors::text <> '[]'
     ORDER BY e.created_at DESC LIMIT ${take}`;
+  const labels = await readInstanceLabels(prisma, rows);
   return rows.flatMap((row) =>
     numberAttempts(shownErrors(row.errors, redaction.of(row.machineId), row.call), row.call)
       .map(
@@ -149,7 +145,7 @@ async function listFailures(
           kind: "failure",
           at,
           actor: row.machineId,
-          title: `${groupLabel(row.src)} failed`,
+          title: `${labels(row).call(row.src)} failed`,
           detail: `attempt ${attempt}: ${message || name}`,
           href: paths.instance(row.machineId, subject),
         }),

@@ -1,6 +1,7 @@
 import { diagnoseSubject } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
+import { labelDiagnosis } from "../../reads/subjects/label-diagnosis.ts";
 import { listTimeline } from "../../reads/subjects/list-timeline.ts";
 import { readProcedure, router } from "../init.ts";
 
@@ -11,13 +12,14 @@ export const subjectsRouter = router({
   /** The state of each machine's instance of the subject, and the root cause of any problem. */
   diagnosis: readProcedure()
     .input(subjectInput)
-    .query(({ ctx, input }) =>
+    .query(async ({ ctx, input }) => {
       // Depending on `ctx.actor.machines` is safe here, because results are shared only among callers with the same
       // machines.
-      diagnoseSubject(fromPg(ctx.pool), input.subject, {
+      const found = await diagnoseSubject(fromPg(ctx.pool), input.subject, {
         isPartial: ctx.actor.machines !== undefined,
-      }),
-    ),
+      });
+      return labelDiagnosis(ctx.prisma, found);
+    }),
 
   /** The subject's events, steps, failed attempts and dead letters in one sequence. */
   timeline: readProcedure()

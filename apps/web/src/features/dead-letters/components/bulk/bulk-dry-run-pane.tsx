@@ -139,7 +139,12 @@ function Warnings({ id }: { readonly id: string }) {
 function FailureReasons({ job, count }: { readonly job: Job; readonly count: number }) {
   const trpc = useTRPC();
   const query = useLiveQuery(
-    trpc.replayJobs.items.queryOptions({ id: job.id, which: "notThrough", limit: ITEMS_SAMPLED }),
+    trpc.replayJobs.items.queryOptions({
+      id: job.id,
+      which: "notThrough",
+      limit: ITEMS_SAMPLED,
+      labelled: true,
+    }),
     { deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
