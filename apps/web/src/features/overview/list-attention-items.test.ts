@@ -11,6 +11,7 @@ const overview = (over: Partial<Overview>) =>
     held: [],
     inputs: [],
     causes: [],
+    causeCount: 0,
     stuckGroups: [],
     overdueByMachine: [],
     ...over,
@@ -32,6 +33,8 @@ const HELD: Overview["held"][number] = {
   count: 7,
   isLowerBound: false,
 };
+const cause = (title: string) =>
+  ({ title, consumer: "loan", letters: 1, lately: 1 }) as Overview["causes"][number];
 const read = (over: Partial<Overview>) =>
   listAttentionItems(overview(over)).map(({ what, detail }) => `${what} ${detail}`);
 
@@ -78,6 +81,40 @@ describe("listAttentionItems", () => {
     expect(read({ held: [{ ...HELD, ...over }] })).toEqual([
       `${words} because its logic is missing`,
     ]);
+  });
+
+  it("lists every cause that was read, and counts the others", () => {
+    const causes = [..."abcd"].map(cause);
+    const lines = causes.map(({ title }) => `${title} in loan: 1 dead letter`);
+    expect(read({ causes, causeCount: 4 })).toEqual(lines);
+    expect(read({ causes, causeCount: 6 })).toEqual([...lines, "2 more causes of dead letters"]);
+  });
+
+  it("counts the stuck instances of the groups that it does not list", () => {
+    const lines = read({
+      stuckGroups: [1, 2, 3, 4].map(stuck),
+      stuck: { count: 15, oldestAt: AT },
+    });
+    expect(lines.slice(3)).toEqual(["9 more instances are stuck"]);
+  });
+
+  it.each([
+    [1, ["dead", "overdue", "retrying", "waiting"]],
+    [0, ["failed", "dead", "retrying", "waiting"]],
+  ])("lists failures before warnings, with %d live workers", (workersAlive, states) => {
+    const items = listAttentionItems(
+      overview({
+        workersAlive,
+        approvalsPending: 1,
+        causes: [cause("refund failed")],
+        causeCount: 1,
+        queue: { waiting: 3, oldestMs: 60_000 } as Overview["queue"],
+        retrying: {
+          groups: [{ step: "fund", count: 25, attempt: 2 }],
+        } as unknown as Overview["retrying"],
+      }),
+    );
+    expect(items.map(({ state }) => state)).toEqual(states);
   });
 
   it("describes overdue instances", () => {

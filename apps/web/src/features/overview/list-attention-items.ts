@@ -1,33 +1,37 @@
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { stateStyle } from "@/ui/state-table.ts";
 import type { AttentionItem } from "./attention-item.ts";
 import { failureAttentionItems, retryAttentionItems } from "./failure-attention.ts";
 import { heldInstancesPhrase } from "./held-phrase.ts";
 import { inputAttentionItems } from "./input-attention.ts";
 import type { Overview } from "./overview.ts";
 
-const CAUSES_MAX = 3;
+const STUCK_GROUPS_MAX = 3;
 const GROWING_MIN = 3; // the fewest dead letters in this hour and the previous one for a cause to count as growing; fewer are isolated failures
 const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is reported, because a burst no longer explains it
 
-/**
- * Problems that need an operator, most severe first: no worker, sources and intakes, held instances, backlog, approvals,
- * retries, step failures, dead letters, stuck and overdue instances.
- */
+/** Problems that need an operator, most severe first: every failure precedes every warning. */
 export function listAttentionItems(overview: Overview): AttentionItem[] {
   return [
     ...workerItems(overview),
     ...inputAttentionItems(overview),
     ...heldItems(overview),
     ...backlogItems(overview),
-    ...approvalItems(overview),
-    ...retryAttentionItems(overview),
-    ...failureAttentionItems(overview),
     ...causeItems(overview),
+    ...moreCausesItems(overview),
+    ...failureAttentionItems(overview),
     ...stuckItems(overview),
+    ...moreStuckItems(overview),
+    ...retryAttentionItems(overview),
     ...overdueItems(overview),
-  ];
+    ...approvalItems(overview),
+  ].sort((one, other) => Number(isFailure(other)) - Number(isFailure(one)));
+}
+
+function isFailure({ state }: AttentionItem): boolean {
+  return stateStyle(state).tone === "red";
 }
 
 /**
@@ -88,7 +92,7 @@ function backlogItems({ queue, workersAlive, held, at }: Overview): AttentionIte
   return [
     {
       key: "queue",
-      state: "overdue",
+      state: workersAlive === 0 ? "failed" : "overdue",
       what: formatPlural(queue.waiting, "envelope"),
       detail: `${queue.waiting === 1 ? "is" : "are"} pending: ${why}`,
       since: new Date(at.getTime() - queue.oldestMs),
@@ -98,7 +102,7 @@ function backlogItems({ queue, workersAlive, held, at }: Overview): AttentionIte
 }
 
 function causeItems({ causes }: Overview): AttentionItem[] {
-  return causes.slice(0, CAUSES_MAX).map((cause) => ({
+  return causes.map((cause) => ({
     key: cause.fingerprint,
     state: "dead",
     what: cause.title,
@@ -110,13 +114,28 @@ function causeItems({ causes }: Overview): AttentionItem[] {
   }));
 }
 
+function moreCausesItems({ causes, causeCount }: Overview): AttentionItem[] {
+  const count = causeCount - causes.length;
+  if (count <= 0) return [];
+  return [
+    {
+      key: "more causes",
+      state: "dead",
+      what: formatPlural(count, "more cause"),
+      detail: "of dead letters",
+      since: undefined,
+      action: { label: "List", href: paths.deadLetters() },
+    },
+  ];
+}
+
 /** Whether a significant share of the cause's dead letters is recent. */
 function isGrowing({ letters, lately }: Overview["causes"][number]): boolean {
   return lately >= GROWING_MIN && lately * 4 > letters;
 }
 
 function stuckItems({ stuckGroups }: Overview): AttentionItem[] {
-  return stuckGroups.slice(0, CAUSES_MAX).map((group) => ({
+  return stuckGroups.slice(0, STUCK_GROUPS_MAX).map((group) => ({
     key: `${group.chartId} ${group.states.join()} ${group.gaveUp}`,
     state: "stuck",
     what: `${formatPlural(group.count, "instance")} of ${group.machineId}`,
@@ -129,6 +148,22 @@ function stuckItems({ stuckGroups }: Overview): AttentionItem[] {
       href: paths.instances({ is: "stuck", machine: group.machineId }),
     },
   }));
+}
+
+function moreStuckItems({ stuck, stuckGroups }: Overview): AttentionItem[] {
+  if (stuckGroups.length <= STUCK_GROUPS_MAX) return [];
+  const listed = stuckGroups.slice(0, STUCK_GROUPS_MAX);
+  const count = listed.reduce((left, group) => left - group.count, stuck.count);
+  return [
+    {
+      key: "more stuck",
+      state: "stuck",
+      what: formatPlural(count, "more instance"),
+      detail: `${count === 1 ? "is" : "are"} stuck`,
+      since: undefined,
+      action: { label: "List", href: paths.instances({ is: "stuck" }) },
+    },
+  ];
 }
 
 function overdueItems({ overdueByMachine, at }: Overview): AttentionItem[] {

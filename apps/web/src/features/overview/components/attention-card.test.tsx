@@ -18,6 +18,7 @@ it.each([
       held: [],
       inputs: [],
       causes: [],
+      causeCount: 0,
       stuckGroups: [],
       overdueByMachine: machines.map((machineId) => ({ machineId, count: 1, byMs: 60_000 })),
     } as unknown as Overview;
