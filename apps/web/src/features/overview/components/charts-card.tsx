@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
-import { formatCount, formatPercent, formatPlural, formatRate } from "@/lib/format-number.ts";
+import { formatCount, formatPlural, formatRate } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { perSecond } from "@/ui/chart-scale.ts";
@@ -43,23 +43,20 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
 }
 
 /**
- * Both the chart and its headline count how often instances ended, not distinct instances, so a restarted saga counts
- * twice.
+ * The counters record every ending, also one that a restart has superseded, and cannot tell whether its effects were
+ * undone. So this card avoids the names of statuses, and leaves percentages to the totals.
  */
 function OutcomesCard({ overview: { charts }, range }: Props) {
-  const completed = sum(charts.completed);
-  const ended = completed + sum(charts.compensated) + sum(charts.failed);
-  const share = ended === 0 ? "none ended" : `${formatPercent(completed / ended)} completed`;
+  const unsuccessful = charts.compensated.map((count, at) => count + (charts.failed[at] ?? 0));
   const series: readonly ChartSeries[] = [
-    { label: "completed", tone: "green", values: charts.completed },
-    { label: "compensated", tone: "violet", values: charts.compensated },
-    { label: "failed", tone: "red", values: charts.failed },
+    { label: "successful", tone: "green", values: charts.completed },
+    { label: "unsuccessful, even if restarted later", tone: "amber", values: unsuccessful },
   ];
   return (
     <ChartCard
       title="Outcomes"
-      sub={`endings in ${RANGE_WORDS[range]}`}
-      value={share}
+      sub={RANGE_WORDS[range]}
+      value={formatPlural(sum(charts.completed) + sum(unsuccessful), "ending")}
       hint="A saga that failed and was restarted or resumed counts each time it ends. The list shows it once."
       href={paths.instances({ status: "done", ended: range })}
       legend={series}

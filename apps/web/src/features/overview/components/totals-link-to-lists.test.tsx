@@ -70,7 +70,7 @@ describe("the overview's totals", () => {
       expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
       expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
       expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
-      expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
+      expect(hrefOf(/^9 endings$/)).toBe(`/instances?status=done&ended=${range}`);
       expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
     },
   );
@@ -88,12 +88,15 @@ describe("the overview's totals", () => {
     expect(tile.textContent).not.toContain("no event can move it");
   });
 
-  it("do not override the Outcomes chart's completion percentage, which still counts failed sagas that were later restarted", () => {
+  it("share no status name or percentage with the Outcomes chart, which counts every ending", () => {
     const none = { count: 0, trend: [0, 0] };
-    const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [0, 0] };
+    const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [1, 0] };
     render(
       <ChartsRow overview={{ ...overview, compensated: none, failed: none, charts }} range="1h" />,
     );
-    expect(screen.getByRole("link", { name: /^50\s% completed$/ })).toBeDefined();
+    expect(screen.getByRole("link", { name: "51 endings" })).toBeDefined();
+    const { textContent } = screen.getByRole("region", { name: "Outcomes" });
+    expect(textContent).toContain("unsuccessful");
+    expect(textContent).not.toMatch(/completed|compensated|failed|%/i);
   });
 });
