@@ -136,7 +136,8 @@ describe("the limits of a version under 'previous'", () => {
   });
 
   it.each([
-    ["the step was renamed", ONE, "transfer", ONE, 1, 0],
+    ["the step was renamed", ONE, "transfer", ONE, 1, 1],
+    ["the step was replaced by one without a limit", ONE, "transfer", {}, 1, 0],
     ["the new version has no limit", ONE, "pay", {}, 1, 0],
     ["the key is in another field", perField("tenant"), "pay", perField("account"), 2, 0],
     ["the new version has another limit", ONE, "pay", { concurrency: 3 }, 3, 1],

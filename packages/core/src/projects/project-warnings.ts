@@ -2,7 +2,7 @@ import { machineIdOf } from "./machine-names.ts";
 import { versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 import { requestWarningsOf } from "./request-delivery.ts";
-import { replacedSettingsOf } from "./shared-settings.ts";
+import { renamedLimitsOf, replacedSettingsOf } from "./shared-settings.ts";
 
 /** Likely mistakes that do not stop a project from loading, one sentence each. */
 export function projectWarningsOf(project: ProjectDefinition): readonly string[] {
@@ -10,6 +10,7 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
     ...(machine.logic.warnings ?? []),
     ...unusedPoliciesOf(machine),
     ...replacedSettingsOf(machine),
+    ...renamedLimitsOf(machine),
     ...requestWarningsOf(project, machine),
   ]);
 }

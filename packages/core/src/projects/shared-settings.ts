@@ -49,6 +49,24 @@ export function replacedSettingsOf(machine: MachineDefinition): readonly string[
   });
 }
 
+/** Warnings for limited services that seem to have been renamed. Each name has its own queue, so the limits add up. */
+export function renamedLimitsOf(machine: MachineDefinition): readonly string[] {
+  return previousOf(machine).flatMap((previous) => {
+    const removed = limitedOnlyIn(previous, machine);
+    const added = limitedOnlyIn(machine, previous);
+    if (removed.length === 0 || added.length === 0) return [];
+    const { machineId, version } = chartVersionOf(previous.chart);
+    return `machine '${machineId}' limits ${removed.join(", ")} in version ${version} and ${added.join(", ")} in the current version: if they call the same system, the limits add up while both versions run, so keep the old name or divide the limit between them`;
+  });
+}
+
+/** The quoted names of the services that one version has and limits, and that the other lacks. */
+function limitedOnlyIn(one: MachineDefinition, other: MachineDefinition): readonly string[] {
+  return Object.keys(one.logic?.services ?? {})
+    .filter((src) => hasLimits(one.services?.[src]) && other.logic?.services?.[src] === undefined)
+    .map((src) => `'${src}'`);
+}
+
 function hasSameLimits(one: ServicePolicy, other: ServicePolicy = {}): boolean {
   const numbersOf = (policy: ServicePolicy): string =>
     [policy, policy.perKey].map((of) => [of?.concurrency, of?.rate?.limit, of?.rate?.perMs]).join();
