@@ -1,6 +1,7 @@
 import { keyOfStepCall } from "../dispatcher/planning/saga-calls.ts";
 import { willRetry } from "../dispatcher/planning/saga-events.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
+import { attemptField } from "../sagas/saga-step.ts";
 import {
   type ActionContext,
   activeFinding,
@@ -19,6 +20,8 @@ import type { ReportedCall } from "./replay-report.ts";
 interface Backoff {
   readonly call: ReportedCall;
   readonly settlement: Settlement;
+  /** Whether a step's `retry` allows no attempt after the next one. Unknown for a service's own retries. */
+  readonly isLast?: boolean;
 }
 
 /**
@@ -70,8 +73,11 @@ function stepBackoffs({ instance, lookup, work }: ActionContext): readonly Backo
     if (timer === undefined || !willRetry(runtime, step, position)) return [];
     const hasNewKey = runtime.compiled.logic.keyPerAttempt?.includes(step.name);
     const idempotencyKey = hasNewKey ? undefined : keyOfStepCall(instance, step.name);
+    const counter = attemptField(step);
+    const context = { ...position.context, [counter]: Number(position.context[counter]) + 1 };
     return [
       {
+        isLast: !willRetry(runtime, step, { ...position, context }),
         call: { kind: "invoke", src: step.src, ref: step.name, idempotencyKey },
         settlement: { kind: "timer-due", ref: timer.ref, revision: timer.revision },
       },
@@ -89,6 +95,9 @@ function callBackoffs({ work }: ActionContext): readonly Backoff[] {
 }
 
 function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): Finding {
+  const last = backoffs.filter(({ isLast }) => isLast).map(({ call }) => `'${call.ref}'`);
+  if (last.length > 0)
+    return finding("Retry", "warning", `this starts the last attempt of ${last.join(", ")}`);
   return backoffs.length === 0
     ? finding("Retry", "refusal", whyNothingWaits(situation))
     : finding(

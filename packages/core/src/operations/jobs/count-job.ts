@@ -14,12 +14,20 @@ export interface EndedLetter {
  * dry run `retrying` also counts, because the service's response cannot be predicted.
  */
 export function isSuccess(
-  { dryRun, kind }: Pick<ReplayJobRecord, "dryRun" | "kind">,
+  { dryRun }: Pick<ReplayJobRecord, "dryRun">,
   { status, outcome }: EndedLetter,
 ): boolean {
   if (status !== "done") return false;
-  if (kind === "retry" && outcome === "ignored") return true;
   return SUCCESSES.includes(outcome) || (dryRun && outcome === "retrying");
+}
+
+/** The state of an item whose command has finished. An instance with nothing to retry is skipped. */
+export function endedStateOf(
+  job: Pick<ReplayJobRecord, "dryRun" | "kind">,
+  item: EndedLetter,
+): "succeeded" | "failed" | "skipped" {
+  if (job.kind === "retry" && item.outcome === "ignored") return "skipped";
+  return isSuccess(job, item) ? "succeeded" : "failed";
 }
 
 /**
@@ -41,7 +49,8 @@ export function withEnded(
   ended: readonly EndedLetter[],
   held: number,
 ): ReplayJobRecord {
-  const failed = ended.filter((letter) => !isSuccess(job, letter)).length;
+  const countOf = (state: ReturnType<typeof endedStateOf>): number =>
+    ended.filter((item) => endedStateOf(job, item) === state).length;
   const tried = ended.filter(({ outcome }) => outcome !== untriedOutcomeOf(job));
   const outcomes: Record<string, number> = { ...job.outcomes };
   for (const { outcome } of ended) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
@@ -51,8 +60,9 @@ export function withEnded(
     counts: {
       ...job.counts,
       open: job.counts.open - ended.length,
-      succeeded: job.counts.succeeded + ended.length - failed,
-      failed: job.counts.failed + failed,
+      succeeded: job.counts.succeeded + countOf("succeeded"),
+      failed: job.counts.failed + countOf("failed"),
+      skipped: job.counts.skipped + countOf("skipped"),
       held: job.counts.held + held,
     },
     lately: {

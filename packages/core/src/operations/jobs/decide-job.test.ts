@@ -73,6 +73,10 @@ describe("decideJob", () => {
       const untried = { status, outcome };
       const after = (third: string) =>
         withEnded(started, [untried, untried, { status: "done", outcome: third }], 0);
+      expect(after("completed").counts).toMatchObject({
+        succeeded: 1,
+        [kind === "retry" ? "skipped" : "failed"]: 2,
+      });
       expect(after("completed").lately).toEqual({ ended: 1, failed: 0 });
       expect(decideJob(after("completed"))).toEqual({
         state: "running",

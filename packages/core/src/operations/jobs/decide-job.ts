@@ -32,7 +32,7 @@ function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision
   const untried = job.outcomes[outcome ?? ""] ?? 0;
   const failed = counts.failed - (outcome === "refused" ? untried : 0);
   if (failed > 0 && counts.open === 0) {
-    const of = counts.succeeded + counts.failed - untried;
+    const of = counts.succeeded + failed;
     return { ...unchanged, state: "paused", why: `${failed} of the first ${of} failed` };
   }
   if (sends !== undefined && sends.failedAgain > 0)

@@ -188,12 +188,27 @@ describe("a retrying saga", () => {
     await start("slow", "slow-1");
     for (const attempt of [2, 3]) {
       await awaitBackoff("slow-1", attempt);
+      const { stdout } = await cli("database", "instances", "retry", "slow-1");
+      expect(stdout.includes("the last attempt of 'pay'")).toBe(attempt === 3);
       await retryNow("slow-1");
     }
     await until("slow-1", ({ diagnosis }) =>
       diagnosis.summary.includes("pay failed (timed out), and attempt 3 was the last"),
     );
     expect((await retryNow("slow-1")).stderr).toContain("step 'pay' has no attempt left");
+
+    const { id, hash } = await api().instanceJobs.preview({
+      machine: "slow",
+      action: { kind: "retry" },
+    });
+    for (const flags of [[], REAL]) {
+      const argv = ["replay-job", "start", id, "--hash", hash, "--wait", "1m", "--json", ...flags];
+      const job = JSON.parse((await cli("database", ...argv)).stdout);
+      expect(job).toMatchObject({ state: "done", succeeded: 0, failed: 0, skipped: 1 });
+      expect(await api().replayJobs.items({ id: job.id, which: "skipped" })).toMatchObject([
+        { why: "step 'pay' has no attempt left" },
+      ]);
+    }
   });
 
   it("is not confused with a sleeping one", async () => {

@@ -1,4 +1,4 @@
-import { isSuccess, withEnded } from "../../../operations/jobs/count-job.ts";
+import { endedStateOf, withEnded } from "../../../operations/jobs/count-job.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobItemRow } from "../rows.ts";
@@ -30,9 +30,9 @@ export function endItems(
   });
   let held = 0;
   for (const { item, ...letter } of ended) {
-    const succeeded = isSuccess(job, letter);
-    putItem(db, { ...item, state: succeeded ? "succeeded" : "failed", outcome: letter.outcome });
-    if (succeeded || job.dryRun) passTurn(db, item);
+    const state = endedStateOf(job, letter);
+    putItem(db, { ...item, state, outcome: letter.outcome });
+    if (state !== "failed" || job.dryRun) passTurn(db, item);
     else held += holdBack(db, item);
   }
   return { job: withEnded(job, ended, held), ended: ended.length };

@@ -1,4 +1,9 @@
-import { isSuccess, withEnded, withSent } from "../../../operations/jobs/count-job.ts";
+import {
+  endedStateOf,
+  isSuccess,
+  withEnded,
+  withSent,
+} from "../../../operations/jobs/count-job.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
@@ -58,7 +63,7 @@ export async function endItems(
     return { job, ended: 0, sources: [], isWaiting: isWaiting && found.length === job.counts.open };
   const ended = rows.map((row) => ({
     ...row,
-    state: isSuccess(job, row) ? "succeeded" : "failed",
+    state: endedStateOf(job, row),
     isSent: job.kind === "replay" && row.source !== null && isSuccess(job, row),
   }));
   await sql.query("finish items of job", END_ITEMS, [
@@ -69,7 +74,7 @@ export async function endItems(
     ended.map(({ isSent }) => isSent),
   ]);
   const failed = ended.filter(({ state }) => state === "failed");
-  const passing = job.dryRun ? ended : ended.filter(({ state }) => state === "succeeded");
+  const passing = job.dryRun ? ended : ended.filter(({ state }) => state !== "failed");
   await releaseNextItems(sql, jobNo, passing);
   const held = job.dryRun ? 0 : await holdBack(sql, jobNo, failed);
   const sources = ended.filter(({ isSent }) => isSent).map(({ source }) => source ?? "");

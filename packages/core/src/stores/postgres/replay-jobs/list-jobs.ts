@@ -35,6 +35,7 @@ const WITH_SENDS = `SELECT project, canary_wait_ms AS "waitMs" FROM sagascope.re
 const MACHINE_OF_JOB = `SELECT s.machine_id ${FROM} WHERE j.id = $1`;
 const WHY_OF_INSTANCE = `
   CASE WHEN i.subject IS NULL THEN NULL
+       WHEN i.state = 'skipped' AND i.outcome = 'ignored' THEN coalesce(c.result -> 'warnings' ->> 0, 'no attempt was made')
        WHEN i.state = 'skipped' THEN 'the instance changed or was deleted after it was selected'
        WHEN i.outcome = 'ignored' THEN c.result -> 'warnings' ->> 0
        WHEN i.outcome = 'failed_again' THEN (
