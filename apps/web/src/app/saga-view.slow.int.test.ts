@@ -47,7 +47,8 @@ const claim = sagaBuilder<{ fault: string; password: string }>("claim")
   })
   .sleep("rest", {
     durationMs: DAY_MS,
-    when: ({ context }) => ["sleeping", "cancelled", "terminated"].includes(context.input.fault),
+    when: ({ context }) =>
+      ["sleeping", "cancelled", "terminated", "withdrawn"].includes(context.input.fault),
   })
   .forEach("pay", {
     items: ({ context }) => [context.input.password, "Dockyard Motors"],
@@ -86,7 +87,7 @@ const EXPECTED = {
   ],
   cancelled: [
     "done undone, done readOnly, stopped, notRun, notRun",
-    "was cancelled; its completed steps were undone.",
+    "was cancelled (a test); its completed steps were undone.",
   ],
   terminated: [
     "done applied, done readOnly, stopped, notRun, notRun",
@@ -246,4 +247,12 @@ it.each([
     await instances.sagaStep({ ...keyOf("closed"), step: "pay" }),
   ];
   expect(answers.map((answer) => answer !== null)).toEqual([isShown, isShown]);
+});
+
+it("shows the reason for a cancellation, masked", PATIENT, async () => {
+  const shown = () => expect.poll(async () => (await shownOf("withdrawn")).join(), PATIENT);
+  await start("withdrawn");
+  await shown().toContain("it sleeps");
+  await client.cancel("claim", "withdrawn", { reason: `${SECRET} was leaked` });
+  await shown().toContain("claim was cancelled (*** was leaked); its completed steps were undone.");
 });

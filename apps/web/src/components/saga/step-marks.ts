@@ -1,7 +1,7 @@
 import { formatCount } from "@/lib/format-number.ts";
 import type { Effect, ItemCounts, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
 import type { Tone } from "@/ui/state-table.ts";
-import { type Style, statusStyle } from "./step-styles.ts";
+import { effectStyle, type Style, statusStyle } from "./step-styles.ts";
 
 /** What the diagram shows on a step. */
 export interface StepMark extends Style {
@@ -16,6 +16,9 @@ export interface StepMark extends Style {
 
 export type StepMarks = ReadonlyMap<string, StepMark>;
 
+/** The effects that rest on an operator's word. */
+const DECLARED = ["declaredUndone", "resolved", "declaredApplied"] as const;
+
 export function hasEffect({ effects }: StepRun, ...wanted: Effect[]): boolean {
   return effects.some(({ effect }) => wanted.includes(effect));
 }
@@ -29,6 +32,14 @@ export function isProminent(step: StepRun): boolean {
 /** The step to keep in view. */
 export function focusOf({ steps }: SagaRun): string | undefined {
   return (steps.find(({ compensation }) => compensation) ?? steps.find(isProminent))?.name;
+}
+
+/** What the status Compensated or Cancelled leaves out, if the saga did not undo every effect. */
+export function caveatOf({ steps }: SagaRun): string | undefined {
+  const has = (...effects: Effect[]): boolean => steps.some((step) => hasEffect(step, ...effects));
+  if (has("declaredUndone")) return "Compensation skipped";
+  if (has("applied")) return "Not fully undone";
+  return has("unknown", ...DECLARED) ? "Outcome unconfirmed" : undefined;
 }
 
 export function marksOfRun({ steps }: SagaRun): StepMarks {
@@ -46,7 +57,12 @@ function markOf(step: StepRun): StepMark {
     items,
     isProminent: isProminent(step),
     isReached: status !== "pending" && status !== "notRun",
-    compensationTone: compensation ? style.tone : isUndone ? "violet" : undefined,
+    compensationTone:
+      compensation || hasEffect(step, "declaredUndone")
+        ? style.tone
+        : isUndone
+          ? "violet"
+          : undefined,
     counter:
       attempts > 1
         ? { label: formatCount(attempts), words, tone: "amber", glyph: "replay" }
@@ -60,5 +76,10 @@ function styleOf(step: StepRun, isUndone: boolean): Style {
     return { label: "Undone", tone: "violet", glyph: "st-compensated" };
   if (["done", "failed", "stopped"].includes(step.status) && hasEffect(step, "unknown"))
     return { label: "Unknown", tone: "red", glyph: "alert" };
+  const declared = DECLARED.find((effect) => hasEffect(step, effect));
+  if (step.status === "done" && declared) {
+    const { label, tone } = effectStyle(declared, false);
+    return { label, tone, glyph: "alert" };
+  }
   return statusStyle(step);
 }

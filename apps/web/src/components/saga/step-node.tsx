@@ -25,6 +25,9 @@ const TINTS: Record<Tone, string> = {
   teal: "border-teal bg-teal-tint ring-teal-line/50",
 };
 
+/** The colour of the items that succeeded, by the tone of their compensation. */
+const ITEM_BARS: Partial<Record<Tone, string>> = { violet: "bg-violet", amber: "bg-amber" };
+
 const BADGE = "flex h-4 items-center gap-0.5 rounded-full px-1.5 text-11 font-strong inset-ring";
 
 /** One declared step. Without a mark, it shows its kind. */
@@ -93,7 +96,7 @@ export function StepNode({
       {items && items.total > 0 && (
         <span className="absolute inset-x-2 bottom-0.5 flex h-[3px] overflow-hidden rounded-full bg-line-strong">
           <span
-            className={compensationTone === "violet" ? "bg-violet" : "bg-green"}
+            className={ITEM_BARS[compensationTone] ?? "bg-green"}
             style={{ flexGrow: items.succeeded }}
           />
           <span className="bg-red" style={{ flexGrow: items.failed }} />

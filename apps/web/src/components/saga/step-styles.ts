@@ -51,14 +51,14 @@ const EFFECTS: Record<Effect, EffectStyle> = {
     meaning: "An operator skipped the step. No service confirmed it.",
   },
   declaredUndone: {
-    label: "Declared undone",
+    label: "Undo skipped",
     tone: "amber",
-    meaning: "An operator skipped the compensation. No service confirmed it.",
+    meaning: "An operator skipped the compensation, so the saga did not undo it.",
   },
   resolved: {
-    label: "Resolved by hand",
+    label: "Marked resolved",
     tone: "amber",
-    meaning: "An operator resolved the unknown outcome without running the compensation.",
+    meaning: "An operator resolved the unknown outcome without a replay. No service confirmed it.",
   },
   undone: { label: "Undone", tone: "violet", meaning: "Its compensation succeeded." },
   assumed: {

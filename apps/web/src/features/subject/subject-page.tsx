@@ -2,6 +2,7 @@
 
 import { type ReactNode, useState } from "react";
 import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
+import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -43,6 +44,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
             retries={instances.flatMap(({ retries = [] }) => retries)}
           />
         )}
+        <StatusCaveat instance={instances.find((one) => one.displayStatus === displayStatus)} />
       </PageTitle>
       <QueryView
         query={query}

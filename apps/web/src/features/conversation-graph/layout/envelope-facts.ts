@@ -5,6 +5,7 @@ import {
 } from "../../../lib/conversation-skeleton.ts";
 import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
 import { groupBy } from "../../../lib/group-by.ts";
+import { laterFailureOf } from "../../../lib/later-failure.ts";
 
 /** An envelope's known status. `recorded` means that it has no pending delivery or dead letter. */
 export type EnvelopeStatus = "recorded" | "waiting" | "dead-letter";
@@ -31,6 +32,8 @@ export interface EnvelopeFacts {
   readonly error?: string;
   /** The consumers that dead-lettered the envelope or have not processed it yet. */
   readonly consumers?: readonly string[];
+  /** Set if the envelope was processed, but work that followed it has a dead letter: what failed, and its error. */
+  readonly laterFailure?: readonly [what: string, error: string];
 }
 
 /** An envelope that a machine's chart predicts. */
@@ -51,6 +54,7 @@ export interface EnvelopeMarks {
   readonly letters: readonly {
     readonly envelopeId: string | null;
     readonly consumer: string;
+    readonly source: string;
     readonly causeTitle: string;
     readonly attempts: number;
   }[];
@@ -76,7 +80,9 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
     const row =
       sameId.length === 0 ? recorded : { ...recorded, id: disambiguatedEventRef(id, seq) };
     const { machineId, machineVersion, service, causationId, ...facts } = row;
-    const dead = letters.get(row.id) ?? [];
+    const related = letters.get(row.id) ?? [];
+    const dead = related.filter((one) => !laterFailureOf(one.source));
+    const later = related.find((one) => laterFailureOf(one.source));
     const pending = waiting.get(row.id) ?? [];
     const [letter] = dead;
     return [
@@ -89,6 +95,10 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
         status: letter ? "dead-letter" : pending.length > 0 ? "waiting" : "recorded",
         attempts: letter?.attempts ?? pending[0]?.attempts,
         error: letter?.causeTitle,
+        laterFailure: later && [
+          `${later.consumer}: ${laterFailureOf(later.source)}`,
+          later.causeTitle,
+        ],
         consumers: [...dead.map(({ consumer }) => consumer), ...pending.map(({ sink }) => sink)],
       },
     ];

@@ -66,6 +66,7 @@ export interface GraphItem {
   /** The number of dead-lettered envelopes in the box. `dead` is the first of them. */
   readonly deadCount: number;
   readonly dead: EnvelopeFacts | undefined;
+  readonly laterFailure?: EnvelopeFacts["laterFailure"];
   readonly attempts: number;
   /** When the box's first and last envelopes were recorded. */
   readonly fromMs: number;
@@ -207,6 +208,7 @@ function makeItem(
       STATUS_PRECEDENCE.find((one) => members.some(({ status }) => status === one)) ?? "recorded",
     deadCount: sum(({ status }) => (status === "dead-letter" ? 1 : 0)),
     dead: members.find(({ status }) => status === "dead-letter"),
+    laterFailure: members.find(({ laterFailure }) => laterFailure)?.laterFailure,
     attempts: most(({ attempts }) => attempts ?? 1, 1),
     fromMs: -most(({ atMs }) => -atMs, Number.NEGATIVE_INFINITY),
     toMs: most(({ atMs }) => atMs, Number.NEGATIVE_INFINITY),

@@ -85,10 +85,11 @@ function typeLabel(item: GraphItem): Pick<PlacedItem, "prefix" | "word"> {
   return { prefix: formatPlural(item.types, "type"), word: formatPlural(item.count, "envelope") };
 }
 
-function captionsOf({ kind, deadCount, dead, status }: GraphItem): readonly string[] {
-  if (status !== "dead-letter") return [];
+function captionsOf({ kind, deadCount, dead, status, laterFailure }: GraphItem): readonly string[] {
+  if (status !== "dead-letter") return laterFailure ?? [];
   const count = kind === "stack" ? formatPlural(deadCount, "dead letter") : "dead letter";
-  const attempts = kind === "envelope" && dead?.attempts ? `, ${dead.attempts} attempts` : "";
+  const attempts =
+    kind === "envelope" && dead?.attempts ? `, ${formatPlural(dead.attempts, "attempt")}` : "";
   // The box is in its producer's lane, so the caption names the consumer that failed.
   const consumer = dead?.consumers?.[0];
   return [

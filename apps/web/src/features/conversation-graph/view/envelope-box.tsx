@@ -201,7 +201,8 @@ function Captions({ placed }: { readonly placed: PlacedItem }) {
   const { captions, item } = placed;
   const { status } = item;
   if (captions.length === 0) return null;
-  const tone = status === "dead-letter" || status === "expected" ? CAPTION_TONES[status] : "";
+  const tone =
+    status === "dead-letter" || status === "expected" ? CAPTION_TONES[status] : "text-amber";
   return (
     <div
       aria-hidden="true"

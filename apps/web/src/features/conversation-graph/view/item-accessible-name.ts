@@ -21,6 +21,7 @@ export function itemAccessibleName(item: GraphItem, written: string, beside = it
     kind === "stack" && deadCount > 0 && formatPlural(deadCount, "dead letter"),
     dead?.consumers?.[0] && `consumer ${dead.consumers[0]}`,
     dead?.error,
+    ...(item.laterFailure ?? []),
     isCollapsed && `${formatPlural(after, "envelope")} after it not shown`,
   ]
     .filter(Boolean)

@@ -1,4 +1,5 @@
 import { mostUrgentStatus } from "@sagascope/core/internal/status";
+import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -55,6 +56,7 @@ export function ConversationTitle(props: {
         }
       >
         {status && <StatusBadge status={status} />}
+        <StatusCaveat instance={participants.find((one) => one.displayStatus === status)} />
         <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
         <span className="text-13 text-ink-2">
           {formatPlural(envelopes, "envelope")},{" "}

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { laterFailureOf } from "@/lib/later-failure.ts";
 import { paths } from "@/lib/paths.ts";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { EnvelopeLink } from "@/ui/envelope-link.tsx";
@@ -45,9 +46,14 @@ export function EnvelopeEffects(props: {
             )}
           </Line>
         ))}
-        {letters.map(({ id, consumer, causeTitle, resolvedAt }) => (
+        {letters.map(({ id, consumer, source, causeTitle, resolvedAt }) => (
           <Line key={id} state={resolvedAt === null ? "dead" : "visited"}>
-            <b className="font-strong">{consumer} dead-lettered it</b>:{" "}
+            <b className="font-strong">
+              {laterFailureOf(source)
+                ? `In ${consumer}, ${laterFailureOf(source)}`
+                : `${consumer} dead-lettered it`}
+            </b>
+            :{" "}
             <Link href={paths.deadLetter(id)} className={LINK}>
               {causeTitle}
             </Link>

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useCopy } from "@/lib/use-copy.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
@@ -49,6 +50,7 @@ export function InstanceTitle(props: {
         {machineId} v{version}
       </Chip>
       <StatusBadge status={displayStatus} retries={instance.retries} />
+      <StatusCaveat instance={instance} />
     </PageTitle>
   );
 }

@@ -1,5 +1,7 @@
 import type { Diagnosis } from "@sagascope/core/internal";
 import { hasEffect, isProminent } from "@/components/saga/step-marks.ts";
+import { formatDuration } from "@/lib/format-duration.ts";
+import { formatPlural } from "@/lib/format-number.ts";
 import type { Activity, Effect, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
 
 type Cause = Diagnosis["causes"][number];
@@ -8,6 +10,9 @@ const NAMED_MAX = 3;
 /** A deadline and a timer's label in a diagnosis. The step's row shows that time, in the viewer's zone. */
 const DEADLINE = /,? until \d{4}-\S+Z/;
 const TIMER = /for its timer \S+/;
+/** An event from outside the machines, which is what a `waitFor` normally expects. */
+const OUTSIDE_EVENT =
+  /for \S+(?: No machine [^.]+|( It comes from .+)), so the reason it has not arrived is unknown\.$/;
 
 /**
  * A saga's own diagnosis in one sentence, for the banner above its step list: what happened and what to do. What only
@@ -23,10 +28,16 @@ export function headlineOf(run: SagaRun, cause: Cause, isListInView: boolean): s
   if (at.length === 0) return cause.text;
   const where = `at ${undoing.length > 0 ? "the compensation of" : "step"} ${namesOf(at)}`;
   const wait = run.declared.find(({ name }) => name === at[0]?.name);
-  return cause.text
+  const text = cause.text
     .replace(` in ${run.states.join(" and ")}`, () => ` ${where}`)
-    .replace(DEADLINE, "")
-    .replace(TIMER, (timer) => (wait?.kind === "wait" ? `${where} for ${wait.event}.` : timer));
+    .replace(DEADLINE, "");
+  if (wait?.kind !== "wait") return text;
+  const delayMs = wait.timer?.delayMs;
+  const timeout = delayMs === undefined ? "" : `, with a timeout of ${formatDuration(delayMs)}`;
+  const awaited = `${where} for ${wait.event}${timeout}.`;
+  return text
+    .replace(TIMER, () => awaited)
+    .replace(OUTSIDE_EVENT, (_all, sender?: string) => (sender ? `${awaited}${sender}.` : awaited));
 }
 
 function activeClause(run: SagaRun, cause: Cause, isListInView: boolean): string | undefined {
@@ -49,7 +60,7 @@ function activeClause(run: SagaRun, cause: Cause, isListInView: boolean): string
   const error = wanted === "retrying" && !isListInView ? because(current(first)) : "";
   const next =
     run.isCancelled && !first.compensation
-      ? "; its cancellation was requested, and compensation starts once its calls have settled"
+      ? `; its cancellation was requested${because({ error: run.cancelReason })}, and compensation starts once its calls have settled`
       : wanted === "retrying"
         ? "; it continues by itself if an attempt succeeds"
         : "";
@@ -68,12 +79,17 @@ function endedClause(run: SagaRun, cause: Cause): string | undefined {
     return `${endingOf(run, false)}, and undoing ${broken.name} ${outcome}; ${advice}`;
   }
   const ending = run.isTerminated ? "was terminated without compensation" : endingOf(run, true);
-  const [unknown, standing] = [having("unknown", "pending"), having("applied", "declaredApplied")];
-  const declared = having("declaredUndone", "resolved");
+  const [unknown, standing] = [having("unknown", "pending"), having("applied")];
+  const [skipped, resolved] = [having("declaredUndone"), having("resolved")];
+  const declared = having("declaredApplied");
   const remainders = [
     standing.length > 0 &&
       `${namesOf(standing)} ${standing.length > 1 ? "are" : "is"} still in effect`,
-    declared.length > 0 && `an operator settled ${namesOf(declared)} by hand`,
+    skipped.length > 0 && skippedClause(skipped),
+    declared.length > 0 &&
+      `an operator declared ${namesOf(declared)} done, which the saga did not undo`,
+    resolved.length > 0 &&
+      `an operator marked the unknown outcome of ${namesOf(resolved)} as resolved, which no service confirmed`,
     unknown.length > 0 &&
       `${namesOf(unknown)} may have taken effect${adviceOn(unknown, run, cause)}`,
   ].filter(Boolean);
@@ -81,6 +97,14 @@ function endedClause(run: SagaRun, cause: Cause): string | undefined {
   if (cause.letterId !== undefined) return undefined;
   const wasUndone = having("undone").length > 0;
   return `${ending}; ${wasUndone ? "its completed steps were undone" : "no step needed compensation"}`;
+}
+
+function skippedClause(steps: readonly StepRun[]): string {
+  const only = steps.length === 1 ? steps[0] : undefined;
+  const count =
+    only?.effects.find(({ effect }) => effect === "declaredUndone")?.count ?? steps.length;
+  const what = `${only?.items ? `${formatPlural(count, "item")} of ` : ""}${namesOf(steps)}`;
+  return `an operator skipped the compensation of ${what}, so the saga did not undo ${count > 1 ? "them" : "it"}`;
 }
 
 function adviceOn(unknown: readonly StepRun[], { declared }: SagaRun, cause: Cause): string {
@@ -91,13 +115,13 @@ function adviceOn(unknown: readonly StepRun[], { declared }: SagaRun, cause: Cau
   return `, so check it in its service, then ${canUndo ? "replay or " : ""}resolve its dead letter`;
 }
 
-function endingOf({ steps, isCancelled }: SagaRun, withError: boolean): string {
+function endingOf({ steps, isCancelled, cancelReason }: SagaRun, withError: boolean): string {
   const failed = steps.find(({ status }) => status === "failed");
-  if (isCancelled) return "was cancelled";
+  if (isCancelled) return `was cancelled${because({ error: cancelReason })}`;
   return failed ? `failed at step ${failed.name}${withError ? because(failed) : ""}` : "failed";
 }
 
-function because({ error }: Activity): string {
+function because({ error }: Pick<Activity, "error">): string {
   return error ? ` (${error})` : "";
 }
 

@@ -99,3 +99,20 @@ describe("selecting instances to compare", () => {
     expect(push).not.toHaveBeenCalled();
   });
 });
+
+it.each([
+  ["attempt 2 is next", { nextAt: new Date(0) }],
+  ["attempt 2 is running", {}],
+  ["no attempt left", { nextAt: new Date(0), isExhausted: true }],
+])("separates a retrying row's error from what follows it: %s", (next, state) => {
+  const retry = {
+    step: "pay",
+    isCompensation: false,
+    error: "down",
+    attempt: 2,
+    isExhausted: false,
+  };
+  const rows = [{ ...row("order", "order-41"), retries: [{ ...retry, ...state }] }];
+  render(<InstanceTable rows={rows} columns={["state"]} chosen={[]} onToggle={() => {}} />);
+  expect(screen.getByText(/^pay failed/).textContent).toBe(`pay failed (down), ${next}`);
+});

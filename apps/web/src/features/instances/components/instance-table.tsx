@@ -104,7 +104,7 @@ function InstanceCell(props: {
   const retried = retries
     ?.map(
       (one) =>
-        `${retriedName(one)}, ${one.isExhausted ? "no attempt left" : `attempt ${one.attempt}`}: ${one.error}`,
+        `${retriedName(one)} failed (${one.error}), ${one.isExhausted ? "no attempt left" : `attempt ${one.attempt} ${one.nextAt ? "is next" : "is running"}`}`,
     )
     .join("; ");
   switch (id) {

@@ -71,7 +71,9 @@ describe("getConversation", () => {
     const conversation = await getConversation(database.prisma, "c-1");
     expect(conversation).toMatchObject({ subject: "order-42", recorded: 2 });
     expect(conversation.waiting).toMatchObject([{ eventId: "e2", sink: "mail", attempts: 2 }]);
-    expect(conversation.letters).toMatchObject([{ id: "l1", envelopeId: "e1" }]);
+    expect(conversation.letters).toMatchObject([
+      { id: "l1", envelopeId: "e1", source: "envelope" },
+    ]);
     expect(conversation.participants).toMatchObject([{ machineId: "fulfil", subject: "order-42" }]);
     expect(conversation).toMatchObject({ waitingCount: 1, letterCount: 1, participantCount: 1 });
   });
@@ -230,7 +232,7 @@ describe("getEnvelope", () => {
     expect(envelope.data).toEqual({ value: { total: 3, email: "***" }, masked: 1 });
     expect(envelope.effects).toEqual([{ id: "e2", type: "stock.reserved" }]);
     expect(envelope.consumptions).toMatchObject([{ machineId: "fulfil" }]);
-    expect(envelope.letters).toMatchObject([{ id: "l1" }]);
+    expect(envelope.letters).toMatchObject([{ id: "l1", source: "envelope" }]);
     expect((await getEnvelope(database.prisma, "e2")).causationType).toBe("order.placed");
   });
 });

@@ -22,6 +22,7 @@ export interface ConversationLetter {
   readonly id: string;
   readonly envelopeId: string | null;
   readonly consumer: string;
+  readonly source: string;
   readonly causeTitle: string;
   readonly attempts: number;
 }
@@ -137,7 +138,7 @@ async function listWaiting(
  * that is not known to be the dead letter's event.
  */
 const LIST_LETTERS = `
-  SELECT d.id, d.consumer, d.cause_title AS "causeTitle", d.attempts, e.seq,
+  SELECT d.id, d.consumer, d.source, d.cause_title AS "causeTitle", d.attempts, e.seq,
          CASE WHEN e.seq IS NULL OR e.is_own THEN d.envelope_id END AS "envelopeId"
   FROM (SELECT * FROM sagascope.dead_letter WHERE correlation_id = $1 AND resolved_at IS NULL
         ORDER BY captured_at LIMIT ${LETTERS_MAX}) d

@@ -43,6 +43,7 @@ export interface EnvelopeView {
   readonly letters: readonly {
     readonly id: string;
     readonly consumer: string;
+    readonly source: string;
     readonly causeTitle: string;
     readonly resolvedAt: Date | null;
   }[];
@@ -55,7 +56,7 @@ const ROWS_MAX = 100;
 const EFFECTS_MAX = 20;
 
 const LIST_LETTERS = `
-  SELECT d.id, d.consumer, d.cause_title AS "causeTitle", d.resolved_at AS "resolvedAt"
+  SELECT d.id, d.consumer, d.source, d.cause_title AS "causeTitle", d.resolved_at AS "resolvedAt"
   FROM sagascope.event e JOIN sagascope.dead_letter d ON ${isEventOfLetter("e", "d")}
   WHERE e.seq = $1::bigint LIMIT ${ROWS_MAX}`;
 

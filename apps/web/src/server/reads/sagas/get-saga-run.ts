@@ -3,6 +3,7 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { itemCountsOf } from "../instances/list-calls.ts";
+import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
 import type { CallRecord } from "./run-records.ts";
@@ -46,7 +47,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Sa
       items: itemCountsOf(row.items),
     }),
   );
-  return buildSagaRun(
+  const run = buildSagaRun(
     {
       ...stored,
       history: newestFirst.filter(isOfRun).reverse(),
@@ -59,4 +60,12 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Sa
     // An operator can edit the context, so the message of its error need not be text.
     (error) => redactor.redactErrorText(String(error), instance.snapshot),
   );
+  if (!run.isCancelled) return run;
+  const context = shownContext(instance.snapshot, redactor).value as {
+    readonly cancellation?: { readonly reason?: unknown };
+  } | null;
+  const reason = context?.cancellation?.reason;
+  return typeof reason === "string"
+    ? { ...run, cancelReason: redactor.redactErrorText(reason, instance.snapshot) }
+    : run;
 }

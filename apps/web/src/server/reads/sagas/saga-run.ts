@@ -83,6 +83,8 @@ export interface SagaRun {
   /** Whether the saga has failed, or was cancelled or terminated, so that its effects are no longer wanted. */
   readonly isAbandoned: boolean;
   readonly isCancelled: boolean;
+  /** The reason given with the cancellation, masked. */
+  readonly cancelReason?: string | undefined;
   readonly isTerminated: boolean;
   readonly durationMs: number;
 }

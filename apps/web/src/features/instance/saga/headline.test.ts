@@ -1,0 +1,73 @@
+import { sagaBuilder } from "@sagascope/core";
+import { parseChart } from "@sagascope/core/charts";
+import { sagaModelOf } from "@sagascope/core/internal/sagas";
+import { expect, it } from "vitest";
+import { caveatOf, marksOfRun } from "@/components/saga/step-marks.ts";
+import type { SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
+import { headlineOf } from "./headline.ts";
+
+const CAUSE = { machineId: "loan", subject: "l-1", root: "", text: "" };
+
+function runOf(step: Partial<StepRun>): SagaRun {
+  const timing = { spans: [], durationMs: 0, runningMs: 0, compensationMs: 0 };
+  return {
+    declared: [],
+    steps: [{ name: "pay", status: "done", attempts: 1, effects: [], ...timing, ...step }],
+    states: [],
+    isActive: false,
+    isAbandoned: true,
+    isCancelled: false,
+    isTerminated: false,
+    durationMs: 0,
+  };
+}
+
+it.each([
+  [
+    "declaredUndone",
+    "Undo skipped",
+    "Compensation skipped",
+    "an operator skipped the compensation of 1 item of pay, so the saga did not undo it",
+  ],
+  [
+    "resolved",
+    "Marked resolved",
+    "Outcome unconfirmed",
+    "an operator marked the unknown outcome of pay as resolved, which no service confirmed",
+  ],
+  [
+    "declaredApplied",
+    "Declared done",
+    "Outcome unconfirmed",
+    "an operator declared pay done, which the saga did not undo",
+  ],
+  ["applied", "Done", "Not fully undone", "pay is still in effect"],
+  ["undone", "Undone", undefined, "its completed steps were undone"],
+] as const)("says only what is known about an item that is %s", (effect, label, caveat, clause) => {
+  const run = runOf({
+    items: { total: 3, succeeded: 3, failed: 0 },
+    effects: [
+      { effect, count: 1 },
+      { effect: "undone", count: 2 },
+    ],
+  });
+  expect(headlineOf(run, { ...CAUSE, status: "finished" }, true)).toBe(`loan failed; ${clause}.`);
+  expect(marksOfRun(run).get("pay")?.label).toBe(label);
+  expect(caveatOf(run)).toBe(caveat);
+});
+
+it.each([
+  ["No machine publishes it", ""],
+  ["No machine that your role can see publishes it", ""],
+  ["It comes from the external service desk", " It comes from the external service desk."],
+])("names the step, event and timeout of a wait: %s", (from, rest) => {
+  const { chart } = sagaBuilder("loan")
+    .waitFor("approval", { event: "APPROVE", timeoutMs: 300_000 })
+    .machine();
+  const declared = sagaModelOf(parseChart(chart))?.steps ?? [];
+  const run = { ...runOf({ name: "approval", status: "waiting" }), declared, isActive: true };
+  const text = `loan is waiting for xsm.loan.APPROVE. ${from}, so the reason it has not arrived is unknown.`;
+  expect(headlineOf(run, { ...CAUSE, status: "waiting", text }, true)).toBe(
+    `loan is waiting at step approval for APPROVE, with a timeout of 5 min.${rest}`,
+  );
+});
