@@ -28,12 +28,16 @@ afterAll(async () => {
 
 const diagnosisOf = async (subject: string) =>
   (await diagnoseSubject(fromPg(database.pool), subject)).diagnosis;
-const waitsFor = (subject: string, limit: string) =>
+const waitsFor = (
+  subject: string,
+  limit: string,
+  status = "waiting",
+  call = "the call to charge",
+) =>
   eventually(`${subject} to wait for ${limit}`, async () => {
     const diagnosis = await diagnosisOf(subject);
     return (
-      diagnosis?.status === "waiting" &&
-      diagnosis.summary.endsWith(`the call to charge is waiting for ${limit}.`)
+      diagnosis?.status === status && diagnosis.summary.endsWith(`${call} is waiting for ${limit}.`)
     );
   });
 
@@ -74,7 +78,12 @@ it("limits on service calls apply across workers, retries and restarts, and a wa
     await client.result("bill", "a2");
     await Promise.all(workers.map((worker) => worker.stop()));
     workers.push(await startWorker());
-    await waitsFor("a1", "the service's rate limit of 3 per hour");
+    await waitsFor(
+      "a1",
+      "the service's rate limit of 3 per hour",
+      "retrying",
+      "charge failed (declined), and attempt 2",
+    );
     expect(requests).toEqual(["a1", "b1", "a2"]);
 
     await moveIntoThePast(database.pool, HOUR_MS, ["timer", "call_permit"]);
