@@ -16,7 +16,3 @@ ALTER TABLE sagascope.replay_job
   DROP CONSTRAINT replay_job_kind_check,
   ADD CONSTRAINT replay_job_kind_check
     CHECK (kind IN ('replay', 'resolve', 'send', 'resume', 'cancel', 'migrate', 'compensate', 'restart', 'retry'));
-
--- Workers group the failures of `forEach` steps again, by the error of one item.
-UPDATE sagascope.saga_failure SET fingerprint = NULL, step = NULL, reason = NULL, error = NULL
-WHERE error ~ '^[0-9,]+ of [0-9,]+ items? failed: ';
