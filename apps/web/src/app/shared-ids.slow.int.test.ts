@@ -111,7 +111,12 @@ describe("events from three sources that share an id and a subject", () => {
     const marks = await getConversation(prisma, correlationId);
     const pages = [await getSkeleton(database, { correlationId, after: "0" })];
     const boxes = readEnvelopes({ pages, marks }).filter(({ machineId }) => !machineId);
-    expect(boxes.map(({ status }) => status)).toEqual(["recorded", "recorded", "dead-letter"]);
+    expect(boxes.map(({ status }) => status)).toEqual(["recorded", "recorded", "recorded"]);
+    expect(boxes.map(({ laterFailure }) => laterFailure?.[0])).toEqual([
+      undefined,
+      undefined,
+      "label: a later call failed",
+    ]);
     const shown = await Promise.all(
       boxes.map(({ id }) => getEnvelope(prisma, id, { correlationId })),
     );
