@@ -184,15 +184,25 @@ describe("per-key limits on service calls", () => {
     ],
     ["returned undefined instead of a string or number", () => undefined],
     ["returned a promise instead of a string or number", async () => "a"],
-  ])("fail a call without invoking the service if the key function %s", async (problem, broken) => {
-    const { deploy, requests } = billing();
-    const engine = deploy({ perKey: { key: broken as never, concurrency: 1 } });
-    await start(engine, "a1");
-    expect((await engine.findInstance("bill", "a1"))?.context.error).toMatchObject({
-      message: `service 'charge' was not called, because its perKey.key function ${problem}`,
-    });
-    expect([requests, await outcomes(engine)]).toEqual([[], ["compensated"]]);
-  });
+  ])(
+    "pause the saga without invoking the service if the key function %s",
+    async (problem, broken) => {
+      const { deploy, requests } = billing();
+      const engine = deploy({ perKey: { key: broken as never, concurrency: 1 } });
+      await start(engine, "a1");
+      expect(await engine.openLetters()).toMatchObject([
+        {
+          reason: "paused",
+          errors: [
+            {
+              message: `service 'charge' was not called, because its perKey.key function ${problem}`,
+            },
+          ],
+        },
+      ]);
+      expect([requests, await outcomes(engine)]).toEqual([[], ["running", "paused"]]);
+    },
+  );
 });
 
 it.each([

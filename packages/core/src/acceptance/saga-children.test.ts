@@ -116,7 +116,7 @@ describe("a child saga", () => {
     expect(await after(0)).toMatchObject({ state: "failed", letters: ["unknown_outcome"] });
   });
 
-  it("must be in the project, and fails the step without doubt if its input throws", async () => {
+  it("must be in the project, and pauses the parent if its input throws", async () => {
     const shipment = shipmentOf(createProviders());
     const order = sagaBuilder<{ parcel: string }>("order")
       .step("ship", {
@@ -128,11 +128,7 @@ describe("a child saga", () => {
     sagaBuilder("typo").step("ship", { invoke: shipment, input: () => ({ parcel: 1 }) });
     await expect(startOrder([order])).rejects.toThrow("add that saga to machines");
     const { after } = await startOrder([order, shipment]);
-    expect(await after()).toMatchObject({
-      state: "failed",
-      error: { type: "TypeError" },
-      letters: [],
-    });
+    expect(await after()).toMatchObject({ state: "steps.ship", letters: ["paused"] });
   });
 });
 

@@ -5,11 +5,12 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { describeThrown } from "../kernel/thrown.ts";
-import { versionOf } from "../planner/machines/machine-runtime.ts";
+import { ChildStartError } from "../planner/errors.ts";
+import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { childCommand } from "../planner/saga/child-commands.ts";
 import { findChild } from "../planner/saga/child-links.ts";
+import { mustStop } from "../planner/saga/stop-steps.ts";
 import { takeStep } from "../planner/take-step.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
@@ -31,11 +32,20 @@ interface ChildCallDependencies
   readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
 }
 
-/** The child saga that a call runs or undoes, if any. */
+/** The child saga that a call runs or undoes, if any. What the call has stored takes precedence over the code. */
 export function childCallOf(
   { machines }: PlanEnvironment,
   effect: EffectRecord,
 ): ChildCall | undefined {
+  const { child, progress, stepIdempotencyKey } = effect.call;
+  if (child !== undefined) return child;
+  const awaited = awaitedChildOf(progress);
+  if (awaited === undefined) return declaredChildOf(machines, effect);
+  const { machineId } = awaited;
+  return stepIdempotencyKey === undefined ? { machineId } : { machineId, isUndo: true };
+}
+
+function declaredChildOf(machines: MachineCatalog, effect: EffectRecord): ChildCall | undefined {
   if (effect.kind === "action" && effect.call.replays === undefined) return undefined;
   const lookup = versionOf(machines, effect);
   return lookup.kind === "found" ? findChild(lookup.runtime, effect.src) : undefined;
@@ -90,7 +100,7 @@ async function advance(
       return outcomeOfChild(declared, child, await lanes.findLedger?.(key));
     if (awaited || !declared.isUndo) return outcomeOfChild(declared, child, []);
   }
-  const isStopped = isWithdrawn(effect) || call.forEach?.isStopped === true;
+  const isStopped = await isCallStopped(env, lanes, effect);
   const action = declared.isUndo ? "undo" : isStopped ? "cancel" : "start";
   if (child === undefined) {
     if (action === "cancel" && !awaited)
@@ -109,18 +119,12 @@ async function advance(
       key,
       { action, parent },
       cause,
-      action === "start" ? inputOf(env, effect) : undefined,
+      action === "start" ? inputOf(env, effect, key.machineId) : undefined,
     );
     if (action === "start" && child === undefined) checkStart(env, key, command);
   } catch (thrown) {
-    // Keep the name, so that `pauseOn` still recognises a programming error.
-    const { name, message } = describeThrown(thrown);
-    const error = new ChildSagaError(
-      key.machineId,
-      `could not start: ${message}`,
-      child !== undefined,
-    );
-    return { kind: "failed", error: Object.assign(error, { name }) };
+    const error = new ChildStartError(key.machineId, thrown, child !== undefined);
+    return { kind: "failed", error };
   }
   const parked: ChildSettlement = {
     kind: "child-awaited",
@@ -134,12 +138,31 @@ async function advance(
   return undefined;
 }
 
+/** Whether the parent no longer wants the child's result. A call that was a dead letter at the time was not withdrawn. */
+async function isCallStopped(
+  { machines }: PlanEnvironment,
+  lanes: ChildCallDependencies["lanes"],
+  effect: EffectRecord,
+): Promise<boolean> {
+  if (isWithdrawn(effect) || effect.call.forEach?.isStopped) return true;
+  const lookup = versionOf(machines, effect);
+  if (effect.commandId === undefined || lookup.kind === "missing") return false;
+  const parent = (await lanes.load([effect], [])).instance(effect);
+  return parent !== undefined && mustStop(lookup.runtime, parent, effect.ref);
+}
+
 function inputOf(
   { machines, clock }: PlanEnvironment,
   effect: EffectRecord,
+  childId: string,
 ): JsonValue | undefined {
   const { machineId, subject, idempotencyKey, call } = effect;
   if (call.actor !== undefined) return call.actor.hasNoInput ? undefined : call.input;
+  // Releases before 0.5 could migrate the instance to a version in which this name is a service.
+  if (declaredChildOf(machines, effect)?.machineId !== childId)
+    throw new Error(
+      `'${effect.src}' does not run it in the version that the instance was moved to`,
+    );
   const select = findService(machines, effect) as (call: object) => unknown;
   const input = atEngineTime(clock, () =>
     select({ machineId, subject, idempotencyKey, attempt: 1, ...argumentsOf(call) }),

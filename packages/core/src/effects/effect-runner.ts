@@ -12,7 +12,13 @@ import { createCallbackMailboxes } from "./callback-mailboxes.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
-import { type EffectRunnerDependencies, isPoisonCall, policyOf, runCall } from "./run-call.ts";
+import {
+  type EffectRunnerDependencies,
+  isPoisonCall,
+  policyOf,
+  runCall,
+  unknownVersionOf,
+} from "./run-call.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
 
@@ -186,6 +192,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     const isToTryAlone = (effect: EffectRecord) =>
       deps.onSuspect !== undefined &&
       isSuspectCall(effect) &&
+      unknownVersionOf(deps.env, effect) === undefined &&
       !isPoisonCall(effect, policyOf(deps.env, effect));
     enqueue(effects.filter((effect) => !isToTryAlone(effect)));
     pump();

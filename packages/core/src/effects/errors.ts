@@ -78,7 +78,7 @@ export class CallNotMadeError extends SagascopeError {
   }
 }
 
-/** A child saga could not start, did not complete, or could not be undone. */
+/** A child saga did not complete, or could not be undone. */
 export class ChildSagaError extends SagascopeError {
   readonly code = "CHILD_SAGA_FAILED";
   readonly fault = "message";

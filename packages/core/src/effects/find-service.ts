@@ -6,7 +6,7 @@ import { UnknownServiceError } from "./errors.ts";
 /**
  * The user function that implements a call.
  *
- * @throws {UnknownServiceError} if this worker lacks it. The call is retried later, since another version may have it.
+ * @throws {UnknownServiceError} if this worker lacks it.
  */
 export function findService(
   machines: MachineCatalog,

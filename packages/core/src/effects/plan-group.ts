@@ -4,6 +4,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { ItemsFailedError } from "../planner/errors.ts";
 import type { MachineRuntime } from "../planner/machines/machine-runtime.ts";
 import { withQueue } from "../planner/queue-call.ts";
+import { childFieldOf } from "../planner/saga/child-links.ts";
 import { unconfirmedBecause } from "../planner/saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import {
@@ -167,6 +168,7 @@ function itemWrite(
         failuresMax,
         ...(reusedKey && { groupKey: idempotencyKey }),
       },
+      ...childFieldOf(runtime, src),
       stepIdempotencyKey,
       traceparent: call.traceparent,
     },

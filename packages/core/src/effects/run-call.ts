@@ -33,6 +33,7 @@ import { type ItemCalls, withStoppedGroup } from "./item-calls.ts";
 import { nextAttemptInMs, withError } from "./next-attempt.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
+import { isSuspectCall } from "./suspect-calls.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /** How long a call waits when this worker lacks the code of its version. */
@@ -85,14 +86,7 @@ export async function runCall(
   controller: CallControl,
 ): Promise<void> {
   const version = unknownVersionOf(deps.env, effect);
-  if (version !== undefined) {
-    await whenAvailable(controller.signal, () => deps.prepareCharts([version]));
-  }
-  if (effect.call.actor !== undefined && unknownVersionOf(deps.env, effect) !== undefined) {
-    // Release an XState machine's call for later if this worker lacks its version. The current version cannot stand in,
-    // because the name of inline code may mean a different function there.
-    return whenAvailable(controller.signal, () => deps.store.releaseEffects([effect.id], HELD_MS));
-  }
+  if (version !== undefined && !(await loadVersion(deps, effect, version, controller))) return;
   const policy = policyOf(deps.env, effect);
   if (isPoisonCall(effect, policy)) {
     const error = new CallKillsWorkerError(effect.src, effect.deaths);
@@ -120,6 +114,29 @@ export async function runCall(
   const outcome = await call(deps, progress, policy, controller);
   if (progress.saving !== undefined) await progress.saving;
   return settleAttempt(deps, progress.effect, policy, controller, outcome);
+}
+
+/**
+ * Load the version of a call's instance. No other version can stand in for it, because the call's name may mean other
+ * work there. A call that this worker cannot run is released, which does not use an attempt.
+ *
+ * @returns whether the call may run now
+ */
+async function loadVersion(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  chartId: number,
+  control: CallControl,
+): Promise<boolean> {
+  await whenAvailable(control.signal, () => deps.prepareCharts([chartId]));
+  if (control.reason !== undefined) return false;
+  const isHeld = unknownVersionOf(deps.env, effect) !== undefined;
+  // Without the version, the runner could apply neither its limits nor the isolation of a suspected poison call.
+  if (!isHeld && !isSuspectCall(effect)) return deps.admission.admits(effect);
+  const delayMs = isHeld ? HELD_MS : 0;
+  await whenAvailable(control.signal, () => deps.store.releaseEffects([effect.id], delayMs));
+  if (!isHeld) deps.onRescheduled(0);
+  return false;
 }
 
 async function settleAttempt(
@@ -216,7 +233,11 @@ function errorOf(outcome: EffectOutcome): unknown {
   return outcome.kind === "failed" ? outcome.error : undefined;
 }
 
-function unknownVersionOf({ machines }: PlanEnvironment, { machineId, chartId }: EffectRecord) {
+/** The chart id of the call's instance, if this worker has not loaded that version or has no code for it. */
+export function unknownVersionOf(
+  { machines }: PlanEnvironment,
+  { machineId, chartId }: EffectRecord,
+) {
   const isKnown = chartId === undefined || machines.version(machineId, chartId).kind === "found";
   return isKnown ? undefined : chartId;
 }

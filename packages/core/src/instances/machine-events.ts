@@ -46,6 +46,8 @@ export interface ErrorFacts {
   readonly nonRetryable?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
+  /** Whether the call was stopped because another step of its `parallel` group had failed. */
+  readonly isStopped?: boolean;
 }
 
 /** An event that only the engine creates: a service's result or a timer. Has the exact shape that XState expects. */
@@ -73,6 +75,7 @@ export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
     ...(code === undefined ? {} : { code }),
     ...(nonRetryable ? { nonRetryable } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
+    ...(error.isStopped && { isStopped: true }),
   };
   return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };
 }

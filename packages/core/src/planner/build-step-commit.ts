@@ -22,7 +22,7 @@ import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import { phaseOf } from "./phase.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
-import { trackInvokedSagas, withParent } from "./saga/child-links.ts";
+import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome, type UnknownOutcome } from "./saga/report-unknown-outcome.ts";
 import { type CallFacts, lineageOf, stepCallsOf, trackCalls } from "./saga/saga-calls.ts";
@@ -51,7 +51,7 @@ export interface StepCause {
 }
 
 type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
-  Pick<CallFacts, "unconfirmed" | "repeatedRefs"> & {
+  Pick<CallFacts, "unconfirmed" | "repeatedKeys"> & {
     /** Given by a restart, which begins a new run of the saga. */
     readonly reusedKeys?: ReusedKeys;
     /** Given by a command of the parent of a child saga. */
@@ -67,15 +67,18 @@ export function buildStepCommit(
   step: StepResult,
   cause: StepCause,
   settlements: readonly Settlement[],
-  { receipt, audit = [], unconfirmed, repeatedRefs, reusedKeys, parent }: StepExtras = {},
+  { receipt, audit = [], unconfirmed, repeatedKeys, reusedKeys, parent }: StepExtras = {},
 ): StepCommit {
   const revision = (instance?.revision ?? 0) + 1;
   const run = runtime.saga && runOfStep(runtime.saga, instance, cause, reusedKeys);
   const { kind, event, causeEventId } = cause;
-  const facts = { revision, run, kind, event, causeEventId, unconfirmed, repeatedRefs };
+  const facts = { revision, run, kind, event, causeEventId, unconfirmed, repeatedKeys };
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { outgoing, unknown } = tracked;
-  const invoked = trackInvokedSagas(env, runtime, subject, instance, tracked, cause);
+  const effects = step.effects.map((effect) =>
+    withQueue(runtime, subject, effectWrite(runtime, subject, tracked, effect, cause, facts)),
+  );
+  const invoked = trackInvokedSagas(env, runtime, subject, instance, tracked, effects, cause);
   const snapshot = withParent(invoked.snapshot, instance?.snapshot, parent);
   const written = instanceWrite(runtime, instance, step, snapshot, cause);
   const { phase, states, correlationId } = written;
@@ -108,9 +111,7 @@ export function buildStepCommit(
     },
     previousSnapshot: instance?.snapshot,
     events: [...eventsOf(env, runtime, subject, revision, outgoing, cause), ...invoked.events],
-    effects: step.effects.map((effect) =>
-      withQueue(runtime, subject, effectWrite(runtime, subject, tracked, effect, cause, facts)),
-    ),
+    effects,
     cancelledEffects: step.stoppedEffects,
     timers: step.timers.map((timer) => ({
       revision,
@@ -194,10 +195,11 @@ function effectWrite(
       event: effect.event,
       context: effect.context ?? step.context,
       ...(effect.actor === undefined ? {} : { actor: effect.actor }),
+      ...(effect.kind === "invoke" && childFieldOf(runtime, effect.src)),
       ...inherited,
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
-    idempotencyKey,
+    idempotencyKey: facts.repeatedKeys?.get(effect.ref) ?? idempotencyKey,
     causeEventId: cause.causeEventId,
     causeDepth: cause.causeDepth,
   };

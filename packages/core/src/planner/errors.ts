@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { describeThrown } from "../kernel/thrown.ts";
 import type { EffectOutcome } from "./work/work.ts";
 
 /**
@@ -58,5 +59,21 @@ export class ItemsFailedError extends Error {
     super(message);
     this.name = first?.name ?? "ItemsFailedError";
     this.code = first?.code;
+  }
+}
+
+/** The input of a child saga could not be computed, or the child would reject it. */
+export class ChildStartError extends SagascopeError {
+  readonly code = "CHILD_SAGA_FAILED";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+  /** True if an earlier attempt has started the child. */
+  readonly outcomeUnknown: boolean;
+
+  constructor(machineId: string, thrown: unknown, outcomeUnknown: boolean) {
+    const { name, message } = describeThrown(thrown);
+    super(`child saga '${machineId}' could not start: ${message}`);
+    this.name = name;
+    this.outcomeUnknown = outcomeUnknown;
   }
 }

@@ -25,6 +25,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 import { pausesSaga, wasPaused } from "./saga/pause-saga.ts";
 import type { CallFacts } from "./saga/saga-calls.ts";
 import { compensatedByReplay } from "./saga/saga-events.ts";
+import { isStoppedBySibling } from "./saga/stop-steps.ts";
 import { unconfirmedBecause } from "./saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "./work/work.ts";
 
@@ -108,6 +109,7 @@ function failedPlan(
     code,
     retryAfterMs,
     ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
+    isStopped: isStoppedBySibling(runtime, instance, effect.ref),
   });
   try {
     const event =

@@ -1,4 +1,4 @@
-import type { ActorCall } from "../charts/logic.ts";
+import type { ActorCall, ChildCall } from "../charts/logic.ts";
 import type { TakenTransition } from "../charts/markers.ts";
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
@@ -176,6 +176,8 @@ export interface EffectWrite {
   readonly kind: "invoke" | "action";
   readonly src: string;
   readonly call: EffectCall;
+  /** The chart version of the call's instance. Needed only if the commit does not write the instance. */
+  readonly chartId?: number;
   /**
    * Set if the call's service has a limit. The call is then written into `queue` without a lease, and runs when a claim
    * admits it.
@@ -202,6 +204,8 @@ export interface EffectCall {
   readonly context: JsonObject;
   /** Details of the actor call. Set only for XState machines. */
   readonly actor?: ActorCall;
+  /** The child saga that the call runs or undoes. Releases before 0.5 did not store it. */
+  readonly child?: ChildCall;
   /** Identifies the call's item and group. Set only for an item of a `forEach`. */
   readonly forEach?: ItemOfGroup;
   /** Failed attempts of a saga step before this call; the service's `attempt` continues from them. */

@@ -25,8 +25,7 @@ export function findChangedStep(stored: Chart, chart: Chart): string | undefined
 }
 
 function changeOf(before: ModelStep, after: ModelStep): string | undefined {
-  if (before.kind !== after.kind)
-    return `has changed from ${METHODS[before.kind]}() to ${METHODS[after.kind]}()`;
+  if (before.kind !== after.kind) return changeOfKind(before, after);
   if (before.isReadOnly && !after.isReadOnly)
     return "is no longer 'readOnly', but its instances would not report its unknown outcomes";
   if (before.compensation?.isOnFailure && after.compensation?.isOnFailure === false)
@@ -35,8 +34,17 @@ function changeOf(before: ModelStep, after: ModelStep): string | undefined {
     return "is no longer the pivot, but its instances would not compensate after it";
   if (before.isAfterPivot && !after.isAfterPivot)
     return "no longer follows the pivot, but its instances would not compensate if it fails";
-  const result = changeOfResult(before, after);
-  if (result !== undefined) return result;
+  return changeOfResult(before, after) ?? changeOfMessages(before, after);
+}
+
+/** Describe the change of the builder method that declares a step, if it has changed. */
+export function changeOfKind(before: ModelStep, after: ModelStep): string | undefined {
+  if (before.kind === after.kind) return undefined;
+  return `has changed from ${METHODS[before.kind]}() to ${METHODS[after.kind]}()`;
+}
+
+/** Describe the first message type of a request that has changed, if any. */
+export function changeOfMessages(before: ModelStep, after: ModelStep): string | undefined {
   const types = messageTypesOf(after);
   for (const [at, was] of messageTypesOf(before).entries()) {
     const now = types[at];

@@ -149,13 +149,16 @@ function recordEvent(
 
 /** Parallel steps record their failures separately, so that retrying one does not clear another's failure. */
 function recordBranchFailure(args: LogicArgs, params: FailParams) {
-  return {
-    failures: { ...args.context.failures, [params.step]: recordFailure(args, params).error },
-  };
+  const { error } = recordFailure(args, params);
+  const failure = args.event.error?.isStopped ? { ...error, isStopped: true } : error;
+  return { failures: { ...args.context.failures, [params.step]: failure } };
 }
 
+/** A child saga that was cancelled because another step had failed is not the cause. */
 function joinFailures(args: LogicArgs, params: GroupParams) {
-  return { error: args.context.failures?.[firstFailed(args, params) ?? ""] ?? null };
+  const { failures } = args.context;
+  const steps = params.steps.filter((step) => !failures?.[step]?.isStopped);
+  return { error: failures?.[firstFailed(args, { steps }) ?? ""] ?? null };
 }
 
 function firstFailed({ context }: LogicArgs, { steps }: GroupParams): string | undefined {

@@ -21,6 +21,17 @@ export function hasFailedToCompensate({ states }: Pick<InstanceState, "states">)
   return states.includes(SAGA_STATES.compensationFailed);
 }
 
+/** Whether a step of this active `parallel` group has failed, and has no attempt left. */
+export function hasFailedInGroup(
+  { states }: Pick<InstanceState, "states">,
+  group: string,
+): boolean {
+  return states.some((path) => {
+    const [top, stage, , leaf] = path.split(".");
+    return top === SAGA_STATES.steps && stage === group && leaf === "failed";
+  });
+}
+
 /** Whether a state of a saga belongs to one of its steps, and not to a compensation or an ending. */
 export function isStepState(path: string | undefined): boolean {
   return path?.startsWith(`${SAGA_STATES.steps}.`) === true;

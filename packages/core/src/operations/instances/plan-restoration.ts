@@ -23,6 +23,7 @@ import {
 } from "./action-context.ts";
 import { cutCalls } from "./cut-calls.ts";
 import type { InstanceReport } from "./instance-report.ts";
+import { migrationFindings } from "./migration-findings.ts";
 import { restorationFindings } from "./restoration-findings.ts";
 
 /** A call to be made in the new revision. */
@@ -129,14 +130,17 @@ function checkedReport(
   const { instance, lookup } = situation;
   const own = lookup.kind === "found" ? lookup.runtime : runtime;
   const keepsCompensating = phase === "compensating" && instance.phase !== "completed";
-  const findings = restorationFindings(situation, {
+  const ofMove = restorationFindings(situation, {
     from: { saga: formerChart ? sagaModelOf(formerChart) : own.saga, states: instance.states },
     to: { saga: runtime.saga, states: standing.states },
     ends: turnover.ends,
     isRerun: report.fromRevision !== undefined && !keepsCompensating,
     hasChildren: runtime.definition.logic.children !== undefined,
   });
-  const { checks, refusals, warnings } = summarizeFindings(findings, false);
+  const ofCharts = formerChart
+    ? migrationFindings(situation, formerChart, runtime.compiled.chart, standing.states)
+    : [];
+  const { checks, refusals, warnings } = summarizeFindings([...ofMove, ...ofCharts], false);
   return {
     ...report,
     checks: [...report.checks, ...checks],
@@ -155,11 +159,13 @@ function commitOf(
   const cause = causeOf(situation, event);
   const step = stepOf(restoration);
   const { subject } = instance;
-  const repeatedRefs = turnover.starts
-    .filter(({ keepsKey, earlier }) => keepsKey && earlier !== undefined)
-    .map(({ ref }) => ref);
+  const repeatedKeys = new Map(
+    turnover.starts.flatMap(({ ref, keepsKey, earlier }) =>
+      keepsKey && earlier !== undefined ? [[ref, earlier.idempotencyKey]] : [],
+    ),
+  );
   const commit = buildStepCommit(env, runtime, subject, instance, step, cause, settlements, {
-    repeatedRefs,
+    repeatedKeys,
   });
   const known = phase === undefined ? {} : { phase };
   const starts = new Map(turnover.starts.map((call) => [call.ref, call]));
@@ -206,8 +212,8 @@ function droppedEventLetters(
 /** The fields that a call inherits from the earlier call that it replaces. */
 function inheritedFields(call: StartedCall | undefined): Partial<StepCommit["effects"][number]> {
   if (call?.earlier === undefined) return {};
-  const { idempotencyKey, causeEventId, causeDepth } = call.earlier;
-  return { causeEventId, causeDepth, ...(call.keepsKey ? { idempotencyKey } : {}) };
+  const { causeEventId, causeDepth } = call.earlier;
+  return { causeEventId, causeDepth };
 }
 
 /** Represent the restoration as a step that entered no state. */

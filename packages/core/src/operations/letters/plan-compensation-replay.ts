@@ -2,6 +2,7 @@ import type { JsonObject } from "../../kernel/json.ts";
 import { idempotencyKeyOf, numberOfKey } from "../../planner/idempotency-key.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
+import { childFieldOf } from "../../planner/saga/child-links.ts";
 import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { groupKeyOf } from "../../ports/item-groups.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
@@ -156,11 +157,13 @@ function compensationCall(
     ref: `${ref}#${command.id}`,
     kind: "action",
     src,
+    chartId: runtime.chartId,
     call: {
       event: { type: "operator.replay" },
       ...(forEach === undefined
         ? { input: null, context: lateOutput === undefined ? context : { ...context, results } }
         : { input, context, forEach: { ...forEach, result: lateOutput } }),
+      ...childFieldOf(runtime, src),
       stepIdempotencyKey: call.idempotencyKey,
       replays: { workKey: letter.workKey, occurrences: letter.occurrences },
     },

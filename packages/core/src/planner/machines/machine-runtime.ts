@@ -92,13 +92,12 @@ export function buildMachineRuntime(
   };
 }
 
-/** The version that a call's instance runs on, or else the current one. */
+/** The version that a call's instance runs on; the current one only if there is no instance. */
 export function versionOf(
   machines: MachineCatalog,
   { machineId, chartId }: Pick<EffectRecord, "machineId" | "chartId">,
 ): MachineLookup {
-  const own = chartId === undefined ? undefined : machines.version(machineId, chartId);
-  return own?.kind === "found" ? own : machines.current(machineId);
+  return chartId === undefined ? machines.current(machineId) : machines.version(machineId, chartId);
 }
 
 /** Whether a machine has a transition for an event in any state. */

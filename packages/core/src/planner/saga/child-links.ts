@@ -3,8 +3,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { type ParentLink, parentOf } from "../../ports/child-calls.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import type { EventWrite } from "../../ports/step-commit.ts";
-import { idempotencyKeyOf } from "../idempotency-key.ts";
+import type { EffectCall, EffectWrite, EventWrite } from "../../ports/step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { type CommandCause, childCommand } from "./child-commands.ts";
@@ -18,6 +17,12 @@ type InvokedSagas = Readonly<
 export function findChild({ definition }: MachineRuntime, src: string): ChildCall | undefined {
   const { children } = definition.logic;
   return children !== undefined && Object.hasOwn(children, src) ? children[src] : undefined;
+}
+
+/** The `child` of a new call of this service. */
+export function childFieldOf(runtime: MachineRuntime, src: string): Pick<EffectCall, "child"> {
+  const child = findChild(runtime, src);
+  return child === undefined ? {} : { child };
 }
 
 /**
@@ -46,7 +51,8 @@ export function trackInvokedSagas(
   runtime: MachineRuntime,
   subject: string,
   instance: InstanceRecord | undefined,
-  { snapshot, effects, stoppedEffects }: StepResult,
+  { snapshot, stoppedEffects }: StepResult,
+  effects: readonly EffectWrite[],
   cause: CommandCause & { readonly event: string },
 ): { readonly snapshot: JsonValue; readonly events: readonly EventWrite[] } {
   const { machineId, saga, definition } = runtime;
@@ -61,10 +67,8 @@ export function trackInvokedSagas(
     const parent = { machineId, subject, ref, effectIds: [] };
     return child ? childCommand(env, child, { action: "undo", parent }, cause) : [];
   });
-  for (const { kind, src, ref } of effects) {
-    const child = kind === "invoke" && findChild(runtime, src);
-    const key = idempotencyKeyOf(machineId, subject, ref, (instance?.revision ?? 0) + 1);
-    if (child) sagas.set(ref, { machineId: child.machineId, subject: key });
+  for (const { ref, call, idempotencyKey } of effects) {
+    if (call.child) sagas.set(ref, { machineId: call.child.machineId, subject: idempotencyKey });
   }
   return { snapshot: { ...(snapshot as JsonObject), sagas: Object.fromEntries(sagas) }, events };
 }

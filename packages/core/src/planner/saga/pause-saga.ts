@@ -1,11 +1,12 @@
-import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
+import { LimitKeyError } from "../../projects/errors.ts";
 import { pausesOnAnyError } from "../../sagas/error-policies.ts";
-import { ItemsFailedError } from "../errors.ts";
+import { ChildStartError, ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import { willRetry } from "./saga-events.ts";
+import { mustStop } from "./stop-steps.ts";
 import { unconfirmedBecause } from "./unknown-outcome-letter.ts";
 
 /**
@@ -23,21 +24,24 @@ export function pausesSaga(
   step: StepResult,
   error: unknown,
 ): boolean {
-  const { compiled, saga } = runtime;
-  const declared = saga?.calls.get(effect.ref);
+  const declared = runtime.saga?.calls.get(effect.ref);
   // The items of a `forEach` pause individually.
   if (declared === undefined || error instanceof ItemsFailedError) return false;
   if (declared.isPivot && unconfirmedBecause(effect) !== undefined) return true;
-  if (isCancelling(compiled, instance.snapshot)) return false;
+  if (mustStop(runtime, instance, declared.name)) return false;
   return !willRetry(runtime, declared, step) && matchesPausePolicy(runtime, declared.name, error);
 }
 
-/** Whether this error pauses a step: by the saga's `pauseOn`, by the step's own, or because it follows the pivot. */
+/**
+ * Whether this error pauses a step: by the saga's `pauseOn`, by the step's own, or because it follows the pivot. A bug
+ * in a function that prepares the call always does, as a bug in `when` stops the saga.
+ */
 export function matchesPausePolicy(
   { compiled, saga }: MachineRuntime,
   step: string,
   error: unknown,
 ): boolean {
+  if (error instanceof ChildStartError || error instanceof LimitKeyError) return true;
   const { isAfterPivot, tolerate } = saga?.calls.get(step) ?? {};
   if (isAfterPivot && tolerate === undefined) return true;
   const { pauseOn, steps } = compiled.logic;

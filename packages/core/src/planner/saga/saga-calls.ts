@@ -51,8 +51,8 @@ export interface CallFacts {
     readonly attempts: number;
     readonly message: string;
   };
-  /** The refs of calls that repeat an earlier call and reuse its idempotency key. */
-  readonly repeatedRefs?: readonly string[];
+  /** The idempotency keys of the calls that repeat an earlier call, by ref. */
+  readonly repeatedKeys?: ReadonlyMap<string, string>;
 }
 
 /** How a step changes a saga's tracked calls. */
@@ -159,7 +159,7 @@ export function trackCalls(
   );
   for (const { ref } of step.effects) {
     const declared = saga.calls.get(ref);
-    if (declared === undefined || facts.repeatedRefs?.includes(ref)) continue;
+    if (declared === undefined || facts.repeatedKeys?.has(ref)) continue;
     if (isRetryWithSameKey(runtime, declared, step) && calls.has(ref)) continue;
     const reused = declared.kind === "call" ? reusedKeysOf(facts.run, ref)?.[0] : undefined;
     calls.set(ref, newStepCall(facts, calls.get(ref), reused));

@@ -2,22 +2,47 @@ import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
+import { hasFailedInGroup } from "../../sagas/saga-state.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import { itemGroupOf } from "./item-groups.ts";
 
-/** The settlements that stop a cancelled saga's active steps from starting another attempt or `forEach` item. */
+type Position = Pick<InstanceRecord, "snapshot" | "states">;
+
+/** The settlements that keep the active steps that {@link mustStop} from starting another attempt or `forEach` item. */
 export function stopsOfStep(
   runtime: MachineRuntime,
   instance: InstanceRecord | undefined,
   step: StepResult,
 ): readonly Settlement[] {
-  const { compiled, saga, machineId } = runtime;
-  if (instance === undefined || !isCancelling(compiled, step.snapshot)) return [];
-  return [...(saga?.calls.values() ?? [])]
-    .filter(({ state }) => step.states.includes(state))
+  const { compiled, saga, definition, machineId } = runtime;
+  if (instance === undefined || saga === undefined) return [];
+  if (definition.logic.children === undefined && !isCancelling(compiled, step.snapshot)) return [];
+  return [...saga.calls.values()]
+    .filter(({ name, state }) => step.states.includes(state) && mustStop(runtime, step, name))
     .map(({ name: ref, src }) =>
       itemGroupOf(runtime, src) === undefined
         ? { kind: "effect-withdrawn", ref }
         : { kind: "items-stopped", machineId, subject: instance.subject, ref },
     );
+}
+
+/** Whether a saga no longer needs the result of this step, because it will compensate. */
+export function mustStop(runtime: MachineRuntime, position: Position, step: string): boolean {
+  if (runtime.saga?.calls.has(step) !== true) return false;
+  return (
+    isCancelling(runtime.compiled, position.snapshot) || isStoppedBySibling(runtime, position, step)
+  );
+}
+
+/**
+ * Whether this step runs a child saga in a `parallel` group in which another step has failed. The group waits for all
+ * its steps, and unlike a service call, a child may never end by itself.
+ */
+export function isStoppedBySibling(
+  { saga }: MachineRuntime,
+  position: Pick<Position, "states">,
+  step: string,
+): boolean {
+  const { child, group } = saga?.calls.get(step) ?? {};
+  return child !== undefined && group !== undefined && hasFailedInGroup(position, group);
 }

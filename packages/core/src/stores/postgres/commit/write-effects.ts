@@ -117,6 +117,7 @@ export function writtenEffects(
 function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRecord {
   const { machineId, subject, instance } = commit;
   const { revision, ref, kind, src, call, idempotencyKey, causeEventId, causeDepth } = effect;
+  const chartId = instance?.chartId ?? effect.chartId;
   return {
     id,
     token: "1",
@@ -133,7 +134,7 @@ function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRe
     attempts: 1,
     deaths: 0,
     errors: [],
-    ...(instance === undefined ? {} : { chartId: instance.chartId }),
+    ...(chartId === undefined ? {} : { chartId }),
     ...(effect.commandId === undefined
       ? {}
       : { commandId: effect.commandId, replay: effect.replay }),

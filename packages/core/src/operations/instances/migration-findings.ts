@@ -1,0 +1,110 @@
+import type { Chart } from "../../charts/chart.ts";
+import { changeOfKind, changeOfMessages, changeOfResult } from "../../sagas/changed-steps.ts";
+import { changedChildrenOf } from "../../sagas/chart-children.ts";
+import { findStep, type ModelStep, type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
+import { type Finding, finding } from "../findings.ts";
+import { progressOf } from "../ledger/saga-progress.ts";
+import type { ActionContext } from "./action-context.ts";
+
+type Instance = ActionContext["instance"];
+
+const REMEDY = "let the instance finish on its version, listed under 'previous'";
+
+/**
+ * Apply the comparisons of `project check` to a migration. Only the work that the instance has begun matters, because
+ * the new chart decides the rest.
+ *
+ * @param states - the instance's states in the new chart
+ */
+export function migrationFindings(
+  { instance, work }: ActionContext,
+  from: Chart,
+  to: Chart,
+  states: readonly string[],
+): readonly Finding[] {
+  const children = changedChildrenOf(from, to);
+  const [before, after] = [sagaModelOf(from), sagaModelOf(to)];
+  if (before === undefined || after === undefined) {
+    const running = new Set(work.calls.map(({ src }) => src));
+    return [...children]
+      .filter(([name]) => running.has(name))
+      .map(([name, runs]) => refusal(`'${name}' is running, and the new version runs ${runs}`));
+  }
+  const ofSteps = before.steps
+    .filter((step) => hasBegun(step, instance))
+    .flatMap((step) => {
+      const next = findStep(after, step.name);
+      return next === undefined
+        ? removalFindings(step, before, after)
+        : changeFindings(step, next, children.get(step.name), instance);
+    });
+  return [...ofSteps, ...passedStepFindings(before, after, { ...instance, states })];
+}
+
+function hasBegun(step: ModelStep, instance: Instance): boolean {
+  const { result, call, isAtStep, failure } = progressOf(step, instance);
+  return isAtStep || result !== undefined || (call ?? failure) !== undefined;
+}
+
+function hasEffect({ kind, isReadOnly }: ModelStep): boolean {
+  return kind !== "wait" && kind !== "sleep" && !isReadOnly;
+}
+
+/** @param runs - what the step runs now, if its child has changed */
+function changeFindings(
+  step: ModelStep,
+  next: ModelStep,
+  runs: string | undefined,
+  instance: Instance,
+): readonly Finding[] {
+  const { result, isAtStep, isAtCompensation, hasPassedCompensation } = progressOf(step, instance);
+  // The step would get other idempotency keys, so its work could be repeated, and could not be undone.
+  const replaced = changeOfKind(step, next) ?? (runs && `runs ${runs}`);
+  if (replaced !== undefined && (hasEffect(step) || (isAtStep && runs !== undefined)))
+    return [refusal(`step '${step.name}' has begun, and in the new version it ${replaced}`)];
+  const losesCompensation = step.compensation && !next.compensation && !hasPassedCompensation;
+  const changes = [
+    result !== undefined && (replaced ?? changeOfResult(step, next)),
+    (isAtStep || isAtCompensation) && changeOfMessages(step, next),
+    losesCompensation && "has no compensation",
+  ];
+  return changes.flatMap((change) =>
+    change ? warning(`step '${step.name}' has begun, and in the new version it ${change}`) : [],
+  );
+}
+
+/** A step that has gone while a child has come or gone was probably moved, and its work then has other keys. */
+function removalFindings(step: ModelStep, before: SagaModel, after: SagaModel): readonly Finding[] {
+  const isNewChild = ({ name, child }: ModelStep): boolean =>
+    child !== undefined && findStep(before, name)?.child !== child;
+  const lacks = `step '${step.name}' has begun, and the new version lacks it`;
+  if (hasEffect(step) && (step.child !== undefined || after.steps.some(isNewChild)))
+    return [refusal(`${lacks}, so its work could be repeated, or never undone`)];
+  return step.compensation === undefined ? [] : [warning(`${lacks}, so it is not compensated`)];
+}
+
+/** The new steps that the instance will be past without having run them. */
+function passedStepFindings(
+  before: SagaModel,
+  after: SagaModel,
+  moved: Instance,
+): readonly Finding[] {
+  const active = after.steps.findIndex((step) => progressOf(step, moved).isAtStep);
+  return after.steps
+    .slice(0, Math.max(0, active))
+    .filter((step) => step.kind !== "sleep" && !findStep(before, step.name)?.choiceState)
+    .filter((step) => !hasBegun(step, moved))
+    .map(({ name, compensation }) =>
+      warning(
+        `the instance will be past step '${name}' without its result, which later steps ${compensation ? "and its compensation " : ""}may read`,
+      ),
+    );
+}
+
+function refusal(problem: string): Finding {
+  return finding("Version", "refusal", `${problem}: ${REMEDY}`);
+}
+
+function warning(problem: string): Finding {
+  return finding("Version", "warning", problem);
+}
