@@ -53,6 +53,8 @@ export interface ErrorRecord {
   readonly outcomeUnknown?: true;
   /** Set if the error is evidence that this attempt had no effect. With neither flag, that is only assumed. */
   readonly refused?: true;
+  /** Set if the call was rejected. An inconclusive refusal, such as a 429, says nothing about an earlier request. */
+  readonly refusal?: "definite" | "inconclusive";
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
 }

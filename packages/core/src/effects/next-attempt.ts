@@ -32,8 +32,11 @@ export function withError(
   const all = [...errors, added];
   if (all.length <= ERRORS_MAX) return all;
   const first = firstOfLatestRun(all);
-  const lastLike = ({ refused, outcomeUnknown }: ErrorRecord): ErrorRecord | undefined =>
-    all.findLast((one) => one.refused === refused && one.outcomeUnknown === outcomeUnknown);
+  const lastLike = ({ refused, refusal, outcomeUnknown }: ErrorRecord): ErrorRecord | undefined =>
+    all.findLast(
+      (one) =>
+        one.refused === refused && one.refusal === refusal && one.outcomeUnknown === outcomeUnknown,
+    );
   const dropped = all.find((one) => one !== first && one !== lastLike(one));
   return all.filter((one) => one !== dropped);
 }

@@ -1,5 +1,12 @@
 import { SagascopeError } from "./errors.ts";
-import { type ErrorOutcome, type Failure, fieldAt, matches } from "./outcomes/failure.ts";
+import {
+  type ErrorOutcome,
+  type Failure,
+  fieldAt,
+  matches,
+  type Signal,
+} from "./outcomes/failure.ts";
+import { withProviderCode } from "./outcomes/provider-code.ts";
 import { outcomeOfStatus } from "./outcomes/reply-status.ts";
 import { outcomeOfTransport } from "./outcomes/transport.ts";
 import { isNonRetryable } from "./retry-errors.ts";
@@ -10,18 +17,29 @@ import { isNonRetryable } from "./retry-errors.ts";
  */
 const PROGRAMMING_ERROR_NAME = /^(Type|Reference|Syntax|Range)Error$/;
 
+/** The signals that leave room for an earlier request. */
+const INDEFINITE: readonly (Signal | undefined)[] = ["inconclusive", "doubtful", "key-used"];
+
 /**
- * What an error says about the effect of the call that threw it. A boolean `outcomeUnknown` on the error decides.
- * Otherwise a lost response anywhere among its causes outweighs a refusal.
+ * What an error says about the effect of the call that threw it. A lost response anywhere among its causes outweighs
+ * a refusal, unless the error has `outcomeUnknown: false`.
  *
- * A restart repeats a refused step under a new idempotency key, so a doubtful refusal must be "assumed".
+ * A restart repeats a refused step under a new idempotency key, so only a decision of the service is "refused".
  */
 export function outcomeOfError(error: unknown): ErrorOutcome {
   try {
-    return judge(error, new Set());
+    const signal = judge(error, new Set());
+    if (signal === "key-used") return "unknown";
+    return signal === "doubtful" ? "assumed" : signal;
   } catch {
     return "unknown"; // a getter threw
   }
+}
+
+/** Whether an error is evidence that the request which failed had no effect. */
+export function isRejection(error: unknown): boolean {
+  const outcome = outcomeOfError(error);
+  return outcome === "refused" || outcome === "inconclusive";
 }
 
 export function isOutcomeUnknown(error: unknown): boolean {
@@ -37,25 +55,34 @@ export function isProgrammingError(error: unknown): boolean {
 }
 
 /** @param seen - the errors judged so far, because causes may form a cycle */
-function judge(error: unknown, seen: Set<unknown>): ErrorOutcome {
+function judge(error: unknown, seen: Set<unknown>): Signal {
   if (typeof error !== "object" || error === null || seen.has(error)) return "assumed";
   seen.add(error);
   const failure = error as Failure;
-  if (typeof failure.outcomeUnknown === "boolean")
-    return failure.outcomeUnknown ? "unknown" : "refused";
-  const own = ownOutcome(failure);
+  if (failure.outcomeUnknown === true) return "unknown";
+  const own = ownSignal(failure);
   const causes = causesOf(failure).map((cause) => judge(cause, seen));
-  if (own === "unknown" || causes.includes("unknown")) return "unknown";
+  const signals = [own, ...causes];
+  const isIndefinite = signals.some((signal) => INDEFINITE.includes(signal));
+  // The step's code cannot see its client's resends either, so its word does not make a 429 definite.
+  const declared = isIndefinite ? "inconclusive" : "refused";
+  if (failure.outcomeUnknown === false) return declared;
+  if (signals.includes("key-used")) return "key-used";
+  if (signals.includes("unknown")) return "unknown";
   // The engine's own non-retryable errors, such as a result that cannot be stored, follow a call that ran.
-  if (isNonRetryable(error) && !(error instanceof SagascopeError)) return "refused";
+  if (isNonRetryable(error) && !(error instanceof SagascopeError)) return declared;
   // An AggregateError lists only the requests that failed; others may have succeeded.
   const inherited = failure.name === "AggregateError" ? undefined : causes[0];
-  return wasResent(failure) ? "assumed" : (own ?? inherited ?? "assumed");
+  const signal = wasResent(failure) ? "assumed" : (own ?? inherited ?? "assumed");
+  if (signal === "assumed" && isIndefinite) return "doubtful";
+  return signal === "refused" ? declared : signal;
 }
 
-function ownOutcome(failure: Failure): ErrorOutcome | undefined {
+function ownSignal(failure: Failure): Signal | undefined {
   const isBug = failure.cause === undefined && isProgrammingError(failure);
-  return outcomeOfStatus(failure) ?? outcomeOfTransport(failure) ?? (isBug ? "unknown" : undefined);
+  const signal =
+    outcomeOfStatus(failure) ?? outcomeOfTransport(failure) ?? (isBug ? "unknown" : undefined);
+  return failure instanceof SagascopeError ? signal : withProviderCode(failure, signal);
 }
 
 /** The errors that this one wraps. Sequelize and Prisma have their own fields for the driver's error. */

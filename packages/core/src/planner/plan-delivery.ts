@@ -34,7 +34,7 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { refuseCancellation, refuseEvent, refuseStart } from "./refuse-event.ts";
 import { type ParentCommand, parentCommandOf } from "./saga/child-commands.ts";
-import { planUnawaitedReply } from "./saga/plan-reply.ts";
+import { isAwaitedSuccess, planUnawaitedReply } from "./saga/plan-reply.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 import {
@@ -117,10 +117,12 @@ function planResolved(handling: ResolvedHandling): Plan {
   if (dedup.kind === "failed") return failedPlan(handling, dedup.error);
   const fingerprint = fingerprintOf(mapped.event);
   const match = matchReceipt(work.receipt, fingerprint);
-  if (match === "duplicate" || (match === "mismatch" && matchesRounded(handling, mapped.event))) {
+  const isRepeat =
+    match === "duplicate" || (match === "mismatch" && matchesRounded(handling, mapped.event));
+  if (isRepeat && !isAwaitedSuccess(handling, mapped.event)) {
     return settledPlan("duplicate", work, settlements);
   }
-  if (match === "mismatch") {
+  if (match === "mismatch" && !isRepeat) {
     const error = new Error(`id '${envelope.id}' was already processed with different content`);
     return refusedPlan(handling, { reason: "idempotency_mismatch", error });
   }
@@ -236,7 +238,8 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     },
     settlements.done,
     {
-      receipt: receiptOf(handling, fingerprint, step.states),
+      // A reply that is repeated after a restart already has a receipt.
+      receipt: work.receipt ? undefined : receiptOf(handling, fingerprint, step.states),
       parent: parentCommandOf(envelope, delivery.topic)?.parent,
     },
   );

@@ -362,7 +362,9 @@ export function effectError(
     ...record,
     ...(fields === undefined ? {} : { fields }),
     ...(outcome === "unknown" ? { outcomeUnknown: true } : {}),
-    ...(outcome === "refused" ? { refused: true } : {}),
+    ...(outcome === "refused" ? { refused: true, refusal: "definite" } : {}),
+    // Without `refused`, a restart by a 0.4 worker keeps the key too.
+    ...(outcome === "inconclusive" ? { refusal: "inconclusive" } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
   };
 }

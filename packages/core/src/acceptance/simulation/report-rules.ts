@@ -47,6 +47,11 @@ function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): bool
           .every(({ behaviour, step }) => step.isRequest || "isRefusal" in BEHAVIOURS[behaviour])
       );
     case "assumed":
+      if (
+        one.requests.findLast(({ key }) => key === row.key)?.behaviour === "shedsLoad" &&
+        isTruthful(one, { ...row, state: "refused" }, entry)
+      )
+        return true;
       return (
         !one.order.saga.distrustsErrors && (entry === undefined || isHiddenByError(one, entry))
       );

@@ -1,5 +1,18 @@
-/** Whether a failed call may have taken effect, is known to have had none, or is only assumed to have had none. */
-export type ErrorOutcome = "unknown" | "refused" | "assumed";
+/**
+ * What an error says about the effect of its call:
+ * - `unknown`: it may have taken effect.
+ * - `refused`: the service decided against it.
+ * - `inconclusive`: the last request had no effect, but the client may have sent an earlier one that we cannot see.
+ * - `assumed`: nothing.
+ */
+export type ErrorOutcome = "unknown" | "refused" | "inconclusive" | "assumed";
+
+/**
+ * What one error in a chain of causes shows. Two signals keep a wrapper from declaring a definite refusal:
+ * - `doubtful`, otherwise `assumed`: there may have been an earlier request.
+ * - `key-used`, otherwise `unknown`: the service has processed an earlier request with this key.
+ */
+export type Signal = ErrorOutcome | "doubtful" | "key-used";
 
 /** A thrown object. Libraries are recognised by their errors' fields, so that none has to be imported. */
 export type Failure = Readonly<Record<string, unknown>>;

@@ -57,8 +57,8 @@ describe.each(Object.entries(HTTP_CLIENTS))("%s", (_, post) => {
 
   it.each([
     [402, {}, "refused"],
-    [429, {}, "refused"],
-    [503, { "Retry-After": "5" }, "refused"],
+    [429, {}, "inconclusive"],
+    [503, { "Retry-After": "5" }, "inconclusive"],
     [409, {}, "assumed"],
   ])("a %i with the headers %o is %s", async (status, headers, outcome) => {
     const server = http.createServer((_, response) => response.writeHead(status, headers).end());
@@ -72,8 +72,8 @@ describe.each(Object.entries(HTTP_CLIENTS))("%s", (_, post) => {
     await expectOutcome(post(await listenForTest(server)), "assumed");
   });
 
-  it("a closed port is a refusal", async () => {
-    await expectOutcome(post(await freePort()), "refused");
+  it("a closed port is an inconclusive refusal", async () => {
+    await expectOutcome(post(await freePort()), "inconclusive");
   });
 });
 
@@ -89,7 +89,7 @@ describe("HTTP/2", () => {
   it.each<[string, string, (stream: http2.Http2Stream) => unknown]>([
     ["a reset stream", "unknown", (stream) => stream.close(NGHTTP2_INTERNAL_ERROR)],
     ["a failed session", "unknown", ({ session }) => session?.goaway(NGHTTP2_INTERNAL_ERROR)],
-    ["REFUSED_STREAM", "refused", (stream) => stream.close(NGHTTP2_REFUSED_STREAM)],
+    ["REFUSED_STREAM", "inconclusive", (stream) => stream.close(NGHTTP2_REFUSED_STREAM)],
   ])("%s is %s", async (_, outcome, answer) => {
     const server = http2
       .createServer()
@@ -97,8 +97,8 @@ describe("HTTP/2", () => {
     await expectOutcome(post(await listenForTest(server)), outcome);
   });
 
-  it("a closed port is a refusal", async () => {
-    await expectOutcome(post(await freePort()), "refused");
+  it("a closed port is an inconclusive refusal", async () => {
+    await expectOutcome(post(await freePort()), "inconclusive");
   });
 });
 
@@ -164,8 +164,8 @@ describe("gRPC", () => {
     );
   });
 
-  it("a closed port is a refusal", async () => {
-    await expectOutcome(charge(await freePort()), "refused");
+  it("a closed port is an inconclusive refusal", async () => {
+    await expectOutcome(charge(await freePort()), "inconclusive");
   });
 });
 
@@ -184,6 +184,7 @@ describe("Nodemailer", () => {
     ["a shutdown after the message", "unknown", ".", (socket) => socket.end("421 closing\r\n")],
     ["an unreadable reply to the message", "unknown", ".", (socket) => socket.end("nonsense\r\n")],
     ["a rejected message", "refused", ".", (socket) => socket.write("554 spam\r\n")],
+    ["a deferred message", "inconclusive", ".", (socket) => socket.write("451 try later\r\n")],
     ["a rejected recipient", "refused", "RCPT", (socket) => socket.write("550 no such user\r\n")],
   ])("%s is %s", async (_, outcome, lastLine, answer) => {
     let isReached = false;
@@ -202,7 +203,7 @@ describe("Nodemailer", () => {
     expect(isReached).toBe(true);
   });
 
-  it("a closed port is a refusal", async () => {
-    await expectOutcome(send(await freePort()), "refused");
+  it("a closed port is an inconclusive refusal", async () => {
+    await expectOutcome(send(await freePort()), "inconclusive");
   });
 });

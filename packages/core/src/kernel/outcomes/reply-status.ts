@@ -1,16 +1,22 @@
-import { type ErrorOutcome, type Failure, fieldAt, matches } from "./failure.ts";
+import { type Failure, fieldAt, matches, type Signal } from "./failure.ts";
 
-/** 5xx statuses that mean the request was not processed; 52x come from a proxy that could not reach the origin. */
-const HTTP_UNPROCESSED: readonly number[] = [501, 505, 511, 521, 523, 525, 526];
+/** 5xx statuses with which a server declines a request that it does not support. */
+const HTTP_UNSUPPORTED: readonly number[] = [501, 505];
+/**
+ * Sent before the idempotency key is looked up, for a cause that may have begun after an earlier request: expired
+ * credentials, a lock, a rate limit, or a proxy that could not reach the origin (52x).
+ */
+const HTTP_TRANSIENT: readonly number[] = [401, 407, 421, 423, 425, 429, 511, 521, 523, 525, 526];
 /** A proxy can send 408 or 522 after forwarding, and 409 can mean that the same request is running or done. */
-const HTTP_INCONCLUSIVE: readonly number[] = [408, 409, 522];
+const HTTP_DOUBTFUL: readonly number[] = [408, 409, 522];
 /** 303 points to the result of a processed request, and 499 reports one that was abandoned while it ran. */
 const HTTP_UNDECIDED: readonly number[] = [303, 499];
 
 /** CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const GRPC_UNDECIDED: readonly number[] = [1, 2, 4, 13, 14, 15];
-/** INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED, FAILED_PRECONDITION, OUT_OF_RANGE and UNAUTHENTICATED. */
-const GRPC_REFUSED: readonly number[] = [3, 5, 7, 9, 11, 16];
+/** INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED, FAILED_PRECONDITION and OUT_OF_RANGE. */
+const GRPC_REFUSED: readonly number[] = [3, 5, 7, 9, 11];
+const GRPC_UNAUTHENTICATED = 16;
 const GRPC_NOT_SENT = /^14 UNAVAILABLE: (\w+: )?(No connection established|Name resolution failed)/;
 /** gRPC itself uses these two statuses for a response that is too large, missing or unreadable. */
 const GRPC_UNREADABLE =
@@ -18,17 +24,21 @@ const GRPC_UNREADABLE =
 
 /** The connection or the server failed, possibly after the commit. */
 const SQLSTATE_UNDECIDED = /^(08...|57P0[12]|40003|58...|XX...)$/;
-/** A violated constraint or a refused login. A unique violation is omitted: the row may be this step's own. */
-const SQLSTATE_REFUSED = /^(23(001|502|503|514)|28...|3D000|53300|57P03)$/;
+/** The row or object exists, and may be this step's own. */
+const SQLSTATE_DUPLICATE = /^(23505|23P01|42(P0[467]|701|710|723))$/;
+/** Rolled back for now: a standby, a refused login, a conflict, a lack of resources, a lock or a statement timeout. */
+const SQLSTATE_TRANSIENT = /^((25|28|40|53|55)...|57014|57P03)$/;
+/** Rolled back for what it asked: bad data, a violated constraint, an invalid or forbidden statement, or a `RAISE`. */
+const SQLSTATE_REFUSED = /^(0A|2[0-37BF]|3[DF]|4[24]|54|P0)...$/;
 
 /** The outcome according to the HTTP, gRPC, PostgreSQL or SMTP status that an error carries, if any. */
-export function outcomeOfStatus(failure: Failure): ErrorOutcome | undefined {
+export function outcomeOfStatus(failure: Failure): Signal | undefined {
   return (
     httpOutcome(failure) ?? grpcOutcome(failure) ?? sqlOutcome(failure) ?? smtpOutcome(failure)
   );
 }
 
-function httpOutcome(failure: Failure): ErrorOutcome | undefined {
+function httpOutcome(failure: Failure): Signal | undefined {
   const status = [
     failure.status,
     failure.statusCode,
@@ -39,10 +49,12 @@ function httpOutcome(failure: Failure): ErrorOutcome | undefined {
   if (status === undefined) return undefined;
   // An error with a success status means that the body was lost or unreadable.
   if (status < 300 || HTTP_UNDECIDED.includes(status)) return "unknown";
-  if (status < 400 || HTTP_INCONCLUSIVE.includes(status)) return "assumed";
-  if (status < 500 || HTTP_UNPROCESSED.includes(status)) return "refused";
+  if (status < 400 || HTTP_DOUBTFUL.includes(status)) return "doubtful";
+  if (HTTP_TRANSIENT.includes(status)) return "inconclusive";
+  if (status < 500 || HTTP_UNSUPPORTED.includes(status))
+    return hasRetryAfter(failure) ? "inconclusive" : "refused";
   // Proxies and timeout middleware send a bare 503 after they have forwarded the request.
-  return status === 503 && hasRetryAfter(failure) ? "refused" : "unknown";
+  return status === 503 && hasRetryAfter(failure) ? "inconclusive" : "unknown";
 }
 
 /** Only the header counts: a `retryAfterMs` may be the caller's own default. */
@@ -58,30 +70,40 @@ function hasRetryAfter(failure: Failure): boolean {
 }
 
 /** Reads the message, `4 DEADLINE_EXCEEDED: …`, because a small numeric `code` alone could be any library's. */
-function grpcOutcome({ code, message, details, metadata }: Failure): ErrorOutcome | undefined {
+function grpcOutcome(failure: Failure): Signal | undefined {
+  const { code, details, metadata, path } = failure;
+  // grpc-js sets `metadata`. nice-grpc sets the method's `path`, and begins its message with that instead of the code.
   const isStatus =
-    typeof code === "number" && typeof details === "string" && metadata !== undefined;
+    typeof code === "number" && typeof details === "string" && (metadata ?? path) !== undefined;
+  const message = (typeof failure.message === "string" ? failure.message : "").replace(
+    /^\/\S+(?= )/,
+    isStatus ? String(code) : "",
+  );
   if (!isStatus && !matches(message, /^\d\d? [A-Z_]{7,}: /)) return undefined;
-  const status = isStatus ? code : Number.parseInt(String(message), 10);
-  if (GRPC_REFUSED.includes(status) || matches(message, GRPC_NOT_SENT))
-    return isStatus ? "refused" : "assumed";
+  const status = isStatus ? code : Number.parseInt(message, 10);
+  if (GRPC_REFUSED.includes(status)) return isStatus ? "refused" : "assumed";
+  if (status === GRPC_UNAUTHENTICATED || matches(message, GRPC_NOT_SENT))
+    return isStatus ? "inconclusive" : "doubtful";
   return GRPC_UNDECIDED.includes(status) || matches(message, GRPC_UNREADABLE)
     ? "unknown"
-    : "assumed";
+    : "doubtful";
 }
 
-function sqlOutcome({ code, severity, kind, originalCode }: Failure): ErrorOutcome | undefined {
+function sqlOutcome({ code, severity, kind, originalCode }: Failure): Signal | undefined {
   // pg and postgres.js set `severity`, and Prisma's driver adapter sets `kind`.
   if (severity === undefined && kind === undefined) return undefined;
   const state = originalCode ?? code;
-  if (matches(state, SQLSTATE_REFUSED)) return "refused";
-  return matches(state, SQLSTATE_UNDECIDED) || severity === "PANIC" ? "unknown" : undefined;
+  if (matches(state, SQLSTATE_UNDECIDED) || severity === "PANIC") return "unknown";
+  if (matches(state, SQLSTATE_DUPLICATE, SQLSTATE_TRANSIENT)) return "inconclusive";
+  return matches(state, SQLSTATE_REFUSED) ? "refused" : undefined;
 }
 
 /** Nodemailer's errors. A 421 or a reply to `CONN` announces a shutdown, and says nothing about the message. */
-function smtpOutcome({ code, command, responseCode }: Failure): ErrorOutcome | undefined {
+function smtpOutcome({ code, command, responseCode }: Failure): Signal | undefined {
   if (typeof command !== "string") return undefined;
-  if (matches(code, /^E(ENVELOPE|AUTH)$/)) return "refused";
+  if (code === "EAUTH") return "inconclusive";
+  const refusal = Number(responseCode) < 500 ? "inconclusive" : "refused";
+  if (code === "EENVELOPE") return refusal;
   if (code !== "EMESSAGE" || command !== "DATA") return undefined;
-  return Number(responseCode) >= 400 && responseCode !== 421 ? "refused" : "unknown";
+  return Number(responseCode) >= 400 && responseCode !== 421 ? refusal : "unknown";
 }

@@ -9,6 +9,9 @@ const LOST_CODES: readonly RegExp[] = [
   /^UND_ERR_(SOCKET|DESTROYED|INFO|HEADERS_|BODY_TIMEOUT|RES_)/, // undici and fetch
   /^ERR_(CANCELED|BAD_RESPONSE|NETWORK|FR_TOO_MANY_REDIRECTS)$/, // axios
   /^(CONNECTION_(CLOSED|DESTROYED)|57P0[12])$/, // postgres.js, and a PostgreSQL shutdown
+  /^PROTOCOL_(CONNECTION_LOST|SEQUENCE_TIMEOUT|UNEXPECTED_PACKET|PACKETS_OUT_OF_ORDER)$/, // mysql2
+  /^ER_(SERVER_SHUTDOWN|CONNECTION_KILLED|QUERY_INTERRUPTED|ERROR_DURING_COMMIT)$/, // MySQL and MariaDB
+  /^ER_(SOCKET(_UNEXPECTED_CLOSE|_TIMEOUT)?|CMD_CONNECTION_CLOSED)$/, // the MariaDB connector
   /^P10(08|17)$/, // Prisma
   /^E(CONNECTION|SOCKET|PROTOCOL)$/, // Nodemailer
 ];
@@ -27,16 +30,20 @@ const LOST_MESSAGES: readonly RegExp[] = [
   /(Connection terminated( unexpectedly)?|Query read timeout)$/, // pg
   // pg's answer to the ROLLBACK that follows a lost COMMIT, which replaces the first error.
   /Client (has encountered a connection error|was closed) and is not queryable$/,
+  /Can't (add new command when connection is|write) in closed state$/, // the same in mysql2
   /^(Connection is closed\.|Command timed out|Socket closed unexpectedly)$/, // ioredis and node-redis
   /^(terminated|redirect count exceeded|unexpected redirect)$/, // fetch
   /^(invalid json response body at|network timeout at|Response timeout while)/, // node-fetch
 ];
 
-const NOT_SENT_CODE = /^(ECONNREFUSED|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/;
+const NOT_SENT_CODES: readonly RegExp[] = [
+  /^(ECONNREFUSED|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/,
+  /^(CERT_HAS_EXPIRED|ERR_TLS_CERT_ALTNAME_INVALID|UNABLE_TO_VERIFY_LEAF_SIGNATURE|\w*SELF_SIGNED_CERT\w*)$/,
+];
 
-/** The outcome of an error without a status: unknown if the response was lost or unreadable, refused if nothing was sent. */
+/** The outcome of an error without a status: unknown if the response was lost or unreadable, inconclusive if this request was not sent. */
 export function outcomeOfTransport(failure: Failure): ErrorOutcome | undefined {
-  if (wasNotSent(failure)) return "refused";
+  if (wasNotSent(failure)) return "inconclusive";
   const isLost =
     matches(failure.code, ...LOST_CODES) ||
     isNamed(failure, ...LOST_NAMES) ||
@@ -51,7 +58,7 @@ export function outcomeOfTransport(failure: Failure): ErrorOutcome | undefined {
 
 function wasNotSent({ code, syscall, kind, message }: Failure): boolean {
   return (
-    matches(code, NOT_SENT_CODE) ||
+    matches(code, ...NOT_SENT_CODES) ||
     matches(syscall, /^(connect|getaddrinfo)$/) ||
     (code === "ERR_HTTP2_STREAM_ERROR" && matches(message, /NGHTTP2_REFUSED_STREAM$/)) ||
     kind === "DatabaseNotReachable"

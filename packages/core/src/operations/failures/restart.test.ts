@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ServiceCall } from "../../charts/logic.ts";
+import { createEnvelope } from "../../envelope/create-envelope.ts";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
@@ -271,6 +273,68 @@ describe("restarting a failed saga", () => {
       .map(({ envelope }) => JSON.parse(envelope).requestid);
     expect(ids).toEqual([ids[0], ids[0]]);
   });
+
+  it("accepts the stored reply that a service repeats for the reused request id, once", async () => {
+    const carrier = fakeProvider();
+    const request = { service: "fx", command: "fx.get", success: "fx.got", timeoutMs: MINUTE_MS };
+    const bench = sagaBench(() =>
+      sagaBuilder("order")
+        .request("rate", request)
+        .step("ship", { invoke: carrier.take })
+        .machine(),
+    );
+    carrier.isDown = true;
+    await bench.client.start("order", "o-1");
+    await bench.runUntilQuiet();
+    const command = bench.database.events.rows().find(({ type }) => type === "fx.get");
+    const { requestid } = JSON.parse(command?.envelope ?? "");
+    const fields = { source: "fx", type: "fx.got", subject: "o-1", data: { rate: 2 } };
+    const reply = createEnvelope({ ...fields, extensions: { requestid } });
+    await bench.publish("shop.commands", reply);
+    await bench.advance(MINUTE_MS);
+
+    carrier.isDown = false;
+    expect(await bench.act({ ...RESTART, repeat: ["rate"] })).toMatchObject({ refusals: [] });
+    await bench.publish("shop.commands", reply);
+    await bench.publish("shop.commands", reply);
+    await bench.runUntilQuiet();
+    expect(await bench.client.result("order", "o-1")).toMatchObject({ rate: { rate: 2 } });
+    expect([carrier.held.size, await bench.openLetters()]).toEqual([1, []]);
+  });
+
+  describe.each([{}, { pivot: true }])(
+    "after a client's hidden resend (step options: %j)",
+    (options) => {
+      const limited = Object.assign(new Error("too many requests"), { statusCode: 429 });
+
+      it.each([
+        ["a 429", limited],
+        ["a failure to connect", withCode("ECONNREFUSED")],
+        ["a NonRetryableError for a 429", new NonRetryableError("stop", { cause: limited })],
+      ])("keeps the key after %s, which needs no dead letter", async (_, error) => {
+        const [bank, errors] = [fakeProvider(), [error]];
+        const invoke = async (call: Call) => {
+          const charge = await bank.take(call);
+          return errors.length > 0 ? Promise.reject(errors.pop()) : charge;
+        };
+        const bench = sagaBench(() =>
+          sagaBuilder("order", { unrecognizedErrors: "unknown" })
+            .step("charge", { invoke, ...options })
+            .machine(),
+        );
+        await bench.client.start("order", "o-1");
+        await bench.advance(MINUTE_MS);
+        expect(await bench.openLetters()).toEqual([]);
+        expect((await bench.client.get("order", "o-1"))?.ledger).toMatchObject([
+          { state: "assumed" },
+        ]);
+
+        await bench.act(RESTART);
+        await bench.client.result("order", "o-1");
+        expect(bank.held.size).toBe(1);
+      });
+    },
+  );
 
   it.each([
     ["cancelled", [expect.stringMatching(/^machine 'checkout' has ended in 'cancelled'/)], 0],

@@ -3,6 +3,7 @@ import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { Attempts } from "./evidence.ts";
+import { refusalOf } from "./stored-refusal.ts";
 
 /**
  * Combine the calls that share a key. Without any call, the outcome is unknown.
@@ -31,14 +32,15 @@ function outcomeOf(calls: readonly PastCall[], isPassed: boolean): Attempts["out
   if (calls.some((call) => isAnswered(call) || call.hasSucceededLate)) return "succeeded";
   if (isPassed || calls.some(({ isSupplied }) => isSupplied)) return "skipped";
   if (calls.some(mayHaveTakenEffect)) return "unknown";
-  return calls.every(({ errors }) => errors.every(({ refused }) => refused))
-    ? "refused"
-    : "assumed";
+  // The service's decision on a key also covers the earlier requests with that key, but no later one.
+  const refusals = calls.flatMap(({ errors }) => errors.map(refusalOf));
+  return refusals.at(-1) === "definite" && !refusals.includes(undefined) ? "refused" : "assumed";
 }
 
 function mayHaveTakenEffect({ status, deaths, errors }: PastCall): boolean {
   // A call is also dead-lettered if it succeeded and the saga's next transition threw.
-  const hasFailed = status === "failed" || (status === "dead" && errors.at(-1)?.refused);
+  const last = errors.at(-1);
+  const hasFailed = status === "failed" || (status === "dead" && last && refusalOf(last));
   return (
     !hasFailed ||
     deaths > 0 ||
@@ -56,7 +58,7 @@ function countAttempts(call: PastCall): number {
 export function withInferredOutcomes(call: PastCall): PastCall {
   const errors = call.errors.map(
     (error): ErrorRecord =>
-      !error.refused && looksUndecided(error) ? { ...error, outcomeUnknown: true } : error,
+      !refusalOf(error) && looksUndecided(error) ? { ...error, outcomeUnknown: true } : error,
   );
   return { ...call, errors };
 }

@@ -12,7 +12,8 @@ const SAGA = modelOf(
 );
 
 const PLAIN: ErrorRecord = { name: "Error", message: "failed", at: "", attempt: 1 };
-const REFUSED: ErrorRecord = { ...PLAIN, refused: true };
+const REFUSED: ErrorRecord = { ...PLAIN, refused: true, refusal: "definite" };
+const LIMITED: ErrorRecord = { ...PLAIN, refusal: "inconclusive" };
 const LOST: ErrorRecord = { ...PLAIN, outcomeUnknown: true };
 const FAILED = { results: {}, compensated: [], error: { step: "charge", reason: "error" } };
 const CHARGED = { results: { charge: 1 }, compensated: [], error: null };
@@ -63,12 +64,32 @@ function statesOf(
     .join(", ");
 }
 
+it.each<[string, Partial<ErrorRecord>]>([
+  ["refused", { name: "NonRetryableError", message: "card declined" }],
+  ["refused", { message: "the bank answered 402" }],
+  ["refused", { code: "card_declined", fields: { statusCode: 402 } }],
+  ["refused", { code: "23514", fields: { severity: "ERROR" } }],
+  ["assumed", { message: "the bank answered 429" }],
+  ["assumed", { message: "the bank answered 503" }],
+  ["assumed", { code: "rate_limit", fields: { statusCode: 429 } }],
+  ["assumed", { fields: { rawType: "idempotency_error", statusCode: 400 } }],
+  ["assumed", { name: "NonRetryableError", message: "connect ECONNREFUSED 127.0.0.1:1" }],
+  ["assumed", { name: "NonRetryableError", causes: [{ name: "Error", message: "HTTP 429" }] }],
+  ["assumed", { message: "the status was only in a cause that was not stored" }],
+])("a refusal that release 0.4 stored is %s: %j", (state, fields) => {
+  expect(statesOf(FAILED, [failed({ ...PLAIN, refused: true, ...fields })])).toBe(state);
+});
+
 describe("the ledger entry of a call", () => {
   const done = charge("done");
   const skipped = charge("cancelled");
 
   it.each<[string, string, object, PastCall[]]>([
     ["refused", "every attempt was refused", FAILED, [failed(REFUSED), failed(REFUSED)]],
+    ["assumed", "it was rate limited", FAILED, [failed(LIMITED)]],
+    ["assumed", "it is paused after a rate limit", FAILED, [charge("dead", { errors: [LIMITED] })]],
+    ["assumed", "a rate limit follows a decline", FAILED, [failed(REFUSED, LIMITED)]],
+    ["refused", "a decline follows a rate limit", FAILED, [failed(LIMITED), failed(REFUSED)]],
     ["assumed", "one attempt has no evidence", FAILED, [failed(PLAIN), failed(REFUSED)]],
     ["unknown", "a refusal follows a lost answer", FAILED, [failed(LOST, REFUSED)]],
     ["unknown", "a worker crashed", FAILED, [{ ...failed(REFUSED), deaths: 1 }]],

@@ -1,5 +1,5 @@
 import { fieldAt, matches } from "../../kernel/outcomes/failure.ts";
-import { outcomeOfError } from "../../kernel/unknown-outcome.ts";
+import { isRejection } from "../../kernel/unknown-outcome.ts";
 import type { CommandStore } from "../../ports/engine-store.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -11,8 +11,7 @@ import type { Performed } from "./conclude.ts";
  */
 export function wasNotDelivered(error: unknown): boolean {
   return (
-    matches(fieldAt(error, "code"), /^BROKER_(REFUSED|ADDRESS_MISSING)$/) ||
-    outcomeOfError(error) === "refused"
+    matches(fieldAt(error, "code"), /^BROKER_(REFUSED|ADDRESS_MISSING)$/) || isRejection(error)
   );
 }
 

@@ -180,7 +180,8 @@ function evaluateFailure(
   const thrown = () => (isGroup ? new ItemsFailedError(record.message, record) : errorFrom(record));
   const declared = comparison.runtime.saga?.calls.get(effect.ref);
   // Only a refusal lets a pivot fail, and the fields that showed it may not be recorded.
-  const evidence = declared?.isPivot && record.refused ? { outcomeUnknown: false } : {};
+  const evidence =
+    declared?.isPivot && (record.refusal ?? record.refused) ? { outcomeUnknown: false } : {};
   const attempt = (fields: object) => {
     const plan = repeatStep(
       comparison,

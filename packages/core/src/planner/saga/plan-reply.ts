@@ -20,7 +20,7 @@ import { laneOfDelivery } from "../work/delivery-work.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
 import { type Evidence, reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { parseRequestId, REQUEST_ID, type RequestId } from "./request-id.ts";
-import { stepCallsOf } from "./saga-calls.ts";
+import { findStepCall } from "./saga-calls.ts";
 import { compensatedByReplay } from "./saga-events.ts";
 import { type RequestLetterKey, resolveRequestLetter } from "./unknown-outcome-letter.ts";
 
@@ -78,17 +78,38 @@ export function planUnawaitedReply(
   const reply = { handling, instance, request, id, event };
   if (id.undo !== undefined && id.undo !== "undo")
     return planReplayedUndo(reply, { ...id, undo: id.undo });
-  if (stepCallsOf(instance.snapshot)?.[id.step]?.requestId !== id.ofStep)
+  if (findStepCall(instance.snapshot, id.step)?.requestId !== id.ofStep)
     return refuse(
       handling,
       "unused_event",
       "answers a request of another instance, or one that a rewind replaced",
     );
-  const isAwaited = instance.states.some(
-    (one) => one === request.waiting || one === request.paused,
-  );
-  if (instance.status === "active" && isAwaited) return undefined;
+  if (isWaitingFor(instance, request)) return undefined;
   return request.isCompensation ? planAfterCompensation(reply) : planAfterStep(reply);
+}
+
+/**
+ * Whether an event is the success that a step's request waits for. A restart can repeat a request id, and a service may
+ * then send its stored reply again, so this event counts even if it has a receipt from the earlier run.
+ */
+export function isAwaitedSuccess(
+  { runtime, envelope, work: { instance } }: ResolvedHandling,
+  event: MachineEvent,
+): boolean {
+  return requestsOf(runtime.compiled.chart).some(
+    (request) =>
+      !request.isCompensation &&
+      request.success === event.type &&
+      instance !== undefined &&
+      isWaitingFor(instance, request) &&
+      findStepCall(instance.snapshot, request.step)?.requestId === envelope.extensions[REQUEST_ID],
+  );
+}
+
+function isWaitingFor({ status, states }: InstanceRecord, request: ChartRequest): boolean {
+  return (
+    status === "active" && states.some((one) => one === request.waiting || one === request.paused)
+  );
 }
 
 /**
