@@ -72,6 +72,7 @@ it.each([
   [{ severity: "ERROR", code: "40003" }, "unknown"],
   [{ severity: "PANIC", code: "53100" }, "unknown"],
   [{ code: "PROTOCOL_CONNECTION_LOST", fatal: true }, "unknown"],
+  [{ message: "Connection was killed", errno: 1927, sqlState: "70100" }, "unknown"],
   [{ code: "PROTOCOL_SEQUENCE_TIMEOUT" }, "unknown"],
   [new Error("Can't add new command when connection is in closed state"), "unknown"],
   [niceGrpc(14, "UNAVAILABLE", "Connection dropped"), "unknown"],

@@ -10,7 +10,7 @@ const LOST_CODES: readonly RegExp[] = [
   /^ERR_(CANCELED|BAD_RESPONSE|NETWORK|FR_TOO_MANY_REDIRECTS)$/, // axios
   /^(CONNECTION_(CLOSED|DESTROYED)|57P0[12])$/, // postgres.js, and a PostgreSQL shutdown
   /^PROTOCOL_(CONNECTION_LOST|SEQUENCE_TIMEOUT|UNEXPECTED_PACKET|PACKETS_OUT_OF_ORDER)$/, // mysql2
-  /^ER_(SERVER_SHUTDOWN|CONNECTION_KILLED|QUERY_INTERRUPTED|ERROR_DURING_COMMIT)$/, // MySQL and MariaDB
+  /^ER_(SERVER_SHUTDOWN|ERROR_DURING_COMMIT)$/, // MySQL and MariaDB
   /^ER_(SOCKET(_UNEXPECTED_CLOSE|_TIMEOUT)?|CMD_CONNECTION_CLOSED)$/, // the MariaDB connector
   /^P10(08|17)$/, // Prisma
   /^E(CONNECTION|SOCKET|PROTOCOL)$/, // Nodemailer
@@ -48,6 +48,7 @@ export function outcomeOfTransport(failure: Failure): ErrorOutcome | undefined {
     matches(failure.code, ...LOST_CODES) ||
     isNamed(failure, ...LOST_NAMES) ||
     matches(failure.message, ...LOST_MESSAGES) ||
+    failure.sqlState === "70100" || // MySQL and MariaDB interrupted the session or its statement
     matches(failure.syscall, /^(read|write)$/) ||
     matches(failure.kind, /^(ConnectionClosed|SocketTimeout)$/) || // Prisma's driver adapter
     // With a cause, such as a refused connection, the cause decides.
