@@ -301,7 +301,7 @@ export type {
   WorkerStore,
 } from "./ports/engine-store.ts";
 export type { EngineStores } from "./ports/engine-stores.ts";
-export type { LedgerEntry } from "./ports/ledger-entry.ts";
+export type { Answer, LedgerEntry } from "./ports/ledger-entry.ts";
 export type { ChartRecord, LetterRecord } from "./ports/records.ts";
 export {
   type Purged,

@@ -87,15 +87,10 @@ describe("a child saga", () => {
   );
 
   it("keeps the parent's outcome unknown until its own is settled", async () => {
-    const { shop, after, replay } = await start({ "label g": lostAnswer });
-    await after();
-    await replay("order");
-    expect(await after()).toMatchObject({
-      state: "failed",
-      letters: ["unknown_outcome", "unknown_outcome"],
-    });
+    const { shop, engine, after, replay } = await start({ "label g": lostAnswer });
+    expect(await after()).toMatchObject({ state: "failed", letters: ["unknown_outcome"] });
+    expect((await engine.client.get("order", "o-1"))?.ledger?.[1]?.state).toBe("unknown");
     await replay("shipment");
-    await replay("order");
     expect(await after()).toMatchObject({ letters: [] });
     expect(shop.books()).toEqual([]);
   });

@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import type { SagaFailure } from "../sagas/saga-types.ts";
 
 /** A client named a machine that is not registered. */
 export class UnknownMachineError extends SagascopeError {
@@ -41,6 +42,8 @@ export interface NoResult {
   /** The active states; empty if the instance does not exist. */
   readonly states: readonly string[];
   readonly deadLetterId?: string;
+  /** For a saga that failed or was cancelled: its `context.error`, with the step and the error's code. */
+  readonly failure?: SagaFailure;
 }
 
 /** `client.result` has no output to return. The message says what the instance waits for, or why it ended. */
@@ -50,12 +53,14 @@ export class NoResultError extends SagascopeError implements NoResult {
   readonly reason: NoResultReason;
   readonly states: readonly string[];
   readonly deadLetterId: string | undefined;
+  readonly failure?: SagaFailure;
 
-  constructor(message: string, { reason, states, deadLetterId }: NoResult) {
+  constructor(message: string, { reason, states, deadLetterId, failure }: NoResult) {
     super(message);
     this.reason = reason;
     this.states = states;
     this.deadLetterId = deadLetterId;
+    this.failure = failure;
   }
 }
 

@@ -4,8 +4,10 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import { remainsInEffect } from "../ports/ledger-standing.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
+import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { InstanceState } from "./client.ts";
 import type { InstanceReading, LetterSummary, PendingCall, PendingWork } from "./client-store.ts";
 import { NoResultError } from "./errors.ts";
@@ -33,7 +35,12 @@ export function failureOf(
 ): NoResultError | undefined {
   const { instance, blocker } = reading;
   const states = instance?.states ?? [];
-  const facts = { states, ...(blocker === undefined ? {} : { deadLetterId: blocker.id }) };
+  const failure = instance?.status === "active" ? null : instance && sagaFailureOf(instance);
+  const facts = {
+    states,
+    ...(blocker === undefined ? {} : { deadLetterId: blocker.id }),
+    ...(failure && { failure }),
+  };
   if (instance?.status === "cancelled") {
     const how = isTerminated(instance, isSaga(instance.snapshot))
       ? " by an operator, without compensation"
@@ -114,14 +121,17 @@ export function isSaga(snapshot: Instance["snapshot"]): boolean {
   return hasFields && asTreeSnapshot(snapshot) === undefined;
 }
 
-function sagaFailureOf({ snapshot }: Instance): JsonObject | null {
+function sagaFailureOf({ snapshot }: Instance): SagaFailure | null {
   if (!isSaga(snapshot)) return null;
-  return (snapshot as { readonly context: { readonly error: JsonObject | null } }).context.error;
+  return (snapshot as unknown as { readonly context: { readonly error: SagaFailure | null } })
+    .context.error;
 }
 
 function skippedText(ledger: readonly LedgerEntry[]): string {
   const steps = new Set(
-    ledger.filter(({ declared }) => declared === "undone").map(({ step }) => step),
+    ledger
+      .filter((entry) => entry.declared === "undone" && remainsInEffect(entry))
+      .map(({ step }) => step),
   );
   return steps.size === 0
     ? ""

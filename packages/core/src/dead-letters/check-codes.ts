@@ -2,6 +2,7 @@
 
 /** The code of each check in a report, by its display name. A name may be reworded; a code never changes. */
 const CHECK_CODES = {
+  Answer: "answer",
   Cancellation: "cancellation",
   Child: "child",
   Compensation: "compensation",

@@ -1,4 +1,5 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { ChildFailure } from "../sagas/saga-types.ts";
 import type { Twin } from "./twin.ts";
 
 /** Why work was dead-lettered. */
@@ -57,6 +58,16 @@ export interface ErrorRecord {
   readonly refusal?: "definite" | "inconclusive";
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
+  /** Set if the call read the outcome of a child saga that had ended. */
+  readonly child?: ChildReport;
+}
+
+/** What a failed call knows about its child saga. */
+export interface ChildReport {
+  /** Absent if the child was terminated, or could not be undone because it had completed. */
+  readonly failure?: ChildFailure;
+  /** Whether the child's family accounts for every effect that remains, so that the parent needs no dead letter. */
+  readonly isReported: boolean;
 }
 
 /** A dead letter as captured: redacted for display, sealed for replay. */

@@ -14,22 +14,31 @@ import { mustStop } from "../planner/saga/stop-steps.ts";
 import { takeStep } from "../planner/take-step.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
-import { awaitedChildOf, type ChildSettlement, isChildErased } from "../ports/child-calls.ts";
-import type { InstanceKey, LaneStore } from "../ports/engine-store.ts";
+import {
+  awaitedChildOf,
+  type ChildSettlement,
+  isChildErased,
+  type ParentLink,
+} from "../ports/child-calls.ts";
+import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
-import type { EffectRecord } from "../ports/records.ts";
-import { type EventWrite, settleOnly } from "../ports/step-commit.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
+import { type EventWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import type { CallControl } from "./call-control.ts";
 import { outcomeOfChild } from "./child-outcome.ts";
 import { CallNotMadeError, ChildSagaError } from "./errors.ts";
 import { findService } from "./find-service.ts";
 import { argumentsOf, type ItemCallDependencies } from "./item-calls.ts";
-import { whenAvailable } from "./when-available.ts";
+import { planChildRestart, restartsChild } from "./restart-child.ts";
+import { HELD_MS, whenAvailable } from "./when-available.ts";
 
 interface ChildCallDependencies
   extends Pick<ItemCallDependencies, "env" | "onResult" | "onRescheduled"> {
   readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
+  readonly store: Pick<EffectStore, "releaseEffects">;
+  readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
 }
 
 /** The child saga that a call runs or undoes, if any. What the call has stored takes precedence over the code. */
@@ -86,21 +95,26 @@ function missingChild(machineId: string): EffectOutcome {
 
 /** @returns undefined if the call now waits for the child */
 async function advance(
-  { env, lanes }: ChildCallDependencies,
+  deps: ChildCallDependencies,
   effect: EffectRecord,
   declared: ChildCall,
 ): Promise<EffectOutcome | undefined> {
-  const { id: effectId, token, machineId, subject, ref, call } = effect;
+  const { env, lanes } = deps;
+  const { call } = effect;
   const awaited = awaitedChildOf(call.progress);
   const key = awaited ?? childKeyOf(declared, effect);
   if (key === undefined) return missingChild(declared.machineId);
   const child = (await lanes.load([key], [])).instance(key);
+  const isStopped = await isCallStopped(env, lanes, effect);
   if (child !== undefined && child.status !== "active") {
-    if (child.phase !== "completed")
-      return outcomeOfChild(declared, child, await lanes.findLedger?.(key));
+    if (child.phase !== "completed") {
+      const ledger = await lanes.findLedger?.(key);
+      if (!declared.isUndo && !isStopped && ledger && restartsChild(effect, child, ledger))
+        return restart(deps, effect, child, ledger);
+      return outcomeOfChild(declared, child, ledger, call.replays !== undefined);
+    }
     if (awaited || !declared.isUndo) return outcomeOfChild(declared, child, []);
   }
-  const isStopped = await isCallStopped(env, lanes, effect);
   const action = declared.isUndo ? "undo" : isStopped ? "cancel" : "start";
   if (child === undefined) {
     if (action === "cancel" && !awaited)
@@ -111,7 +125,7 @@ async function advance(
   const { correlationId = effect.causeEventId } =
     child ?? (await lanes.load([effect], [])).instance(effect) ?? {};
   const cause = { ...effect, correlationId, traceparent: call.traceparent };
-  const parent = { machineId, subject, ref, effectIds: [effectId] };
+  const parent = linkOf(env, effect);
   let command: EventWrite;
   try {
     command = childCommand(
@@ -126,16 +140,61 @@ async function advance(
     const error = new ChildStartError(key.machineId, thrown, child !== undefined);
     return { kind: "failed", error };
   }
-  const parked: ChildSettlement = {
+  await lanes.commit([
+    settleOnly(effect, [parkingOf(effect, key, action !== "start")], { events: [command] }),
+  ]);
+  return undefined;
+}
+
+/** Run a failed child again, and park the call. If the child cannot start, it stays as it was. */
+async function restart(
+  { env, lanes, store, prepareCharts }: ChildCallDependencies,
+  effect: EffectRecord,
+  instance: InstanceRecord,
+  ledger: readonly LedgerEntry[],
+): Promise<EffectOutcome | undefined> {
+  const { machineId, subject, chartId } = instance;
+  await prepareCharts([chartId]);
+  const lookup = env.machines.version(machineId, chartId);
+  if (lookup.kind === "missing") {
+    await store.releaseEffects([effect.id], HELD_MS);
+    return undefined;
+  }
+  let commit: StepCommit;
+  try {
+    const input = inputOf(env, effect, machineId) ?? null;
+    const parent = linkOf(env, effect);
+    commit = planChildRestart(env, lookup.runtime, effect, { instance, ledger, input, parent });
+  } catch (thrown) {
+    return { kind: "failed", error: new ChildStartError(machineId, thrown, false) };
+  }
+  const settlements = [...commit.settlements, parkingOf(effect, { machineId, subject }, false)];
+  await lanes.commit([{ ...commit, settlements }]);
+  return undefined;
+}
+
+function linkOf({ machines }: PlanEnvironment, effect: EffectRecord): ParentLink {
+  const { id, machineId, subject, ref, call } = effect;
+  const lookup = versionOf(machines, effect);
+  const policy = lookup.kind === "found" && lookup.runtime.compiled.logic.unrecognizedErrors;
+  const distrusts = policy === "unknown" || call.distrustsErrors;
+  return { machineId, subject, ref, effectIds: [id], ...(distrusts && { distrustsErrors: true }) };
+}
+
+function parkingOf(
+  { id: effectId, token, call }: EffectRecord,
+  sagascopeChild: InstanceKey,
+  isCancelling: boolean,
+): ChildSettlement {
+  const groupId = call.forEach?.groupId;
+  return {
     kind: "child-awaited",
     effectId,
     token,
-    progress: { sagascopeChild: key },
-    isCancelling: action !== "start",
-    groupId: call.forEach?.groupId,
+    progress: { sagascopeChild },
+    isCancelling,
+    groupId,
   };
-  await lanes.commit([settleOnly(effect, [parked], { events: [command] })]);
-  return undefined;
 }
 
 /** Whether the parent no longer wants the child's result. A call that was a dead letter at the time was not withdrawn. */

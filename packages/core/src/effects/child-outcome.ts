@@ -1,10 +1,13 @@
 import type { ChildCall } from "../charts/logic.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { withChildReport } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
+import { PARTLY_UNDONE, parentOf } from "../ports/child-calls.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import { awaitsOperator, remainsInEffect, standingOf } from "../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
-import type { SagaContext } from "../sagas/saga-types.ts";
+import type { ChildFailure, SagaContext } from "../sagas/saga-types.ts";
 import { ChildSagaError } from "./errors.ts";
 
 /**
@@ -12,19 +15,29 @@ import { ChildSagaError } from "./errors.ts";
  * effect only if its ledger shows none.
  *
  * @param ledger - undefined if the store has no `findLedger`
+ * @param isReplay - whether an operator asked to undo the child because its outcome is unknown
  */
 export function outcomeOfChild(
   { isUndo }: ChildCall,
   child: InstanceRecord,
   ledger: readonly LedgerEntry[] | undefined,
+  isReplay = false,
 ): EffectOutcome {
   const { context } = child.snapshot as unknown as {
     readonly context: SagaContext<unknown, JsonValue>;
   };
-  const fail = (problem: string, outcomeUnknown: boolean | undefined): EffectOutcome => ({
-    kind: "failed",
-    error: new ChildSagaError(child.machineId, problem, outcomeUnknown),
-  });
+  const fail = (
+    problem: string,
+    isUnknown: boolean | undefined,
+    isReported = false,
+  ): EffectOutcome => {
+    const failure = failureOf(child, context);
+    const error = new ChildSagaError(child.machineId, problem, isUnknown);
+    return {
+      kind: "failed",
+      error: withChildReport(error, { ...(failure && { failure }), isReported }),
+    };
+  };
   if (child.phase === "completed") {
     if (isUndo)
       return fail(
@@ -35,18 +48,47 @@ export function outcomeOfChild(
   }
   if (ledger === undefined)
     return fail("did not complete, and the store has no ledger to show its effects", true);
-  const effects = ledger.filter(({ isReadOnly }) => !isReadOnly);
-  const left = effects.filter(
-    ({ state, declared }) => state === "applied" || state === "unknown" || declared === "applied",
-  );
   const ending = endingOf(child, context);
-  if (left.length > 0) {
-    const steps = [...new Set(left.map(({ step }) => `'${step}'`))].join(", ");
-    return fail(`${ending}; ${steps} may still be in effect`, true);
-  }
-  if (isUndo) return { kind: "answered", output: null };
-  const isProven = effects.every(({ state }) => state === "undone" || state === "refused");
-  return fail(ending, isProven ? false : undefined);
+  const left = ledger.filter(remainsInEffect);
+  const assumed = ledger.filter((entry) => standingOf(entry) === "assumed-cleared");
+  const remain = (entries: readonly LedgerEntry[]): string =>
+    `${ending}; ${[...new Set(entries.map(({ step }) => `'${step}'`))].join(", ")} may still be in effect`;
+  if (child.phase === "failed") return fail(left.length > 0 ? remain(left) : ending, true, true);
+  if (left.some(isUnreported)) return fail(remain(left), true);
+  if (isReplay && (assumed.length > 0 || left.some(awaitsOperator)))
+    return fail(remain([...left, ...assumed]), true);
+  // Only a skip lets a parent go on after its child has failed.
+  if (isUndo && !isReplay && child.phase === "compensated")
+    return fail(
+      "has nothing to undo, because it failed and an operator supplied the step's result",
+      false,
+    );
+  // A saga also goes on compensating past an unknown outcome, and past what an operator has settled.
+  if (isUndo) return { kind: "answered", output: left.length > 0 ? PARTLY_UNDONE : null };
+  if (left.length > 0) return fail(remain(left), true, true);
+  // A child that has its parent's policy assumes nothing that the parent would doubt.
+  const isJudged = assumed.length === 0 || parentOf(child.snapshot)?.distrustsErrors;
+  return fail(ending, isJudged ? false : undefined);
+}
+
+/** Whether an effect remains that has no dead letter in the child's family, and that no operator has settled. */
+function isUnreported(entry: LedgerEntry): boolean {
+  const isSettled = entry.state === "declared" && entry.declared !== "applied";
+  if (!remainsInEffect(entry) || isSettled || awaitsOperator(entry)) return false;
+  const { phase, ledger = [] } = entry.child ?? {};
+  if (phase === "failed") return false;
+  return phase === "completed" || !ledger.some(remainsInEffect) || ledger.some(isUnreported);
+}
+
+function failureOf(
+  { machineId, subject }: InstanceRecord,
+  { error }: SagaContext<unknown, unknown>,
+): ChildFailure | undefined {
+  if (!error) return undefined;
+  const { child: deeper, ...own } = error;
+  return deeper
+    ? { ...deeper, path: [own.step, ...deeper.path] }
+    : { ...own, machineId, subject, path: [own.step] };
 }
 
 function endingOf(child: InstanceRecord, { error }: SagaContext<unknown, unknown>): string {

@@ -170,6 +170,7 @@ function itemWrite(
       },
       ...childFieldOf(runtime, src),
       stepIdempotencyKey,
+      distrustsErrors: call.distrustsErrors,
       traceparent: call.traceparent,
     },
     idempotencyKey: reusedKey ?? itemKeyOf(idempotencyKey, index),
@@ -206,7 +207,10 @@ export function outcomeOfGroup(
     failed.length === 0
       ? `stopped after ${countOfItems(done.length, total)}`
       : `${countOfItems(failed.length, total)} failed: ${named.join("; ")}${failed.length > NAMED_MAX ? "; …" : ""}`;
-  return { kind: "failed", error: new ItemsFailedError(message, failed[0]?.errors.at(-1)) };
+  const errors = failed.map((item) => item.errors.at(-1));
+  const isReported = errors.every((error) => error?.child?.isReported);
+  const child = errors[0]?.child && { ...errors[0].child, isReported };
+  return { kind: "failed", error: new ItemsFailedError(message, errors[0], child) };
 }
 
 function outcomeOfItem(item: ItemRecord): ItemOutcome<JsonValue> {

@@ -34,10 +34,7 @@ import { nextAttemptInMs, withError } from "./next-attempt.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
-import { whenAvailable } from "./when-available.ts";
-
-/** How long a call waits when this worker lacks the code of its version. */
-const HELD_MS = 5_000;
+import { HELD_MS, whenAvailable } from "./when-available.ts";
 
 export interface EffectRunnerDependencies {
   readonly env: PlanEnvironment;

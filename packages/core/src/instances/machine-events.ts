@@ -1,5 +1,6 @@
 import type { JsonValue } from "../kernel/json.ts";
 import type { Revival } from "../kernel/stored-value.ts";
+import type { ChildFailure } from "../sagas/saga-types.ts";
 
 /** An event as a chart receives it. */
 export interface MachineEvent {
@@ -48,13 +49,14 @@ export interface ErrorFacts {
   readonly retryAfterMs?: number;
   /** Whether the call was stopped because another step of its `parallel` group had failed. */
   readonly isStopped?: boolean;
+  readonly child?: { readonly failure?: ChildFailure } | undefined;
 }
 
 /** An event that only the engine creates: a service's result or a timer. Has the exact shape that XState expects. */
 export interface EngineEvent extends MachineEvent {
   readonly actorId?: string;
   readonly output?: JsonValue;
-  readonly error?: ErrorFacts;
+  readonly error?: Omit<ErrorFacts, "child"> & { readonly child?: ChildFailure };
   /** The original thrown value, which an XState machine receives unchanged. */
   readonly thrown?: unknown;
   /** The events that the service sent to an XState machine before this result. */
@@ -68,7 +70,7 @@ export function serviceDone(ref: string, output: JsonValue | undefined): EngineE
 
 /** The event for the final failure of the invoke `ref`. */
 export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
-  const { name, message, code, nonRetryable, retryAfterMs } = error;
+  const { name, message, code, nonRetryable, retryAfterMs, child } = error;
   const facts = {
     name,
     message,
@@ -76,6 +78,7 @@ export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
     ...(nonRetryable ? { nonRetryable } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
     ...(error.isStopped && { isStopped: true }),
+    ...(child?.failure && { child: child.failure }),
   };
   return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };
 }

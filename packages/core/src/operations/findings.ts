@@ -1,8 +1,7 @@
 import { type CheckName, checkCodeOf } from "../dead-letters/check-codes.ts";
 import { REASON_TEXTS } from "../dead-letters/reasons.ts";
 import type { PauseRule } from "../planner/saga/pause-saga.ts";
-import { awaitedChildOf } from "../ports/child-calls.ts";
-import type { EffectRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
+import type { InstanceRecord, LetterRecord } from "../ports/records.ts";
 import type { ReplayCheck } from "./letters/replay-report.ts";
 
 /** The result of one check: a pass, a warning, a refusal that `force` overrides, or an unconditional refusal. */
@@ -49,17 +48,6 @@ export function pauseFindings(rule: PauseRule, letter?: LetterRecord): readonly 
       ? "if the same error recurs, the saga pauses again; another error can fail the step"
       : PAUSE_TEXTS[rule];
   return [finding("Pause", "fine", detail)];
-}
-
-/** A warning that repeating a paused call does not repeat its child saga. */
-export function pausedChildFindings(
-  letter: LetterRecord | undefined,
-  { call }: EffectRecord,
-): readonly Finding[] {
-  const child = awaitedChildOf(call.progress);
-  if (letter?.reason !== "paused" || child === undefined) return [];
-  const advice = `this reads the outcome of the child saga '${child.machineId}' again, and does not run it again: if it is still failed, restart it first`;
-  return [finding("Child", "warning", advice)];
 }
 
 /** Split findings into refusals and warnings. With `force`, forcible refusals become warnings. */

@@ -23,12 +23,15 @@ import { phaseOf } from "./phase.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
+import { continueAfterChild } from "./saga/continue-parent.ts";
+import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome, type UnknownOutcome } from "./saga/report-unknown-outcome.ts";
 import { type CallFacts, lineageOf, stepCallsOf, trackCalls } from "./saga/saga-calls.ts";
 import { publicationsOfStep } from "./saga/saga-events.ts";
 import { type OutgoingEvent, trackRequests, unansweredRequests } from "./saga/saga-requests.ts";
 import { type ReusedKeys, runOf, runOfStep, withoutUsedKeys } from "./saga/saga-run.ts";
+import { type SkipAnswers, withSkipAnswers } from "./saga/skip-answers.ts";
 import { stopsOfStep } from "./saga/stop-steps.ts";
 import { stateLetter } from "./state-letter.ts";
 import { lateCancellationLetter, unusedEventLetters } from "./unused-events.ts";
@@ -56,6 +59,8 @@ type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
     readonly reusedKeys?: ReusedKeys;
     /** Given by a command of the parent of a child saga. */
     readonly parent?: ParentLink | undefined;
+    /** Given by a skipped compensation, or by a restart. */
+    readonly answers?: SkipAnswers | undefined;
   };
 
 /** Build all the rows to write for a step. */
@@ -67,7 +72,7 @@ export function buildStepCommit(
   step: StepResult,
   cause: StepCause,
   settlements: readonly Settlement[],
-  { receipt, audit = [], unconfirmed, repeatedKeys, reusedKeys, parent }: StepExtras = {},
+  { receipt, audit = [], unconfirmed, repeatedKeys, reusedKeys, parent, answers }: StepExtras = {},
 ): StepCommit {
   const revision = (instance?.revision ?? 0) + 1;
   const run = runtime.saga && runOfStep(runtime.saga, instance, cause, reusedKeys);
@@ -75,11 +80,18 @@ export function buildStepCommit(
   const facts = { revision, run, kind, event, causeEventId, unconfirmed, repeatedKeys };
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { outgoing, unknown } = tracked;
+  const inherited = parentOf(instance?.snapshot) ?? parent;
   const effects = step.effects.map((effect) =>
-    withQueue(runtime, subject, effectWrite(runtime, subject, tracked, effect, cause, facts)),
+    withQueue(
+      runtime,
+      subject,
+      effectWrite(runtime, subject, tracked, effect, cause, facts, inherited),
+    ),
   );
   const invoked = trackInvokedSagas(env, runtime, subject, instance, tracked, effects, cause);
-  const snapshot = withParent(invoked.snapshot, instance?.snapshot, parent);
+  const answered = withSkipAnswers(invoked.snapshot, instance?.snapshot, answers);
+  const snapshot = withParent(answered, instance?.snapshot, parent);
+  const childStep = stepFailedByChild(runtime, step, cause.errors);
   const written = instanceWrite(runtime, instance, step, snapshot, cause);
   const { phase, states, correlationId } = written;
   const position = { subject, revision, states, snapshot, correlationId };
@@ -92,6 +104,9 @@ export function buildStepCommit(
       ...stopsOfStep(runtime, instance, step),
       ...pause.settlements,
       ...(step.status === "active" ? [] : wakeParent(parentOf(snapshot))),
+      ...(childStep === undefined
+        ? []
+        : [continueAfterChild(env, { machineId: runtime.machineId, subject }, childStep)]),
     ],
     receipt,
     instance: written,
@@ -127,7 +142,7 @@ export function buildStepCommit(
       ...pause.deadLetters,
       ...cancellationLetters(env, runtime, position, instance, step),
       ...leftoverLetters(env, runtime, position, step),
-      ...stateLetters(env, runtime, position, step, cause),
+      ...(childStep === undefined ? stateLetters(env, runtime, position, step, cause) : []),
     ],
     audit,
   };
@@ -182,6 +197,7 @@ function effectWrite(
   effect: StepResult["effects"][number],
   cause: StepCause,
   facts: CallFacts,
+  parent: ParentLink | undefined,
 ): EffectWrite {
   const { idempotencyKey, ...inherited } = lineageOf(runtime, subject, step, effect.ref, facts);
   return {
@@ -197,6 +213,7 @@ function effectWrite(
       ...(effect.actor === undefined ? {} : { actor: effect.actor }),
       ...(effect.kind === "invoke" && childFieldOf(runtime, effect.src)),
       ...inherited,
+      ...(parent?.distrustsErrors && { distrustsErrors: true }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
     idempotencyKey: facts.repeatedKeys?.get(effect.ref) ?? idempotencyKey,

@@ -1,3 +1,4 @@
+import type { ChildReport } from "../dead-letters/letter.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import type { EffectOutcome } from "./work/work.ts";
@@ -41,6 +42,22 @@ export class UnstorableResultError extends SagascopeError {
   }
 }
 
+const childReports = new WeakMap<object, ChildReport>();
+
+/** Attach a report to the error of a call that read its child. It is no field, so that no service's error can have one. */
+export function withChildReport<Failure extends Error>(
+  error: Failure,
+  report: ChildReport | undefined,
+): Failure {
+  if (report !== undefined) childReports.set(error, report);
+  return error;
+}
+
+/** See {@link withChildReport}. */
+export function childReportOf(error: unknown): ChildReport | undefined {
+  return childReports.get(Object(error));
+}
+
 /** Whether a service returned, even if its result cannot be stored. */
 export function hasReturned(outcome: EffectOutcome): boolean {
   return outcome.kind === "answered" || outcome.error instanceof UnstorableResultError;
@@ -55,8 +72,13 @@ export class ItemsFailedError extends Error {
   /** Always false, because each item reports its own unknown outcome. */
   readonly outcomeUnknown = false;
 
-  constructor(message: string, first?: { readonly name: string; readonly code?: string }) {
+  constructor(
+    message: string,
+    first?: { readonly name: string; readonly code?: string },
+    child?: ChildReport,
+  ) {
     super(message);
+    withChildReport(this, child);
     this.name = first?.name ?? "ItemsFailedError";
     this.code = first?.code;
   }

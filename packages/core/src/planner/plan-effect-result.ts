@@ -9,6 +9,7 @@ import { parseTagged } from "../kernel/json-text.ts";
 import { isNonRetryable, retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { outcomeOfError } from "../kernel/unknown-outcome.ts";
+import { leavesEffects } from "../ports/child-calls.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import {
   type AuditEntry,
@@ -17,14 +18,14 @@ import {
   settleOnly,
 } from "../ports/step-commit.ts";
 import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
-import { UnstorableResultError } from "./errors.ts";
+import { childReportOf, UnstorableResultError } from "./errors.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
 import { handlesError, type MachineRuntime, versionOf } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { pausesSaga, wasPaused } from "./saga/pause-saga.ts";
 import type { CallFacts } from "./saga/saga-calls.ts";
-import { compensatedByReplay } from "./saga/saga-events.ts";
+import { compensatedByReplay, withoutCompensated } from "./saga/saga-events.ts";
 import { isStoppedBySibling } from "./saga/stop-steps.ts";
 import { unconfirmedBecause } from "./saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "./work/work.ts";
@@ -69,7 +70,10 @@ function answeredPlan(
   const { effect } = work;
   try {
     const event = { ...serviceDone(effect.ref, output), ...sentOf(work) };
-    const step = stepInstance(runtime.compiled, instance.snapshot, event);
+    const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
+    const step = leavesEffects(effect, output)
+      ? withoutCompensated(runtime, stepped, effect.ref)
+      : stepped;
     const commit = buildStepCommit(
       env,
       runtime,
@@ -102,12 +106,13 @@ function failedPlan(
     return deadLetterCallPlan(env, work, runtime, instance, error, reason);
   }
   const errors = [...effect.errors, effectError(env, effect, error, quotableDataOf(work))];
-  const { name, message, code, retryAfterMs } = errors[errors.length - 1] as ErrorRecord;
+  const { name, message, code, retryAfterMs, child } = errors[errors.length - 1] as ErrorRecord;
   const failed = serviceFailed(effect.ref, {
     name,
     message,
     code,
     retryAfterMs,
+    child,
     ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
     isStopped: isStoppedBySibling(runtime, instance, effect.ref),
   });
@@ -156,11 +161,15 @@ export function isUnstorable(error: unknown): boolean {
   return error instanceof NotDurableError || error instanceof UnstorableResultError;
 }
 
-/** Describes a failed call that may have taken effect; undefined if every attempt definitely failed. */
+/**
+ * Describes a failed call that may have taken effect. Undefined if every attempt definitely failed, or if the call's
+ * child saga has reported what remains.
+ */
 export function unconfirmedOf(
   { ref, attempts, deaths }: EffectRecord,
   errors: readonly ErrorRecord[],
 ): CallFacts["unconfirmed"] {
+  if (errors.at(-1)?.child?.isReported) return undefined;
   const message = unconfirmedBecause({ errors, deaths });
   return message === undefined ? undefined : { ref, attempts, message };
 }
@@ -358,8 +367,10 @@ export function effectError(
   });
   const outcome = outcomeOfCall(env, effect, error);
   const retryAfterMs = retryAfterMsOf(error, env.clock.now());
+  const child = childReportOf(error);
   return {
     ...record,
+    ...(child === undefined ? {} : { child }),
     ...(fields === undefined ? {} : { fields }),
     ...(outcome === "unknown" ? { outcomeUnknown: true } : {}),
     ...(outcome === "refused" ? { refused: true, refusal: "definite" } : {}),
@@ -379,5 +390,7 @@ function outcomeOfCall(
   if (outcome !== "assumed" || lookup.kind === "missing") return outcome;
   // Compensating after a pivot that took effect would refund what was delivered, so nothing is assumed about it.
   if (lookup.runtime.saga?.pivot?.name === effect.ref) return "unknown";
-  return lookup.runtime.compiled.logic.unrecognizedErrors ?? outcome;
+  return effect.call.distrustsErrors
+    ? "unknown"
+    : (lookup.runtime.compiled.logic.unrecognizedErrors ?? outcome);
 }

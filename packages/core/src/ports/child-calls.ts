@@ -46,6 +46,19 @@ export function isChildErased(progress: unknown): boolean {
   return isJsonObject(progress) && progress.isErased === true;
 }
 
+/** The result of a call that has undone as much of its child as the child's own compensations and operator allow. */
+export const PARTLY_UNDONE = { isPartlyUndone: true } as const;
+
+/** Whether a call's result says that an effect of its child may remain. */
+export function leavesEffects(
+  { call }: { readonly call: { readonly stepIdempotencyKey?: string } },
+  output: unknown,
+): boolean {
+  return (
+    call.stepIdempotencyKey !== undefined && isJsonObject(output) && output.isPartlyUndone === true
+  );
+}
+
 /** The parent of a child saga. Stored in the child's snapshot as `parent`. */
 export type ParentLink = {
   readonly machineId: string;
@@ -54,6 +67,8 @@ export type ParentLink = {
   readonly ref: string;
   /** The parent's calls to wake when the child ends. */
   readonly effectIds: readonly string[];
+  /** Set if the parent has `unrecognizedErrors: "unknown"`, or inherits it. The child's calls then have it too. */
+  readonly distrustsErrors?: true;
 };
 
 /** The parent that a snapshot records, if any. */

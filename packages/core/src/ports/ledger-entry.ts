@@ -1,4 +1,5 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import type { InstancePhase } from "./step-commit.ts";
 
 /** See {@link LedgerEntry.state}. */
 export const LEDGER_STATES = [
@@ -9,6 +10,38 @@ export const LEDGER_STATES = [
   "unknown",
   "declared",
 ] as const;
+
+/** See {@link Answer}. */
+export const ANSWERS = ["no-effect", "kept", "undone"] as const;
+
+/** What an operator found out about a step: it had no effect, it took effect and stays, or it was undone by hand. */
+export type Answer = (typeof ANSWERS)[number];
+
+/** The `resolution` of a dead letter that an operator resolved with each answer. */
+export const ANSWER_RESOLUTIONS = {
+  "no-effect": "resolved as no effect",
+  kept: "resolved as kept",
+  undone: "resolved as undone by hand",
+} as const satisfies Record<Answer, string>;
+
+/** The resolutions of a dead letter that an operator resolved without a replay. A further answer may replace them. */
+export const MANUAL_RESOLUTIONS: readonly string[] = [
+  "resolved",
+  ...Object.values(ANSWER_RESOLUTIONS),
+];
+
+/** The answer that a dead letter's `resolution` records, if any. */
+export function answerOfResolution(resolution: string | null | undefined): Answer | undefined {
+  return ANSWERS.find((answer) => ANSWER_RESOLUTIONS[answer] === resolution);
+}
+
+/** A child saga, with its current ledger. */
+export interface ChildLedger {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly phase: InstancePhase;
+  readonly ledger: readonly LedgerEntry[];
+}
 
 /** What is known about the effect of one idempotency key or request id of a saga. */
 export interface LedgerEntry {
@@ -28,6 +61,8 @@ export interface LedgerEntry {
   readonly state: (typeof LEDGER_STATES)[number];
   /** What the operator did: skipped the step (`applied`), skipped its compensation (`undone`), or `resolved` its dead letter. */
   readonly declared?: "applied" | "undone" | "resolved";
+  /** What the operator found, if they said so when they resolved the dead letter or skipped the compensation. */
+  readonly answer?: Answer;
   readonly attempts: number;
   /** The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. */
   readonly error?: Pick<ErrorRecord, "name" | "message" | "code">;
@@ -41,4 +76,8 @@ export interface LedgerEntry {
   readonly isSuperseded?: true;
   /** Set if the step is declared `readOnly`, so that it has no effect in any state. */
   readonly isReadOnly?: true;
+  /** Set if the step has no compensation, and is not `readOnly`. */
+  readonly isIrreversible?: true;
+  /** The child saga that the step ran. The entry's state follows from the child's entries. */
+  readonly child?: ChildLedger;
 }

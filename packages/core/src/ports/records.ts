@@ -2,6 +2,7 @@ import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { ChildLedger } from "./ledger-entry.ts";
 import type { EffectCall, InstancePhase, ReplayOrigin, ShardFence } from "./step-commit.ts";
 
 /** A stored instance. */
@@ -226,6 +227,8 @@ export interface PastCall
   readonly hasSucceededLate: boolean;
   /** Whether the call is a `forEach` item whose result an operator supplied by skipping it. */
   readonly isSupplied: boolean;
+  /** The child saga that the call has sent a command to. */
+  readonly child?: { readonly machineId: string; readonly subject: string } | undefined;
 }
 
 /** A dead letter that a saga's ledger depends on. */
@@ -238,6 +241,8 @@ export interface PastLetter {
   readonly errorName: string | null;
   /** Null while the dead letter is open. */
   readonly resolution: string | null;
+  /** The instance's revision at the dead letter's latest occurrence. */
+  readonly revision?: number | null;
 }
 
 /** The records that a saga's ledger needs besides its snapshot, oldest first. */
@@ -245,6 +250,8 @@ export interface SagaRecords {
   readonly calls: readonly PastCall[];
   /** The dead letters of unknown outcomes, that of the saga's current state, and the open ones of its calls. */
   readonly letters: readonly PastLetter[];
+  /** The existing children of the calls, by subject. */
+  readonly children?: ReadonlyMap<string, ChildLedger>;
 }
 
 /** The parts of a saga's history that its snapshot does not contain. */

@@ -113,6 +113,15 @@ export type Settlement =
       readonly error?: Pick<ErrorRecord, "name" | "message">;
     }
   | {
+      /** Stores a further operator command, which resumes another instance of the family in that instance's lane. */
+      readonly kind: "resume-requested";
+      readonly commandId: string;
+      readonly target: { readonly machineId: string; readonly subject: string };
+      readonly parameters: JsonObject;
+      readonly actor: string;
+      readonly reason: string;
+    }
+  | {
       readonly kind: "letter-resolved";
       readonly letterId: string;
       readonly resolution: string;
@@ -134,6 +143,8 @@ export interface ReplayOrigin {
   readonly target?: string;
   readonly actor: string;
   readonly reason?: string;
+  /** The revision of the call's failed child saga, if the call is to restart it from there. */
+  readonly restartsChildAt?: number;
 }
 
 /** The instance row to write. An `expectedRevision` of 0 creates it. */
@@ -218,6 +229,10 @@ export interface EffectCall {
   readonly stepIdempotencyKey?: string;
   /** For the group of a `forEach`: the idempotency keys of items that a restart carries over. */
   readonly reusedItemKeys?: readonly string[];
+  /** Set if the call's saga inherits `unrecognizedErrors: "unknown"` from its parent. */
+  readonly distrustsErrors?: true | undefined;
+  /** Set if a restart carried the call's key over, so that the call finds the failed run's child saga, and restarts it. */
+  readonly restartsChild?: true;
   /** For a compensation that a replay runs as a side effect: the replayed dead letter. */
   readonly replays?: { readonly workKey: string; readonly occurrences: number };
   /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */

@@ -133,9 +133,10 @@ function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWai
   const late = isWait ? "timed out waiting for its event" : "did not answer in time";
   const timedOut = { name: "TimeoutError", message: `step '${step}' ${late}` };
   const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
-  const { name, message, code } =
+  const { name, message, code, child } =
     reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
-  return { error: { step, reason, type: name, message, ...(code === undefined ? {} : { code }) } };
+  const details = { ...(code === undefined ? {} : { code }), ...(child && { child }) };
+  return { error: { step, reason, type: name, message, ...details } };
 }
 
 function recordEvent(

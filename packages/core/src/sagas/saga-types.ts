@@ -18,6 +18,17 @@ export interface SagaFailure {
   readonly message: string;
   /** The error's `code`, if it has one. */
   readonly code?: string;
+  /** If the step ran a child saga that failed: the failure at the root of that, however deep. */
+  readonly child?: ChildFailure;
+}
+
+/** The failure of a child saga, or of a descendant of it. */
+export interface ChildFailure extends Omit<SagaFailure, "child"> {
+  /** The saga in which `step` failed. */
+  readonly machineId: string;
+  readonly subject: string;
+  /** The steps that lead from the child down to `step`, which is the last. */
+  readonly path: readonly string[];
 }
 
 /** The context of a saga. */

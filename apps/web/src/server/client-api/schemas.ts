@@ -1,4 +1,4 @@
-import { HTTP_WAIT_MAX_MS, LEDGER_STATES } from "@sagascope/core/internal";
+import { ANSWERS, HTTP_WAIT_MAX_MS, LEDGER_STATES } from "@sagascope/core/internal";
 import { z } from "zod";
 
 /** The path prefix of all operations, as spelled by the folders of `app/`. */
@@ -86,12 +86,38 @@ const ledgerEntry = z.object({
   key: z.string().optional().describe("The idempotency key or request id."),
   state: z.enum(LEDGER_STATES),
   declared: z.enum(["applied", "undone", "resolved"]).optional(),
+  answer: z.enum(ANSWERS).optional().describe("What the operator found."),
   ...attempts.shape,
   compensation: attempts.optional(),
   deadLetterId: z.string().optional(),
   isPending: z.literal(true).optional(),
   isSuperseded: z.literal(true).optional(),
   isReadOnly: z.literal(true).optional(),
+  isIrreversible: z.literal(true).optional(),
+  child: z
+    .object({
+      machineId: z.string(),
+      subject: z.string(),
+      phase: z.string(),
+      ledger: z.array(z.unknown()).describe("Entries of this same form."),
+    })
+    .optional()
+    .describe("The child saga that the step ran."),
+});
+
+const stepFailure = z.object({
+  step: z.string(),
+  reason: z.string(),
+  type: z.string().describe("The error's name."),
+  message: z.string().describe(MASKED),
+  code: z.string().optional(),
+});
+
+const sagaFailure = stepFailure.extend({
+  child: stepFailure
+    .extend({ machineId: z.string(), subject: z.string(), path: z.array(z.string()) })
+    .optional()
+    .describe("If the step ran a child saga: the deepest failure."),
 });
 
 export const instanceState = z.object({
@@ -112,6 +138,7 @@ export const instanceResult = z.union([
     message: z.string().describe("Why it ended, or what it waits for."),
     states: z.array(z.string()),
     deadLetterId: z.string().optional(),
+    failure: sagaFailure.optional().describe("For a saga that failed or was cancelled."),
   }),
 ]);
 

@@ -96,9 +96,15 @@ export const answerResult: Answer = operation(
     } catch (error) {
       if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
       if (!(error instanceof NoResultError)) throw error;
-      const { reason: outcome, states, deadLetterId } = error;
+      const { reason: outcome, states, deadLetterId, failure } = error;
       const message = await errorText(error.message);
-      return ok({ outcome, message, states, deadLetterId });
+      const { child } = failure ?? {};
+      const shown = failure && {
+        ...failure,
+        message: await errorText(failure.message),
+        ...(child && { child: { ...child, message: await errorText(child.message) } }),
+      };
+      return ok({ outcome, message, states, deadLetterId, failure: shown });
     }
   },
 );

@@ -1,8 +1,10 @@
 import { parseRequestId, REQUEST_ID } from "../../planner/saga/request-id.ts";
 import { requestWorkKey } from "../../planner/saga/unknown-outcome-letter.ts";
 import type { PreparedWork } from "../../planner/work/work.ts";
+import { leavesEffects } from "../../ports/child-calls.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { remainsInEffect } from "../../ports/ledger-standing.ts";
 
 /** A compensation that was run by replaying the dead letter of an unknown outcome. */
 interface ReplayedUndo {
@@ -17,7 +19,9 @@ interface ReplayedUndo {
 export function replayedUndoOf({ work, decoded }: PreparedWork): ReplayedUndo | undefined {
   if (work.kind === "effect-result") {
     const { replays, stepIdempotencyKey: key } = work.effect.call;
-    return replays && work.outcome.kind === "answered" ? { ...replays, key } : undefined;
+    const { outcome } = work;
+    const isUndone = outcome.kind === "answered" && !leavesEffects(work.effect, outcome.output);
+    return replays && isUndone ? { ...replays, key } : undefined;
   }
   if (work.kind !== "delivery" || decoded?.kind !== "decoded") return undefined;
   const id = parseRequestId(decoded.envelope.extensions[REQUEST_ID]);
@@ -44,11 +48,9 @@ export async function findUndoneStep(
   return isUnchanged ? own.step : undefined;
 }
 
-/** The entries that keep a step from being called compensated. An operator's declaration is no compensation. */
+/** The entries that keep a step from being called compensated. */
 export function remainingOf(ledger: readonly LedgerEntry[], step: string): readonly LedgerEntry[] {
   return ledger.filter(
-    (entry) =>
-      entry.step === step &&
-      (entry.isPending || ["applied", "unknown", "declared"].includes(entry.state)),
+    (entry) => entry.step === step && (entry.isPending || remainsInEffect(entry)),
   );
 }

@@ -1,11 +1,13 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { redactErrorText } from "../../kernel/redaction/redactor.ts";
+import type { Answer } from "../../ports/ledger-entry.ts";
 import type { AuditEntry } from "../../ports/step-commit.ts";
 import { OperationRefusedError, ReplayRefusedError } from "../errors.ts";
 import {
   type InstanceAction,
   parametersOf,
   parseInstanceAction,
+  readAnswer,
   readName,
 } from "../instances/instance-action.ts";
 
@@ -38,6 +40,8 @@ export interface LetterRequest extends Request {
    * original. An imported message is replayed with an edited body or fewer headers.
    */
   readonly edit?: readonly EditStep[];
+  /** For resolving an unknown outcome: what the operator found. A restart needs it to choose the step's key. */
+  readonly answer?: Answer;
 }
 
 /** An operator's command on an instance. */
@@ -72,13 +76,17 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
   const { project, dryRun, actor } = request;
   const reason = checkedReason(request);
   if (request.kind !== "instance") {
-    const { kind, target, force = false, edit } = request;
+    const { kind, target, force = false, edit, answer } = request;
+    if (answer !== undefined && kind !== "resolve")
+      throw refused(request, "only a resolution takes an answer");
     if (edit !== undefined && kind !== "replay") throw refused(request, "there is nothing to edit");
     // Accept the paths of both envelopes and imported messages. The worker knows the dead letter's kind, and restricts
     // the paths further.
     const roots = [...ENVELOPE_ROOTS, ...MESSAGE_ROOTS];
-    const parameters: JsonObject =
-      edit === undefined ? {} : { edit: jsonOf(parseLetterEdit(edit, roots)) };
+    const parameters: JsonObject = {
+      ...(edit === undefined ? {} : { edit: jsonOf(parseLetterEdit(edit, roots)) }),
+      ...(answer === undefined ? {} : { answer: readAnswer(kind, "answer", answer) }),
+    };
     return { project, kind, target, parameters, dryRun, force, reason, actor };
   }
   const { target, action } = request;

@@ -1,11 +1,7 @@
 import { transitionEventType } from "../../charts/graph.ts";
 import { defaultEventName } from "../../envelope/event-names.ts";
-import { startInstance } from "../../instances/step.ts";
-import type { StepResult } from "../../instances/step-result.ts";
-import type { JsonObject } from "../../kernel/json.ts";
-import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
-import { takeStep } from "../../planner/take-step.ts";
+import { RESTART_EVENT, restartSaga } from "../../planner/saga/restart-saga.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
 import { describeStep } from "../describe-step.ts";
@@ -23,9 +19,11 @@ import {
   versionFinding,
 } from "../instances/action-context.ts";
 import type { RestartAction } from "../instances/instance-action.ts";
+import { ledgerOf } from "../ledger/ledger-of.ts";
+import { contextOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
+import { childVersionFindings } from "./child-restart.ts";
 import { type Parent, restartFindings } from "./restart-findings.ts";
-import { keysToReuse } from "./reused-keys.ts";
 import { failureIn } from "./step-failure.ts";
 
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
@@ -37,6 +35,7 @@ type Restart = ActionContext<RestartAction>;
 export interface RestartFacts {
   readonly past: SagaPast | undefined;
   readonly parents: readonly Parent[];
+  readonly ofChildren: readonly Finding[];
 }
 
 /** @throws {StoreUnavailableError} if the store cannot be reached */
@@ -46,15 +45,19 @@ export async function loadRestartFacts(
 ): Promise<RestartFacts> {
   const past = await deps.commands.findPast?.(instance);
   const parents = lookup.kind === "found" ? await loadParents(deps, instance, lookup.runtime) : [];
-  return { past, parents };
+  const ofChildren = await childVersionFindings(deps, past?.children?.values() ?? []);
+  return { past, parents, ofChildren };
 }
 
 /**
  * Run a failed saga again from its first step, with its original input and chart version, as a new revision. Unlike a
  * rewind to revision 1, a restart needs no stored history, and evaluates conditions and wake times again. See
- * {@link keysToReuse} for its idempotency keys.
+ * `keysToReuse` for its idempotency keys.
  */
-export function planRestart(situation: Restart, { past, parents }: RestartFacts): InstancePlan {
+export function planRestart(
+  situation: Restart,
+  { past, parents, ofChildren }: RestartFacts,
+): InstancePlan {
   const { env, command, action, instance, lookup } = situation;
   const report = reportOf(situation, [
     ...commonFindings(situation),
@@ -65,6 +68,7 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
         ? [finding("Saga", "refusal", "only a saga can be restarted")]
         : [
             ...restartFindings(situation, lookup.runtime, past, parents),
+            ...ofChildren,
             ...olderVersionFindings(situation, lookup.runtime),
           ]),
   ]);
@@ -72,11 +76,10 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
     return refusedPlan(command, { ...report, warnings: [] });
   const { runtime } = lookup;
   try {
-    const step = firstStep(runtime, instance);
-    const cause = causeOf(situation, "operator.restart");
-    const commit = buildStepCommit(env, runtime, instance.subject, instance, step, cause, [], {
-      reusedKeys: runtime.saga && past && keysToReuse(runtime.saga, instance, past),
-    });
+    const ledger = runtime.saga && past ? ledgerOf(runtime.saga, instance, past) : [];
+    const { input = null } = contextOf(instance.snapshot);
+    const cause = causeOf(situation, RESTART_EVENT);
+    const { step, commit } = restartSaga(env, runtime, { instance, ledger, input }, cause);
     const failure = failureIn(instance.snapshot);
     const done = {
       ...report,
@@ -94,17 +97,6 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
   } catch (error) {
     return refusedPlan(command, { ...report, error: failureOf(situation, error) }, "failed");
   }
-}
-
-/** Compute the first step of the restarted saga. Its `stepCalls` is empty, which discards the failed run's calls. */
-function firstStep({ compiled, saga }: MachineRuntime, { snapshot }: InstanceRecord): StepResult {
-  const { input = null } = (snapshot as { readonly context: JsonObject }).context;
-  const type = saga?.startEvent;
-  const step =
-    type === undefined
-      ? startInstance(compiled, input)
-      : takeStep(compiled, undefined, { type, payload: input });
-  return { ...step, snapshot: { ...(step.snapshot as JsonObject), stepCalls: {} } };
 }
 
 function olderVersionFindings({ env }: Restart, own: MachineRuntime): readonly Finding[] {

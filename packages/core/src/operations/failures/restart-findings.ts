@@ -10,8 +10,9 @@ import type { ActionContext } from "../instances/action-context.ts";
 import { rerunFindings } from "../instances/family.ts";
 import type { RestartAction } from "../instances/instance-action.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";
-import { type Remainder, remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
+import { summarizeLedger } from "../ledger/ledger-summary.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
+import { effectFindings } from "./effect-findings.ts";
 
 /** A machine of the project that has routes for a saga's events. */
 export interface Parent {
@@ -54,8 +55,8 @@ export function restartFindings(
       .filter((step) => !mayRepeat(step))
       .map((step) => refuse("Repeat", `'${step}' is not a step without a compensation`)),
     ...(past.isCancelRequested ? [refuse("Cancellation", cancelled)] : []),
+    compensationFinding(ledger),
     ...effectFindings(saga, ledger, repeat),
-    ...childFindings(saga, ledger, repeat),
     ...rerunFindings(situation.family),
     ...openWorkFindings(situation, saga, ledger),
     ...parents.map(parentFinding),
@@ -79,72 +80,13 @@ function whyNotFailed({ status, phase }: InstanceRecord): string | undefined {
   return phase === "completed" ? "it has completed" : undefined;
 }
 
-/** What remains of a step, as the name of a finding and a predicate for the step. */
-const REMAINDERS = {
-  outstanding: ["Not compensated", "was not compensated"],
-  irreversible: ["Not compensated", "took effect and has no compensation"],
-  skipped: [
-    "Not compensated",
-    "may still be in effect, because an operator skipped its compensation",
-  ],
-  unconfirmed: ["Unknown outcome", "may still be in effect, because its compensation failed"],
-  unknown: ["Unknown outcome", "may have taken effect and was not compensated"],
-  resolved: [
-    "Unknown outcome",
-    "may have taken effect, and its dead letter was resolved without compensation",
-  ],
-} as const satisfies Record<Exclude<Remainder, "compensated">, readonly [string, string]>;
-
-/**
- * A compensable step that an operator settled has no safe key. If it is still in effect, a new key applies it twice. If
- * it was undone by hand, its old key returns the result that was undone.
- */
-function effectFindings(
-  saga: SagaModel,
-  ledger: readonly LedgerEntry[],
-  repeat: readonly string[],
-): readonly Finding[] {
-  const { compensated } = summarizeLedger(saga, ledger);
+function compensationFinding(ledger: readonly LedgerEntry[]): Finding {
+  const { compensated } = summarizeLedger(ledger);
   const undone =
     compensated.length === 0
       ? "the failed run compensated no step"
       : `the failed run compensated '${compensated.join("', then '")}'`;
-  const remaining = Object.entries(REMAINDERS).flatMap(([remainder, [name, predicate]]) => {
-    const entries = ledger.filter((entry) => remainderOf(saga, entry) === remainder);
-    return [...new Set(entries.map(({ step }) => step))].map((step) => {
-      const fact = `step '${step}' ${predicate}`;
-      const declared = findStep(saga, step);
-      if (declared === undefined)
-        return finding(name, "warning", `${fact}, and is no longer in the saga`);
-      if (declared.compensation !== undefined) {
-        const advice = remainder === "resolved" ? ": force a replay of that dead letter first" : "";
-        return refuse(name, fact + advice);
-      }
-      return repeat.includes(step)
-        ? finding(name, "warning", `${fact}, and runs again`)
-        : refuse(name, `${fact}: if it is safe to run twice, allow it to repeat`);
-    });
-  });
-  return [finding("Compensation", "fine", undone), ...remaining];
-}
-
-/** A new child has new idempotency keys, so they cannot protect against a wrong assumption about the failed one. */
-function childFindings(
-  { steps }: SagaModel,
-  ledger: readonly LedgerEntry[],
-  repeat: readonly string[],
-): readonly Finding[] {
-  const assumed = ledger.filter(
-    (one) => one.state === "assumed" && !one.isSuperseded && !one.isReadOnly,
-  );
-  return steps
-    .filter(({ name, child }) => child !== undefined && assumed.some(({ step }) => step === name))
-    .map(({ name }) => {
-      const fact = `step '${name}' starts a new child saga with new idempotency keys, and its failed child is only assumed to have had no effect`;
-      return repeat.includes(name)
-        ? finding("Child", "warning", fact)
-        : refuse("Child", `${fact}: check that, then allow the step to repeat`);
-    });
+  return finding("Compensation", "fine", undone);
 }
 
 function openWorkFindings(

@@ -23,6 +23,8 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   readonly lookup: MachineLookup;
   readonly work: InstanceWork;
   readonly family?: Family;
+  /** How many other descendants the command resumes too, if `instance` is a descendant of its target. */
+  readonly furtherCauses?: number;
 }
 
 /** A command's report and, unless the command is a dry run, its commit. */
@@ -71,14 +73,25 @@ export function versionFinding(lookup: MachineLookup): Finding {
 
 /** An action's initial report, with the given findings. */
 export function reportOf(
-  { env, command, action, instance, lookup }: ActionContext,
+  { env, command, action, instance, lookup, furtherCauses = 0 }: ActionContext,
   findings: readonly Finding[],
 ): InstanceReport {
+  const { machineId, subject } = instance;
+  const isDescendant = subject !== command.target.subject;
+  const others =
+    furtherCauses === 0
+      ? ""
+      : `, and on ${furtherCauses} more that ${furtherCauses === 1 ? "has" : "have"} stopped`;
+  const passedOn = `the cause is in a child saga '${machineId}', so this acts on it${others}; a parent that it has stopped then continues by itself`;
   return {
     ...emptyInstanceReport(command, action.kind, env.clock.now()),
+    ...(isDescendant && { cause: { machineId, subject } }),
     ...(lookup.kind === "found" ? { machineVersion: lookup.runtime.version } : {}),
     before: { revision: instance.revision, states: instance.states },
-    ...summarizeFindings(findings, false),
+    ...summarizeFindings(
+      isDescendant ? [finding("Child", "fine", passedOn), ...findings] : findings,
+      false,
+    ),
   };
 }
 
@@ -120,7 +133,7 @@ export function donePlan(
     commit: {
       ...commit,
       settlements: [...commit.settlements, finished],
-      audit: [auditOf(command, report, detail), ...lettersAudit(command, report)],
+      audit: [...auditsOf(command, report, detail), ...lettersAudit(command, report)],
     },
   };
 }
@@ -132,6 +145,20 @@ function lettersAudit(command: CommandRecord, report: InstanceReport): readonly 
     target: `dead letter ${id}`,
     outcome: "resolved",
   }));
+}
+
+/** The audit entries of an applied command: for its target, and for the descendant that it acted on. */
+export function auditsOf(
+  command: CommandRecord,
+  report: InstanceReport,
+  detail: JsonObject,
+): readonly AuditEntry[] {
+  const { cause } = report;
+  if (cause === undefined) return [auditOf(command, report, detail)];
+  return [
+    auditOf(command, { ...report, before: undefined, after: undefined }, { cause }),
+    auditOf(command, { ...report, ...cause }, detail),
+  ];
 }
 
 /** The audit entry for a command's outcome. */

@@ -75,7 +75,7 @@ export function rerunFindings(family: Family | undefined): readonly Finding[] {
     case "waiting":
       return [finding("Parent", "fine", `${parent} still waits for it`)];
     case "paused":
-      return [finding("Parent", "warning", `${parent} stays paused: resume it afterwards`)];
+      return [finding("Parent", "fine", `${parent} is paused at it, and then waits for it again`)];
     case "gone":
       return [
         finding(

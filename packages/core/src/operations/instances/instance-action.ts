@@ -2,6 +2,7 @@ import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../../envelope/envelope.ts";
 import { SagascopeError } from "../../kernel/errors.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
 import { toJsonValue } from "../../kernel/to-json-value.ts";
+import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import { OperationRefusedError } from "../errors.ts";
 
 /** The actions that an operator can apply to an instance. */
@@ -57,6 +58,8 @@ export interface SkipAction extends Guarded {
   readonly call?: string;
   /** The result to use in place of the service's; null by default. */
   readonly output?: JsonValue;
+  /** For a compensation: what became of the step's effect. A restart needs it to choose the step's key. */
+  readonly answer?: Answer;
 }
 
 export interface ResumeAction extends Guarded {
@@ -108,7 +111,7 @@ export interface MigrateAction extends Guarded {
 /** The fields that each kind of action accepts. */
 const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   send: ["event", "payload"],
-  skip: ["call", "output"],
+  skip: ["call", "output", "answer"],
   resume: ["letterId", "call", "revision"],
   cancel: [],
   retry: [],
@@ -149,6 +152,7 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         kind,
         ...optional("call", readName),
         ...optional("output", readJson),
+        ...optional("answer", readAnswer),
         ...guarded,
       };
     case "resume":
@@ -198,6 +202,13 @@ export function readName(kind: string, field: string, value: unknown): string {
   throw new OperationRefusedError(
     `${kind}: ${field} must be text of 1 to ${NAME_CHARACTERS_MAX} characters`,
   );
+}
+
+/** @throws {OperationRefusedError} unless the value is an {@link Answer} */
+export function readAnswer(kind: string, field: string, value: unknown): Answer {
+  const answer = ANSWERS.find((one) => one === value);
+  if (answer !== undefined) return answer;
+  throw new OperationRefusedError(`${kind}: ${field} must be one of '${ANSWERS.join("', '")}'`);
 }
 
 function checkedFields(

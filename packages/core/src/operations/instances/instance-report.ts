@@ -27,6 +27,8 @@ export interface InstanceReport extends OperationReport {
   readonly kind: InstanceActionKind;
   readonly machineId: string;
   readonly outcome: InstanceOutcome;
+  /** Set if the replay of this dead letter resumed a child saga. */
+  readonly letterId?: string;
   /** The revision that the instance is restored to. */
   readonly fromRevision?: number;
   /** For a restart, the step at which the saga had failed. */
@@ -58,6 +60,7 @@ export function emptyInstanceReport(
     kind,
     machineId: target.machineId ?? "",
     subject: target.subject ?? "",
+    ...(target.letterId !== undefined && { letterId: target.letterId }),
     dryRun,
     at: at.toISOString(),
     outcome: "refused",

@@ -3,6 +3,7 @@ import { isCancelling, whyTooLate } from "../../instances/cancel-saga.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { takesEvent } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { standingOf } from "../../ports/ledger-standing.ts";
 import type { SagaRecords } from "../../ports/records.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { findStep, isIrreversible } from "../../sagas/saga-model.ts";
@@ -64,7 +65,6 @@ function pivotFindings(
 ): readonly Finding[] {
   const earlier = ledger.filter(({ step }) => step !== pivot);
   const { outstanding, irreversible } = summarizeLedger(
-    saga,
     earlier.filter(({ isSuperseded }) => !isSuperseded),
   );
   const undone =
@@ -107,9 +107,7 @@ function sagaFindings(
   );
   const isRunning = (step: string): boolean =>
     open.some(({ ref }) => ref === step) || awaited.some((one) => one.step === step);
-  const isApplied = ({ state, declared }: LedgerEntry): boolean =>
-    state === "applied" || declared === "applied";
-  const applied = ledger.filter(isApplied);
+  const applied = ledger.filter((entry) => standingOf(entry) === "in-effect");
   const undone = saga.compensations.flatMap(({ step, isOnFailure }) => {
     const isDone = applied.some((one) => one.step === step && !one.isSuperseded);
     if (isDone || (isOnFailure && active.some(({ name }) => name === step))) return `'${step}'`;
@@ -178,7 +176,7 @@ function sagaFindings(
 function leftoverFindings(saga: SagaModel, settled: readonly LedgerEntry[]): readonly Finding[] {
   const details = settled.flatMap((entry) => {
     const { step, isSuperseded } = entry;
-    const remainder = remainderOf(saga, entry);
+    const remainder = remainderOf(entry);
     if (remainder === "outstanding" && isSuperseded)
       return `step '${step}' took effect under an earlier key, which is not compensated`;
     const isCovered = !isSuperseded && findStep(saga, step)?.compensation?.isOnFailure;

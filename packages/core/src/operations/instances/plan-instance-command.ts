@@ -8,15 +8,19 @@ import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { ChartRecord, CommandRecord } from "../../ports/records.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { OperationRefusedError } from "../errors.ts";
+import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
 import { loadRestartFacts, planRestart } from "../failures/plan-restart.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { type ActionContext, type InstancePlan, refusedPlan } from "./action-context.ts";
+import { causesOfResume } from "./deepest-cause.ts";
 import { loadFamily } from "./family.ts";
+import { resumeAfterChild, withFollowUps } from "./family-commands.ts";
 import {
   type InstanceAction,
   type InstanceActionKind,
   type MigrateAction,
   parseInstanceAction,
+  type ResumeAction,
 } from "./instance-action.ts";
 import { emptyInstanceReport } from "./instance-report.ts";
 import { planCancel } from "./plan-cancel.ts";
@@ -27,8 +31,10 @@ import { planRetry } from "./plan-retry.ts";
 import { type EarlierStep, planRewind } from "./plan-rewind.ts";
 import { planSend } from "./plan-send.ts";
 import { planSkip } from "./plan-skip.ts";
-import { resumeTarget } from "./resume-target.ts";
+import { type ResumeTarget, resumeTarget } from "./resume-target.ts";
 import { unknownVersion } from "./unknown-version.ts";
+
+type Situation = Omit<ActionContext, "action">;
 
 /**
  * Load the data for a command on an instance, and plan it. Nothing is written.
@@ -44,31 +50,97 @@ export async function planInstanceCommand(
   const key: InstanceKey = { machineId, subject };
   const action = actionOf(command, kind);
   if (typeof action === "string") return refuse(deps, command, kind, action);
-  const instance = (await deps.lanes.load([key], [])).instance(key);
-  if (instance === undefined) {
+  const situation = await loadSituation(deps, command, key);
+  if (situation === undefined) {
     return refuse(deps, command, kind, `machine '${machineId}' has no instance '${subject}'`);
   }
+  const { afterChild } = command.parameters;
+  if (typeof afterChild === "string") return planAfterChild(deps, situation, afterChild);
+  const [cause, ...further] = await findCauses(deps, situation, action);
+  const ofCause = cause && (await loadSituation(deps, command, cause));
+  if (ofCause === undefined)
+    return withFollowUps(situation, await planAction(deps, situation, action), []);
+  if (action.kind === "skip") {
+    const skip = { kind: action.kind, answer: action.answer };
+    return withFollowUps(ofCause, await planAction(deps, ofCause, skip), []);
+  }
+  const call = ofCause.work.calls.find(({ status }) => status === "dead")?.ref;
+  const plan = await planAction(
+    deps,
+    { ...ofCause, furtherCauses: further.length },
+    { kind: "resume", call },
+  );
+  return withFollowUps(ofCause, plan, further);
+}
+
+async function loadSituation(
+  deps: OperationDependencies,
+  command: CommandRecord,
+  key: InstanceKey,
+): Promise<Situation | undefined> {
+  const instance = (await deps.lanes.load([key], [])).instance(key);
+  if (instance === undefined) return undefined;
   // Read the open work after the instance, so that a step between the two reads causes a revision conflict at commit.
   const work = await deps.commands.findWork(key);
   await deps.prepareCharts([instance.chartId]);
-  const lookup = deps.env.machines.version(machineId, instance.chartId);
+  const lookup = deps.env.machines.version(key.machineId, instance.chartId);
   const family = await loadFamily(deps, instance, work);
-  const situation = { env: deps.env, command, instance, lookup, work, family };
-  // If the command is executed again while the call that it started is in flight, do nothing.
-  if (
-    work.calls.some(({ commandId, status }) => commandId === command.id && status === "pending")
-  ) {
-    const report = emptyInstanceReport(command, kind, deps.env.clock.now());
-    return { report, commit: undefined, isUnderWay: true };
-  }
-  return planAction(deps, situation, action);
+  return { env: deps.env, command, instance, lookup, work, family };
+}
+
+/** The descendants that the action is passed on to. A skip without an answer passes over the instance's own call. */
+async function findCauses(
+  { commands }: OperationDependencies,
+  situation: Situation,
+  action: InstanceAction,
+): Promise<readonly InstanceKey[]> {
+  const { instance, lookup } = situation;
+  const isAnswer =
+    action.kind === "skip" && action.answer !== undefined && instance.status !== "active";
+  const hasNoChildren =
+    lookup.kind === "found" && lookup.runtime.definition.logic.children === undefined;
+  const isOutdated = (action.ifRevision ?? instance.revision) !== instance.revision;
+  if (!(action.kind === "resume" || isAnswer) || hasNoChildren || isOutdated) return [];
+  const past = await commands.findPast?.(instance);
+  const resume: ResumeAction = action.kind === "resume" ? action : { kind: "resume" };
+  return past ? causesOfResume({ ...situation, action: resume }, past) : [];
+}
+
+/** A follow-up command that finds nothing to do is not audited. */
+async function planAfterChild(
+  deps: OperationDependencies,
+  situation: Situation,
+  step: string,
+): Promise<InstancePlan> {
+  const past = await deps.commands.findPast?.(situation.instance);
+  const resume = past && resumeAfterChild(situation, step, past);
+  if (resume !== undefined)
+    return withFollowUps(situation, await planAction(deps, situation, resume), []);
+  const report = emptyInstanceReport(situation.command, "resume", deps.env.clock.now());
+  const isUnderWay = isCallInFlight(situation);
+  return {
+    report: { ...report, outcome: "ignored" },
+    commit: undefined,
+    ...(isUnderWay && { isUnderWay }),
+  };
+}
+
+function isCallInFlight({ command, work }: Situation): boolean {
+  return work.calls.some(
+    ({ commandId, status }) => commandId === command.id && status === "pending",
+  );
 }
 
 async function planAction(
   deps: OperationDependencies,
-  situation: Omit<ActionContext, "action">,
+  situation: Situation,
   action: InstanceAction,
 ): Promise<InstancePlan> {
+  // If the command is executed again while the call that it started is in flight, do nothing.
+  if (isCallInFlight(situation)) {
+    const report = emptyInstanceReport(situation.command, action.kind, deps.env.clock.now());
+    return { report, commit: undefined, isUnderWay: true };
+  }
   const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
   switch (action.kind) {
     case "send":
@@ -78,7 +150,8 @@ async function planAction(
       const hasFailed =
         lookup.kind === "found" && lookup.runtime.saga && hasFailedToCompensate(instance);
       const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
-      return now(() => planSkip({ ...situation, action }, step));
+      const past = action.answer && (await deps.commands.findPast?.(instance));
+      return now(() => planSkip({ ...situation, action }, step, past));
     }
     case "retry":
       return planRetry({ ...situation, action });
@@ -103,7 +176,8 @@ async function planAction(
       const target = resumeTarget(resume);
       const isReturn = target.kind === "revision";
       const step = isReturn ? await loadStep(deps, situation, target.revision) : undefined;
-      return now(() => planResume(resume, target, step));
+      const children = await checkRepeatedChildren(deps, situation, target, step);
+      return now(() => planResume(resume, target, step, children));
     }
     case "migrate": {
       const migration = await loadMigration(deps, situation.instance, action);
@@ -112,10 +186,29 @@ async function planAction(
   }
 }
 
+/** What a resume does to the failed children of the calls that it repeats, by the ref of the call. */
+async function checkRepeatedChildren(
+  deps: OperationDependencies,
+  { instance }: Situation,
+  target: ResumeTarget,
+  earlier: EarlierStep | undefined,
+): Promise<ReadonlyMap<string, ChildRestart>> {
+  const calls =
+    target.kind === "call"
+      ? [target.call]
+      : (earlier?.calls.filter(({ wasOver }) => !wasOver) ?? []);
+  const checked = new Map<string, ChildRestart>();
+  for (const call of calls) {
+    const child = await checkRestartOfCall(deps, instance, call);
+    if (child !== undefined) checked.set(call.ref, child);
+  }
+  return checked;
+}
+
 /** @returns the action, or a validation error message */
 function actionOf(command: CommandRecord, kind: InstanceActionKind): InstanceAction | string {
   try {
-    const { jobId: _job, ...parameters } = command.parameters;
+    const { jobId: _job, afterChild: _step, ...parameters } = command.parameters;
     return parseInstanceAction(kind, parameters);
   } catch (error) {
     if (error instanceof OperationRefusedError) return error.message;

@@ -11,7 +11,12 @@ import { positionOf } from "../../planner/instance-letter.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { unusedEventLetters } from "../../planner/unused-events.ts";
 import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../../ports/records.ts";
-import type { InstancePhase, Settlement, StepCommit } from "../../ports/step-commit.ts";
+import type {
+  InstancePhase,
+  ReplayOrigin,
+  Settlement,
+  StepCommit,
+} from "../../ports/step-commit.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { summarizeFindings } from "../findings.ts";
 import {
@@ -35,6 +40,7 @@ export interface StartedCall extends PlannedEffect {
    * gets a new key.
    */
   readonly keepsKey: boolean;
+  readonly replay?: ReplayOrigin;
 }
 
 /** Which calls and timers a restoration cancels, keeps or starts. */
@@ -213,7 +219,7 @@ function droppedEventLetters(
 function inheritedFields(call: StartedCall | undefined): Partial<StepCommit["effects"][number]> {
   if (call?.earlier === undefined) return {};
   const { causeEventId, causeDepth } = call.earlier;
-  return { causeEventId, causeDepth };
+  return { causeEventId, causeDepth, ...(call.replay && { replay: call.replay }) };
 }
 
 /** Represent the restoration as a step that entered no state. */
@@ -228,7 +234,9 @@ function stepOf({ snapshot, standing, turnover }: Restoration): StepResult {
     transitions: [],
     entered: [],
     exited: [],
-    effects: turnover.starts.map(({ earlier: _earlier, keepsKey: _keepsKey, ...effect }) => effect),
+    effects: turnover.starts.map(
+      ({ earlier: _earlier, keepsKey: _keepsKey, replay: _replay, ...effect }) => effect,
+    ),
     stoppedEffects: [],
     timers: turnover.sets,
     stoppedTimers: turnover.endsTimers.map(({ ref }) => ref),

@@ -9,10 +9,10 @@ import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { describeStep } from "../describe-step.ts";
+import type { ChildRestart } from "../failures/child-restart.ts";
 import {
   type Finding,
   finding,
-  pausedChildFindings,
   pauseFindings,
   repeatedSuccessFindings,
   summarizeFindings,
@@ -22,7 +22,7 @@ import { resendFinding } from "../letters/plan-paused-request-replay.ts";
 import {
   type ActionContext,
   activeFinding,
-  auditOf,
+  auditsOf,
   causeOf,
   commonFindings,
   donePlan,
@@ -54,11 +54,13 @@ type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
  * - A timer whose step threw becomes due again immediately.
  *
  * @param earlier - the step to return to, if the target is a revision
+ * @param children - the failed children of the calls to repeat, by ref
  */
 export function planResume(
   situation: Resume,
   target: ResumeTarget,
   earlier: EarlierStep | undefined,
+  children: ReadonlyMap<string, ChildRestart> = new Map(),
 ): InstancePlan {
   switch (target.kind) {
     case "none": {
@@ -66,17 +68,21 @@ export function planResume(
       return refusedPlan(situation.command, reportOf(situation, found));
     }
     case "call":
-      return planCallAgain(situation, target);
+      return planCallAgain(situation, target, children.get(target.call.ref));
     case "request":
       return planRequestAgain(situation, target);
     case "timer":
       return planTimerAgain(situation, target);
     case "revision":
-      return planReturn(situation, target, earlier);
+      return planReturn(situation, target, earlier, children);
   }
 }
 
-function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstancePlan {
+function planCallAgain(
+  situation: Resume,
+  { call }: TargetOf<"call">,
+  child: ChildRestart | undefined,
+): InstancePlan {
   const { command, instance, lookup } = situation;
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
   const cancelling =
@@ -88,7 +94,7 @@ function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstanceP
     versionFinding(lookup),
     finding("Service call", "fine", `'${call.src}' had stopped retrying and is called again`),
     ...repeatedSuccessFindings(letter, call.src),
-    ...pausedChildFindings(letter, call),
+    ...(child?.findings ?? []),
     ...(cancelling.length > 0 ? [] : pauseFindings(pauses, letter)),
     ...(cancelling.length === 0 && instance.phase === "running"
       ? unawaitedFindings(situation.family?.parent)
@@ -112,13 +118,14 @@ function planCallAgain(situation: Resume, { call }: TargetOf<"call">): InstanceP
     replay: {
       ...(letter === undefined ? {} : { letterId: letter.id }),
       action: "resume",
+      restartsChildAt: child?.revision,
       target: instanceTarget(instance),
       actor: command.actor,
       ...(command.reason === undefined ? {} : { reason: command.reason }),
     },
     progress: report,
   };
-  const audit = [auditOf(command, report, { call: ref, idempotencyKey })];
+  const audit = auditsOf(command, report, { call: ref, idempotencyKey });
   return { report, commit: settleOnly(instance, [again], { audit }) };
 }
 
@@ -163,6 +170,7 @@ function planReturn(
   situation: Resume,
   { revision: wanted, letter }: TargetOf<"revision">,
   earlier: EarlierStep | undefined,
+  children: ReadonlyMap<string, ChildRestart>,
 ): InstancePlan {
   const { command, work } = situation;
   const record = earlier?.revision;
@@ -173,6 +181,7 @@ function planReturn(
       revisionFinding(situation, wanted, record),
       ...(record === undefined || earlier === undefined ? [] : [versionFinding(earlier.lookup)]),
       ...(confirmed === undefined ? [] : [confirmedFinding(confirmed)]),
+      ...[...children.values()].flatMap(({ findings }) => findings),
     ]),
     fromRevision: wanted,
   };
@@ -191,7 +200,14 @@ function planReturn(
     const [unknown] = unknownCalls(target);
     if (unknown !== undefined)
       return refusedPlan(command, { ...base, ...unknownCall(unknown.ref) });
-    const turnover = withReply(workChangesOfResume(work, target), confirmed);
+    const changes = withReply(workChangesOfResume(work, target), confirmed);
+    const starts = changes.starts.map((call) => {
+      const restartsChildAt = children.get(call.ref)?.revision;
+      return restartsChildAt === undefined
+        ? call
+        : { ...call, replay: { actor: command.actor, restartsChildAt } };
+    });
+    const turnover = { ...changes, starts };
     const only = turnover.starts.length === 1 ? turnover.starts[0] : undefined;
     const pauses = only ? pauseRuleOf(runtime, { ref: only.ref, errors: [], deaths: 0 }) : "never";
     const branches = only ? branchesOf(runtime, only.ref, pauses) : [];

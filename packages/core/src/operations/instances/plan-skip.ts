@@ -3,10 +3,12 @@ import { stepInstance } from "../../instances/step.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { isItem, itemEnded, itemGroupOf } from "../../planner/saga/item-groups.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated } from "../../planner/saga/saga-events.ts";
-import type { EffectRecord, InstanceWork, OpenCall } from "../../ports/records.ts";
+import type { SkipAnswers } from "../../planner/saga/skip-answers.ts";
+import type { EffectRecord, InstanceWork, OpenCall, SagaRecords } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -28,26 +30,31 @@ import { orphanFindings } from "./family.ts";
 import type { SkipAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { type EarlierStep, isUndone } from "./plan-rewind.ts";
+import { planSkipAnswer } from "./skip-answer.ts";
 
 /**
  * Supply the result of the service call that an instance is waiting for, so that the chart continues as if the service
  * had responded. The call is cancelled; a late result is stored on its row and does not affect the instance.
  *
  * @param beforeFailure - for a saga whose compensation has failed, the revision that waited for that compensation
+ * @param records - needed for an answer
  */
 export function planSkip(
   situation: ActionContext<SkipAction>,
   beforeFailure?: EarlierStep,
+  records?: SagaRecords,
 ): InstancePlan {
-  if (beforeFailure !== undefined) return planFailedSkip(situation, beforeFailure);
+  if (beforeFailure !== undefined) return planFailedSkip(situation, beforeFailure, records);
   const { command, action, instance, lookup, work } = situation;
   const { call, why } = chooseCall(work, action.call);
+  const { findings, answers } = planSkipAnswer(situation, call?.ref, records);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     activeFinding(situation),
     versionFinding(lookup),
     callFinding(situation, call, why),
     ...(call ? consequenceFindings(situation, call) : []),
+    ...findings,
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing" || call === undefined) {
     return refusedPlan(command, report);
@@ -60,19 +67,24 @@ export function planSkip(
     snapshot: instance.snapshot,
     call,
     cut,
+    answers,
   });
 }
 
 /** Pass over a compensation that has failed, so that the saga runs the remaining ones. */
 function planFailedSkip(
   situation: ActionContext<SkipAction>,
-  { revision, lookup, calls: [call] }: EarlierStep,
+  { revision, lookup, calls: [failed] }: EarlierStep,
+  records: SagaRecords | undefined,
 ): InstancePlan {
   const { command, action, work } = situation;
+  const call = failed ?? failedRequestOf(situation);
+  const { findings, answers } = planSkipAnswer(situation, call?.ref, records);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     versionFinding(lookup),
-    failedCallFinding(call, action.call),
+    failedCallFinding(call, action),
+    ...findings,
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing" || !revision || !call)
     return refusedPlan(command, report);
@@ -90,17 +102,37 @@ function planFailedSkip(
     snapshot: revision.snapshot,
     call,
     cut,
+    answers,
   });
 }
 
-function failedCallFinding(call: EffectRecord | undefined, ref = call?.ref): Finding {
+/** With an answer, a failed compensating command is skipped like a call, as if its service had confirmed it. */
+function failedRequestOf({
+  action,
+  instance,
+  lookup,
+}: ActionContext<SkipAction>): Skipped["call"] | undefined {
+  if (action.answer === undefined || lookup.kind === "missing") return undefined;
+  const request = failedCompensationOf(lookup.runtime, instance);
+  const compensation = lookup.runtime.saga?.compensations.find(
+    ({ step }) => step === request?.step,
+  );
+  return compensation && { ref: compensation.ref, src: compensation.src, reply: request?.success };
+}
+
+function failedCallFinding(
+  call: Skipped["call"] | undefined,
+  { answer, call: ref = call?.ref }: SkipAction,
+): Finding {
   const refusal = (why: string): Finding => finding("Service call", "refusal", why);
   if (call === undefined)
     return refusal(
-      "no service call has failed: to skip a compensating command, resume the saga and send it the success reply",
+      "no service call has failed: to skip a compensating command, give an answer, or resume the saga and send it the success reply",
     );
   if (ref !== call.ref)
     return refusal(`the compensation that failed is '${call.ref}', not '${ref}'`);
+  if (answer !== undefined && answer !== "kept")
+    return finding("Service call", "fine", `'${ref}' has failed`);
   return finding("Service call", "warning", `whatever '${ref}' has failed to undo stays in effect`);
 }
 
@@ -108,26 +140,34 @@ function failedCallFinding(call: EffectRecord | undefined, ref = call?.ref): Fin
 interface Skipped {
   readonly runtime: MachineRuntime;
   readonly snapshot: JsonValue;
-  readonly call: EffectRecord;
+  readonly call: Pick<EffectRecord, "ref" | "src"> &
+    Partial<Pick<EffectRecord, "causeEventId" | "causeDepth">> & {
+      /** For a compensating command: its success reply. */
+      readonly reply?: string | undefined;
+    };
   readonly cut: ReturnType<typeof cutCalls>;
+  readonly answers: SkipAnswers | undefined;
 }
 
 function planResult(
   situation: ActionContext<SkipAction>,
   report: InstanceReport,
-  { runtime, snapshot, call, cut }: Skipped,
+  { runtime, snapshot, call, cut, answers }: Skipped,
 ): InstancePlan {
   const { env, command, action, instance, work } = situation;
   const output = action.output ?? null;
   try {
-    const event = serviceDone(call.ref, output);
+    const event = call.reply ? { type: call.reply, payload: {} } : serviceDone(call.ref, output);
     const stepped = stepInstance(runtime.compiled, snapshot, event);
     const step = withoutCompensated(runtime, stepped, call.ref);
     const { machineId, subject } = instance;
     const story = describeStep(env, machineId, instance, { outcome: "processed", step });
-    const { causeEventId, causeDepth } = call;
-    const cause = { ...causeOf(situation, `done.invoke.${call.ref}`), causeEventId, causeDepth };
-    const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements);
+    const own = causeOf(situation, call.reply ?? `done.invoke.${call.ref}`);
+    const { causeEventId = own.causeEventId, causeDepth = own.causeDepth } = call;
+    const cause = { ...own, causeEventId, causeDepth };
+    const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements, {
+      answers,
+    });
     const others = endedBy(step, work);
     const done = {
       ...report,
@@ -141,7 +181,12 @@ function planResult(
       resolves: cut.letters,
     };
     const shown = env.capture.redact(output, machineId).value;
-    return donePlan(command, done, commit, { call: call.ref, output: shown });
+    const { answer } = action;
+    return donePlan(command, done, commit, {
+      call: call.ref,
+      output: shown,
+      ...(answer && { answer }),
+    });
   } catch (error) {
     return refusedPlan(command, { ...report, error: failureOf(situation, error) }, "failed");
   }

@@ -2,6 +2,7 @@ import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { findPausedRequest, pausedRequestIdOf } from "../../planner/saga/paused-request.ts";
 import type { LetterRecord, OpenCall } from "../../ports/records.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
+import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import type { ActionContext } from "./action-context.ts";
 import type { ResumeAction } from "./instance-action.ts";
 
@@ -64,6 +65,14 @@ function onlyFailure(situation: ActionContext<ResumeAction>): ResumeTarget {
     ...dead.map(({ ref }) => `call '${ref}'`),
     ...stuck.map(({ id }) => `dead letter '${id}'`),
   ];
+  // A saga has no dead letter of its own if the compensation of its child failed.
+  if (
+    names.length === 0 &&
+    situation.lookup.kind === "found" &&
+    situation.lookup.runtime.saga &&
+    hasFailedToCompensate(situation.instance)
+  )
+    return { kind: "revision", revision: situation.instance.revision - 1 };
   if (names.length === 0)
     return none(
       "the instance has no failure to resume from; to return to an earlier revision, rewind it",

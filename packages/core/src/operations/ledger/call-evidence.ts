@@ -1,5 +1,6 @@
 import type { JsonObject } from "../../kernel/json.ts";
 import { firstRevisionOf } from "../../planner/saga/saga-calls.ts";
+import type { RecordedAnswer } from "../../planner/saga/skip-answers.ts";
 import { abandonedCallOf } from "../../planner/saga/unknown-outcome-letter.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
@@ -7,7 +8,7 @@ import type { ModelStep } from "../../sagas/saga-model.ts";
 import { hasTimedOut } from "../../sagas/saga-model.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { attemptsOfCalls, isAnswered } from "./call-attempts.ts";
-import { type Attempts, type Evidence, errorOfFailure } from "./evidence.ts";
+import { type Attempts, type Evidence, errorOfFailure, latestAnswer } from "./evidence.ts";
 import type { StepProgress } from "./saga-progress.ts";
 
 /** The stored records of one step, from all runs and oldest first. */
@@ -23,6 +24,8 @@ export interface StepRecords {
   readonly compensations: readonly PastCall[];
   /** The dead letters of the whole instance. */
   readonly letters: readonly PastLetter[];
+  /** The answers of the whole instance's skipped compensations. */
+  readonly answers: ReadonlyMap<string, RecordedAnswer>;
 }
 
 /** The evidence for each idempotency key of a step or its items, in the order of their last use. */
@@ -31,17 +34,14 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
   const made = madeCalls(records.calls);
   const callsByKey = groupBy(made, (call) => call.idempotencyKey);
   const callsByRef = groupBy(made, (call) => call.ref);
-  const keyAt = (calls: readonly PastCall[] | undefined, revision: number): string | undefined =>
-    calls?.findLast((call) => call.revision <= revision)?.idempotencyKey;
   // Releases before 0.3 did not record the key that a compensation undoes: it is that of the step's latest call.
   const compensationsByKey = groupBy(
     madeCalls(records.compensations),
     (call) => call.stepIdempotencyKey ?? keyAt(made, call.revision),
   );
-  const lettersByKey = groupBy(records.letters, (letter) => {
-    const call = abandonedCallOf(letter);
-    return call && keyAt(callsByRef.get(call.step), call.revision);
-  });
+  const lettersByKey = groupBy(records.letters, (letter) =>
+    keyOfLetter(callsByRef.get(abandonedCallOf(letter)?.step ?? "") ?? [], letter),
+  );
   const lettersByCall = groupBy(records.letters, ({ effectId }) => effectId ?? undefined);
   const current = currentRevisions(records);
 
@@ -51,10 +51,14 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
     const isWholeStep = isCurrent && item === undefined;
     const step = attemptsOfCalls(calls, isWholeStep && progress.result !== undefined);
     const hasResult = step.outcome === "succeeded" || step.outcome === "skipped";
-    const compensations = compensationsByKey.get(key) ?? [];
+    const letters = lettersByKey.get(key) ?? [];
+    const letter = letters.find(({ resolution }) => resolution === null) ?? letters.at(-1);
+    const answer = latestAnswer(letter, records.answers.get(key));
+    const reuse = answer && calls.find(({ revision }) => revision > answer.revision);
+    const isSince = ({ revision }: PastCall): boolean => revision >= (reuse?.revision ?? 0);
+    const compensations = (compensationsByKey.get(key) ?? []).filter(isSince);
     // The compensation of a `forEach` leaves out the items that failed.
     const isCovered = isWholeStep || (isCurrent && calls.at(-1)?.status === "done");
-    const letters = lettersByKey.get(key) ?? [];
     const dead = [...calls, ...compensations].find(({ status }) => status === "dead");
     return {
       item,
@@ -67,13 +71,34 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
         isPending: step.isPending || (isWholeStep && isActive && progress.isAtStep),
       },
       compensation: compensationOf(records, compensations, isCovered),
-      letter: letters.find(({ resolution }) => resolution === null) ?? letters.at(-1),
+      letter,
+      answer,
+      isReused: reuse !== undefined,
       blocker: dead && lettersByCall.get(dead.id)?.[0],
-      isAnswered: calls.some(isAnswered),
+      isAnswered: calls.filter(isSince).some(isAnswered),
       isCurrent,
     };
   });
   return found.some(({ isCurrent }) => isCurrent) ? found : [...found, ...withoutCall(records)];
+}
+
+/** The key of the call whose unknown outcome a dead letter reports; undefined for any other dead letter. */
+export function keyOfLetter(
+  calls: readonly PastCall[],
+  letter: Pick<PastLetter, "workKey">,
+): string | undefined {
+  const abandoned = abandonedCallOf(letter);
+  return (
+    abandoned &&
+    keyAt(
+      calls.filter(({ ref }) => ref === abandoned.step),
+      abandoned.revision,
+    )
+  );
+}
+
+function keyAt(calls: readonly PastCall[], revision: number): string | undefined {
+  return calls.findLast((call) => call.revision <= revision)?.idempotencyKey;
 }
 
 /** @param isCovered - whether the saga's own compensation of the step applies to this key */
@@ -106,12 +131,17 @@ function withoutCall(records: StepRecords): readonly Evidence[] {
     progress.isAtCompensation || progress.hasPassedCompensation || progress.compensationFailure;
   const key = isCompensating ? compensations.at(-1)?.idempotencyKey : undefined;
   const own = madeCalls(compensations).filter(({ idempotencyKey }) => idempotencyKey === key);
+  const compensation = compensationOf(records, own, true);
+  const ofSkip = compensation?.outcome === "skipped" ? records.answers.get(step.name) : undefined;
+  // Without a key, an answer is about the run in which it was given.
+  const isOfRun = ofSkip !== undefined && own.every(({ revision }) => revision < ofSkip.revision);
   return [
     {
       step: hasResult
         ? { outcome: calls.length > 0 ? "skipped" : "succeeded", attempts: 0 }
         : { outcome: "unknown", attempts: 0, error: errorOfFailure(failure) },
-      compensation: compensationOf(records, own, true),
+      compensation,
+      answer: isOfRun ? latestAnswer(undefined, ofSkip) : undefined,
       isAnswered: hasResult,
       isCurrent: true,
     },

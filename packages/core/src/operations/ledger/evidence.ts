@@ -1,4 +1,5 @@
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { RecordedAnswer } from "../../planner/saga/skip-answers.ts";
+import { answerOfResolution, type LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastLetter } from "../../ports/records.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 
@@ -19,15 +20,35 @@ export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
   /** Whether the saga received a result for this key in time. */
   readonly isAnswered: boolean;
   readonly isCurrent: boolean;
+  /** The operator's latest answer. */
+  readonly answer?: GivenAnswer | undefined;
+  /** Whether the saga has called the step with this key since `answer`. `compensation` then covers only that time. */
+  readonly isReused?: boolean;
 }
 
-type Verdict = Pick<LedgerEntry, "state" | "declared">;
+/** An answer, and the action that gave it. */
+export type GivenAnswer = RecordedAnswer & { readonly declared: "resolved" | "undone" };
+
+export type Verdict = Pick<LedgerEntry, "state" | "declared" | "answer">;
+
+/** The answer of a key's dead letter or of its skipped compensation, whichever is later. */
+export function latestAnswer(
+  letter: PastLetter | undefined,
+  ofSkip: RecordedAnswer | undefined,
+): GivenAnswer | undefined {
+  const revision = letter?.revision ?? 0;
+  if (ofSkip !== undefined && ofSkip.revision > revision) return { ...ofSkip, declared: "undone" };
+  const answer = answerOfResolution(letter?.resolution);
+  return answer && { answer, revision, declared: "resolved" };
+}
 
 /** The only place that decides the state of a ledger entry. */
-export function verdictOf({ step, compensation, letter, isAnswered }: Evidence): Verdict {
+export function verdictOf(evidence: Evidence): Verdict {
+  const { step, compensation, letter, isAnswered, answer } = evidence;
   // An open dead letter outranks a successful compensation, because an attempt may have landed after it.
   if (letter?.resolution === null) return { state: "unknown" };
   if (letter?.resolution === "compensated") return { state: "undone" };
+  if (answer !== undefined) return verdictOfAnswer(evidence, answer);
   // A restart repeats the key, and the service's answer then replaces the operator's resolution.
   const isRepeated = compensation === undefined && (isAnswered || step.isPending);
   if (letter !== undefined && !isRepeated && step.outcome !== "refused")
@@ -41,6 +62,21 @@ export function verdictOf({ step, compensation, letter, isAnswered }: Evidence):
   return step.outcome === "skipped"
     ? { state: "declared", declared: "applied" }
     : { state: "applied" };
+}
+
+function verdictOfAnswer(
+  { step, compensation, isAnswered, isReused }: Evidence,
+  { answer, declared, isCompensated }: GivenAnswer,
+): Verdict {
+  if (isReused) {
+    if (compensation?.outcome === "succeeded") return { state: "undone" };
+    if (compensation?.outcome === "skipped") return { state: "declared", declared: "undone" };
+    if (compensation?.outcome === "unknown") return { state: "unknown" };
+    if (isAnswered) return { state: "applied" };
+    if (step.isPending) return { state: "unknown" };
+  }
+  const wasUndone = answer === "no-effect" && compensation?.outcome === "succeeded";
+  return isCompensated || wasUndone ? { state: "undone" } : { state: "declared", declared, answer };
 }
 
 /** A failure from a saga's context, as an entry's error. */

@@ -1,6 +1,7 @@
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { stepCallsOf } from "../../planner/saga/saga-calls.ts";
+import { skipAnswersOf } from "../../planner/saga/skip-answers.ts";
 import { requestOfLetter } from "../../planner/saga/unknown-outcome-letter.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
@@ -9,6 +10,7 @@ import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../sagas/saga-names.ts";
 import { withInferredOutcomes } from "./call-attempts.ts";
 import { callEvidence, type StepRecords } from "./call-evidence.ts";
+import { withChild } from "./child-entry.ts";
 import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
 import { requestEvidence } from "./request-evidence.ts";
 import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
@@ -20,7 +22,7 @@ import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
 export function ledgerOf(
   saga: SagaModel,
   instance: SagaPosition,
-  { calls: stored, letters }: SagaRecords,
+  { calls: stored, letters, children }: SagaRecords,
 ): readonly LedgerEntry[] {
   const isLegacy = stepCallsOf(instance.snapshot as JsonValue) === undefined;
   const calls = (isLegacy ? stored.map(withInferredOutcomes) : stored).map((call) => ({
@@ -31,6 +33,7 @@ export function ledgerOf(
   const isErrorOverwritten = saga.steps.some(
     (step) => progressOf(step, instance).compensationFailure !== undefined,
   );
+  const answers = new Map(Object.entries(skipAnswersOf(instance.snapshot) ?? {}));
   const names = new Set([
     ...saga.steps.filter(({ kind }) => kind !== "sleep").map(({ name }) => name),
     ...calls.map(({ step }) => step),
@@ -52,11 +55,14 @@ export function ledgerOf(
       calls: own.filter(({ isCompensation }) => !isCompensation),
       compensations: own.filter(({ isCompensation }) => isCompensation),
       letters,
+      answers,
     };
     const ofCalls = step?.kind === "request" && own.length === 0 ? [] : callEvidence(records);
-    return [...ofCalls, ...requestEvidence(name, records)].map((evidence) =>
-      entryOf(name, records, evidence),
-    );
+    return [...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
+      const entry = entryOf(name, records, evidence);
+      const child = children?.get(evidence.key ?? "");
+      return child ? withChild(entry, child, evidence) : entry;
+    });
   });
 }
 
@@ -77,11 +83,13 @@ export function maskLedger(
     masked.set(text, shown);
     return shown;
   };
-  return ledger.map((entry) => ({
+  const shown = (entry: LedgerEntry): LedgerEntry => ({
     ...entry,
     ...shownAttempts(entry, mask),
     ...(entry.compensation && { compensation: shownAttempts(entry.compensation, mask) }),
-  }));
+    ...(entry.child && { child: { ...entry.child, ledger: entry.child.ledger.map(shown) } }),
+  });
+  return ledger.map(shown);
 }
 
 /** The step of a call. A replayed compensation has the ref `<compensation>#<command>`. */
@@ -111,7 +119,9 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...((step.isPending || compensation?.isPending) && { isPending: true }),
     ...(!isCurrent && { isSuperseded: true }),
-    ...(records.step?.isReadOnly && { isReadOnly: true }),
+    ...(records.step?.isReadOnly
+      ? { isReadOnly: true }
+      : records.step?.compensation === undefined && { isIrreversible: true }),
   };
 }
 

@@ -25,7 +25,7 @@ async function textOf(engine: MemoryEngine, chart: unknown, machineId: string, s
   const { ledger } = (await engine.client.get(machineId, subject)) ?? {};
   const saga = sagaModelOf(parseChart(chart));
   if (saga === undefined || ledger === undefined) throw new Error("there is no such saga");
-  return compensationText(summarizeLedger(saga, ledger));
+  return compensationText(summarizeLedger(ledger));
 }
 
 async function settle(engine: MemoryEngine, kind: "replay" | "resolve", letterId = "") {

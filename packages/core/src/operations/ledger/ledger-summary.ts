@@ -1,5 +1,5 @@
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
+import { leavesOf, mostSerious, standingOf } from "../../ports/ledger-standing.ts";
 
 /** The most items that a step's label names. */
 const NAMED_MAX = 10;
@@ -20,31 +20,49 @@ export interface LedgerSummary {
   readonly skipped?: readonly string[];
   /** Steps whose compensation failed, but may have worked. They are also listed as `outstanding`. */
   readonly unconfirmed?: readonly string[];
+  /** Steps that an operator found to be in effect, and decided to keep. */
+  readonly kept?: readonly string[];
+  /** Steps that an operator undid by hand. */
+  readonly undoneByHand?: readonly string[];
 }
 
 /** What became of an entry's effect. */
 export type Remainder = keyof LedgerSummary;
 
 /** The list of a {@link LedgerSummary} that an entry belongs in; undefined if it has no effect to report. */
-export function remainderOf(saga: SagaModel, entry: LedgerEntry): Remainder | undefined {
-  const { state, declared, compensation, error } = entry;
-  if (entry.isReadOnly || state === "refused" || state === "assumed") return undefined;
-  if (state === "undone")
-    return entry.isSuperseded && entry.deadLetterId === undefined ? undefined : "compensated";
-  if (state === "unknown")
-    return compensation?.error !== undefined && error === undefined ? "unconfirmed" : "unknown";
-  if (declared === "resolved") return "resolved";
-  if (declared === "undone") return "skipped";
-  return findStep(saga, entry.step)?.compensation === undefined ? "irreversible" : "outstanding";
+export function remainderOf(entry: LedgerEntry): Remainder | undefined {
+  const { state, declared, answer, compensation, error } = decisiveOf(entry);
+  switch (standingOf(entry)) {
+    case "assumed-cleared":
+      return undefined;
+    case "cleared":
+      if (entry.answer === "undone") return "undoneByHand";
+      if (entry.state !== "undone" || entry.isReadOnly) return undefined;
+      return entry.isSuperseded && entry.deadLetterId === undefined ? undefined : "compensated";
+    case "in-doubt":
+      return state === "unknown" && compensation?.error !== undefined && error === undefined
+        ? "unconfirmed"
+        : "unknown";
+    case "unanswered":
+      return declared === "resolved" ? "resolved" : "skipped";
+    case "in-effect":
+      if (answer === "kept") return "kept";
+      return decisiveOf(entry).isIrreversible ? "irreversible" : "outstanding";
+  }
+}
+
+/** The entry, or for a child that has ended without completing, the child's entry that gives it its standing. */
+function decisiveOf(entry: LedgerEntry): LedgerEntry {
+  if (entry.child === undefined || entry.child.phase === "completed") return entry;
+  const same = leavesOf([entry]).filter((leaf) => standingOf(leaf.entry) === standingOf(entry));
+  const worst = mostSerious(same.map((leaf) => leaf.entry));
+  return worst ?? entry;
 }
 
 /** Group the steps of a ledger for a report. */
-export function summarizeLedger(
-  saga: SagaModel,
-  ledger: readonly LedgerEntry[],
-): Required<LedgerSummary> {
+export function summarizeLedger(ledger: readonly LedgerEntry[]): Required<LedgerSummary> {
   const listed = ledger
-    .map((entry) => ({ ...entry, list: remainderOf(saga, entry) }))
+    .map((entry) => ({ ...entry, list: remainderOf(entry) }))
     .filter(({ list }) => list !== undefined);
   const labelsOf = (list: Remainder): readonly string[] => {
     const steps = new Set(listed.filter((one) => one.list === list).map(({ step }) => step));
@@ -66,6 +84,8 @@ export function summarizeLedger(
     resolved: labelsOf("resolved"),
     skipped: labelsOf("skipped"),
     unconfirmed,
+    kept: labelsOf("kept"),
+    undoneByHand: labelsOf("undoneByHand"),
   };
 }
 

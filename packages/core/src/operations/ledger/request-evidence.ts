@@ -1,11 +1,13 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { pausedRequestIdOf } from "../../planner/saga/paused-request.ts";
+import { parseRequestId } from "../../planner/saga/request-id.ts";
+import { firstRevisionOf } from "../../planner/saga/saga-calls.ts";
 import { requestOfLetter } from "../../planner/saga/unknown-outcome-letter.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { resendField } from "../../sagas/request-retry.ts";
 import type { StepRecords } from "./call-evidence.ts";
-import { type Attempts, type Evidence, errorOfFailure } from "./evidence.ts";
+import { type Attempts, type Evidence, errorOfFailure, latestAnswer } from "./evidence.ts";
 
 /** The evidence for each request id of a step. A request has no stored call: only the snapshot and dead letters record it. */
 export function requestEvidence(name: string, records: StepRecords): readonly Evidence[] {
@@ -17,6 +19,7 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
   const isRequest = records.step?.kind === "request";
   const ids = [
     ...letters.map(({ ofStep }) => ofStep),
+    ...[...records.answers.keys()].filter((id) => isRequest && parseRequestId(id)?.step === name),
     ...(isRequest ? records.progress.reusedKeys : []),
   ];
   const earlier = new Set(ids.filter((id) => id !== currentId));
@@ -29,6 +32,7 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
       own.find(({ resolution }) => resolution === null) ??
       own.find(({ undo }) => undo === "undo-late") ??
       own[0];
+    const answer = latestAnswer(letter, key === undefined ? undefined : records.answers.get(key));
     const isCurrent = key === currentId;
     const step: Attempts = isCurrent ? commandOf(records) : { outcome: ofEarlier, attempts: 1 };
     const isAnswered = step.outcome === "succeeded";
@@ -40,6 +44,9 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
       step: letter === undefined || isAnswered ? step : { ...step, outcome },
       compensation: isCurrent ? compensationOf(records) : undefined,
       letter,
+      answer,
+      isReused:
+        isCurrent && answer && (firstRevisionOf(records.progress.call) ?? 0) > answer.revision,
       blocker: records.letters.find((one) => key !== undefined && pausedRequestIdOf(one) === key),
       isAnswered,
       isCurrent,

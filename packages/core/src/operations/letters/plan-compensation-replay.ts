@@ -40,12 +40,7 @@ export async function planCompensationReplay(
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
-  const twice = await doubleCompensationFindings(
-    deps,
-    undoing.runtime,
-    letter,
-    undoing.call.idempotencyKey,
-  );
+  const twice = await doubleCompensationFindings(deps, letter, undoing.call.idempotencyKey);
   return {
     findings: [...findings, ...twice, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
     facts: key,

@@ -10,10 +10,10 @@ import type {
   LetterRecord,
 } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
+import type { ChildRestart } from "../failures/child-restart.ts";
 import {
   type Finding,
   finding,
-  pausedChildFindings,
   pauseFindings,
   repeatedSuccessFindings,
   statusText,
@@ -29,6 +29,7 @@ export interface EffectReplay {
   readonly effect: (EffectRecord & { readonly status: string }) | undefined;
   readonly instance: InstanceRecord | undefined;
   readonly parent?: Family["parent"];
+  readonly child?: ChildRestart | undefined;
 }
 
 /**
@@ -66,7 +67,7 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Pr
     findings: [
       ...checks,
       ...repeatedSuccessFindings(letter, effect.src),
-      ...pausedChildFindings(letter, effect),
+      ...(replay.child?.findings ?? []),
       ...(cancelling.length > 0 ? [] : pauseFindings(pauses, letter)),
       ...(cancelling.length > 0 ? cancelling : unawaitedFindings(replay.parent)),
     ],
@@ -76,7 +77,7 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Pr
 }
 
 function callAgain(
-  { command, letter }: EffectReplay,
+  { command, letter, child }: EffectReplay,
   effect: EffectRecord,
   report: ReplayReport,
 ): Performed {
@@ -86,6 +87,7 @@ function callAgain(
     commandId: command.id,
     replay: {
       letterId: letter.id,
+      restartsChildAt: child?.revision,
       actor: command.actor,
       ...(command.reason === undefined ? {} : { reason: command.reason }),
     },

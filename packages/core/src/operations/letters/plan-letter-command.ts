@@ -1,4 +1,3 @@
-import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
@@ -13,16 +12,19 @@ import type { Dedup } from "../../planner/work/delivery-work.ts";
 import { decodeForPlan } from "../../planner/work/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
+import { checkRestartOfCall } from "../failures/child-restart.ts";
 import { finding } from "../findings.ts";
+import type { InstancePlan } from "../instances/action-context.ts";
 import { loadParent } from "../instances/family.ts";
+import { planInstanceCommand } from "../instances/plan-instance-command.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { conclude, type Proposal, type ReplayPlan } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
+import { findLetterCause } from "./letter-cause.ts";
 import {
   findUndeliveredCommand,
   lateStartFindings,
-  releaseParent,
   type UndeliveredCommand,
 } from "./parent-command-letter.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
@@ -32,6 +34,7 @@ import { planPausedRequestReplay } from "./plan-paused-request-replay.ts";
 import { planEnvelopeReplay } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
 import { planRequestReplay } from "./plan-request-replay.ts";
+import { planResolution } from "./plan-resolution.ts";
 import type { ReplayTarget } from "./replay-destination.ts";
 
 /**
@@ -42,45 +45,31 @@ import type { ReplayTarget } from "./replay-destination.ts";
 export async function planLetterCommand(
   deps: OperationDependencies,
   command: CommandRecord,
-): Promise<ReplayPlan> {
+): Promise<ReplayPlan | InstancePlan> {
   const letterId = command.target.letterId ?? "";
   const letter = await deps.commands.findLetter(letterId);
   if (letter === undefined) {
     const unknown = { id: letterId, subject: "", consumer: "" };
     return conclude(deps.env, command, unknown, refuse(`no dead letter with id '${letterId}'`));
   }
+  const cause =
+    command.kind === "replay" ? await findLetterCause(deps, command, letter) : undefined;
+  if (cause?.kind === "resume") return planInstanceCommand(deps, cause.command, "resume");
+  if (cause !== undefined) {
+    const { consumer: machineId, subject } = cause.letter;
+    const ofCause = await planReplay(deps, command, cause.letter);
+    const facts = { ...ofCause.facts, cause: { machineId, subject } };
+    return conclude(deps.env, command, cause.letter, { ...ofCause, facts });
+  }
   const proposal =
     command.kind === "resolve"
-      ? await planResolution(deps, letter)
+      ? await planResolution(deps, command, letter, await findParentCommand(deps, letter))
       : await planReplay(deps, command, letter);
   return conclude(deps.env, command, letter, proposal);
 }
 
 function refuse(why: string): Proposal {
   return { findings: [finding("Request", "refusal", why)] };
-}
-
-/** Resolve a dead letter without a replay. The operator handled it another way, and the reason records how. */
-async function planResolution(
-  deps: OperationDependencies,
-  letter: LetterRecord,
-): Promise<Proposal> {
-  const { resolving } = reasonTextsOf(letter.reason);
-  const { findings, settlements } = releaseParent(await findParentCommand(deps, letter));
-  return {
-    findings,
-    prepare: ({ warnings }) => ({
-      prediction: {
-        outcome: "processed",
-        warnings: resolving ? [...warnings, `this ${resolving.warning}`] : warnings,
-      },
-      perform: () => ({
-        resolves: { resolution: "resolved" },
-        writes: { settlements },
-        audit: { outcome: "resolved" },
-      }),
-    }),
-  };
 }
 
 async function planReplay(
@@ -107,7 +96,8 @@ async function planReplay(
     const instance = (await deps.lanes.load([key], [])).instance(key);
     await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
     const parent = instance?.phase === "running" ? await loadParent(deps, instance) : undefined;
-    return planEffectReplay(deps.env, { command, letter, effect, instance, parent });
+    const child = effect && instance && (await checkRestartOfCall(deps, instance, effect));
+    return planEffectReplay(deps.env, { command, letter, effect, instance, parent, child });
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (["relay", "feed", "intake"].includes(letter.source)) {

@@ -61,7 +61,7 @@ export async function planRequestReplay(
   if (typeof undoing === "string") return { findings, facts: key };
 
   const { runtime, instance, request, data } = undoing;
-  findings.push(...(await doubleCompensationFindings(deps, runtime, letter, id.ofStep)));
+  findings.push(...(await doubleCompensationFindings(deps, letter, id.ofStep)));
   // A compensation without a reply is complete once it is published.
   const undo = { key: id.ofStep, workKey: letter.workKey };
   const undone =

@@ -68,6 +68,8 @@ export interface OperationReport {
   readonly machineId?: string;
   readonly machineVersion?: string;
   readonly subject: string;
+  /** The descendant that the command acted on, if the cause was there. The fields below then describe that saga. */
+  readonly cause?: { readonly machineId: string; readonly subject: string };
   readonly before?: { readonly revision: number; readonly states: readonly string[] };
   readonly after?: {
     readonly states: readonly string[];

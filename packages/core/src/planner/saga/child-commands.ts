@@ -66,12 +66,13 @@ export function parentCommandOf(
   const details = extensions[DETAILS];
   if (typeof details !== "string" || machineOfTopic(topic) === undefined) return undefined;
   try {
-    const { action, ref, effectIds } = JSON.parse(details);
+    const { action, ref, effectIds, distrustsErrors } = JSON.parse(details);
     const parent = {
       machineId: source.replace(/^xsm\//, ""),
       subject: String(extensions[PARENT_SUBJECT]),
     };
-    return { action, parent: { ...parent, ref, effectIds: [...effectIds] } };
+    const policy = distrustsErrors === true && { distrustsErrors: true as const };
+    return { action, parent: { ...parent, ref, effectIds: [...effectIds], ...policy } };
   } catch {
     return undefined;
   }

@@ -19,6 +19,21 @@ export function failedCompensationOf(
   );
 }
 
+/**
+ * The step whose compensation has just failed only because that of its child saga has. The child's dead letter then
+ * stands for both.
+ *
+ * @param errors - of the call that caused the saga's transition
+ */
+export function stepFailedByChild(
+  { saga }: MachineRuntime,
+  position: Position,
+  errors: readonly ErrorRecord[] | undefined,
+): string | undefined {
+  const isOfChild = saga && errors?.at(-1)?.child?.isReported && hasFailedToCompensate(position);
+  return isOfChild ? sagaFailureOf(position)?.step : undefined;
+}
+
 /** The masked error record for the request whose failure the saga's context holds. */
 export function failureRecordOf(
   { capture, clock }: PlanEnvironment,

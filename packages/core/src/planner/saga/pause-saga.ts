@@ -62,7 +62,8 @@ export function pauseRuleOf(
 ): PauseRule {
   const step = saga?.calls.get(groupRefOf(call.ref));
   if (step === undefined) return "never";
-  if (step.isPivot && unconfirmedBecause(call) !== undefined) return "pivot-in-doubt";
+  if (step.isPivot && step.child === undefined && unconfirmedBecause(call) !== undefined)
+    return "pivot-in-doubt";
   const own = compiled.logic.steps?.[step.name]?.pauseOn;
   if ((step.isAfterPivot && step.tolerate === undefined) || pausesOnAnyError(own))
     return "any-error";

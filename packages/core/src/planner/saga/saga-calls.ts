@@ -231,7 +231,10 @@ function newDoubt(name: string, step: StepResult, { unconfirmed }: CallFacts): s
 
 /** A new call's idempotency key, and what the call inherits from a saga's earlier calls. */
 export interface CallLineage
-  extends Pick<EffectCall, "earlierAttempts" | "stepIdempotencyKey" | "reusedItemKeys"> {
+  extends Pick<
+    EffectCall,
+    "earlierAttempts" | "stepIdempotencyKey" | "reusedItemKeys" | "restartsChild"
+  > {
   readonly idempotencyKey: string;
 }
 
@@ -257,6 +260,7 @@ export function lineageOf(
       idempotencyKey: keyOfStepCall(instance, ref) ?? keyOf(),
       ...(earlierAttempts > 0 && { earlierAttempts }),
       ...(reusedItemKeys && { reusedItemKeys }),
+      ...(declared.child && findStepCall(snapshot, ref)?.key && { restartsChild: true }),
     };
   }
   const undone = saga?.compensations.find((one) => one.ref === ref)?.step;

@@ -22,7 +22,7 @@ export async function readStepRemainders(
     return undefined;
   const { ledger = [] } = (await readLedger(fromPrisma(prisma), instance)) ?? {};
   return saga.steps.map(({ name: step, state, compensation }) => {
-    const all = ledger.flatMap((entry) => (entry.step === step && remainderOf(saga, entry)) || []);
+    const all = ledger.flatMap((entry) => (entry.step === step && remainderOf(entry)) || []);
     return { step, state, compensationState: compensation?.state, remainders: [...new Set(all)] };
   });
 }

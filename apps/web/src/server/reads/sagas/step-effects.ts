@@ -1,4 +1,5 @@
 import type { LedgerEntry } from "@sagascope/core";
+import { remainsInEffect } from "@sagascope/core/internal";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { Effect, StepRun } from "./saga-run.ts";
 
@@ -31,10 +32,7 @@ export function effectOf(entry: LedgerEntry): Effect {
 
 /** Count a step's entries by effect. A superseded key counts only while it may be in effect. */
 export function countEffects(entries: readonly LedgerEntry[]): StepRun["effects"] {
-  const counted = entries.filter(
-    ({ isSuperseded, isReadOnly, state }) =>
-      !isSuperseded || (!isReadOnly && ["applied", "unknown", "declared"].includes(state)),
-  );
+  const counted = entries.filter((entry) => !entry.isSuperseded || remainsInEffect(entry));
   const groups = groupBy(counted, effectOf);
   return EFFECTS.map((effect) => ({ effect, count: groups.get(effect)?.length ?? 0 })).filter(
     ({ count }) => count > 0,

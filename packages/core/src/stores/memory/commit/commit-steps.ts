@@ -8,7 +8,12 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { insertStepEvents } from "../outbox/publish-events.ts";
 import { endBackoffs } from "./end-backoffs.ts";
-import { concludeCommand, finishCommand, noteCommandProgress } from "./finish-commands.ts";
+import {
+  concludeCommand,
+  finishCommand,
+  noteCommandProgress,
+  requestResume,
+} from "./finish-commands.ts";
 import { requireAll } from "./require-all.ts";
 import { endDelivery, putDeliveryBack } from "./settle-deliveries.ts";
 import {
@@ -71,6 +76,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   const waiting = [...again, ...ofKind(all, "command-waits")];
   requireAll("operator command", waiting, (command) => noteCommandProgress(db, command));
   for (const concluded of ofKind(all, "command-concluded")) concludeCommand(db, concluded);
+  for (const one of ofKind(all, "resume-requested")) requestResume(db, project, one);
   for (const letter of ofKind(all, "letter-resolved")) resolveLetter(db, letter);
   for (const resolved of ofKind(all, "letters-of-effect-resolved")) {
     resolveLettersOfEffect(db, project, resolved);

@@ -2,6 +2,7 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import type { Settlement } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { CommandRow } from "../rows.ts";
+import { shardOf } from "../shard-of.ts";
 
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
@@ -35,6 +36,28 @@ export function concludeCommand(
   const { outcome, error } = concluded;
   const result = { ...before, outcome, ...(error && { error }) };
   update(db, concluded.commandId, { status: "done", result });
+}
+
+/** Store a follow-up command. */
+export function requestResume(
+  db: MemoryDatabase,
+  project: string,
+  { kind: _kind, commandId: id, ...request }: Of<"resume-requested">,
+): void {
+  db.commands.put(id, {
+    ...request,
+    id,
+    project,
+    kind: "resume",
+    dryRun: false,
+    force: false,
+    shard: shardOf(request.target.subject),
+    status: "waiting",
+    requestedAtMs: db.nowMs(),
+    claimedUntilMs: undefined,
+    result: undefined,
+  });
+  db.wake(project);
 }
 
 function update(db: MemoryDatabase, id: string, changes: Partial<CommandRow>): boolean {

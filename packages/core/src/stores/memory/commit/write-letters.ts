@@ -2,6 +2,7 @@ import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
+import { answerOfResolution, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import { noWork } from "../../../ports/work-counts.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -129,11 +130,12 @@ export function resolveLetter(
     ({ id, occurrences }) =>
       id === resolved.letterId && occurrences === (resolved.occurrences ?? occurrences),
   );
-  if (resolved.resolution !== "compensated") return;
-  // A forced replay has run the compensation of a dead letter that an operator had resolved without it.
+  const { resolution } = resolved;
+  if (resolution !== "compensated" && answerOfResolution(resolution) === undefined) return;
+  // An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation.
   const row = db.letters.rows().find(({ id }) => id === resolved.letterId);
-  if (row?.resolution === "resolved")
-    db.letters.put(letterKey(row), { ...row, resolution: "compensated" });
+  if (row && MANUAL_RESOLUTIONS.includes(row.resolution ?? ""))
+    db.letters.put(letterKey(row), { ...row, resolution });
 }
 
 /** Resolve the dead letter of a service call that succeeded on retry, or that an operator cancelled. */

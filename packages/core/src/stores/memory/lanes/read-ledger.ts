@@ -1,10 +1,16 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
+import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import { ledgerOf } from "../../../operations/ledger/ledger-of.ts";
+import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { lateOutputOf } from "../../../ports/late-output.ts";
+import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { stepOfCompensation } from "../../../sagas/saga-names.ts";
+import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
-import { findSagaRecords } from "../operations/find-work.ts";
+import { keyOf } from "../table.ts";
 import { loadWork } from "./load-work.ts";
 
 /** A saga with its unmasked ledger; undefined if the instance does not exist or is not a saga. */
@@ -15,4 +21,56 @@ export function readLedger(db: MemoryDatabase, key: InstanceKey): SagaReading | 
   return (
     instance && saga && { instance, ledger: ledgerOf(saga, instance, findSagaRecords(db, key)) }
   );
+}
+
+/** See {@link SagaPast}. */
+export function findPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
+  const isCancelRequested = db.events
+    .rows()
+    .some((row) => row.subject === key.subject && defaultEventName(row.type) === CANCEL_EVENT);
+  return { ...findSagaRecords(db, key), isCancelRequested };
+}
+
+/** See {@link SagaRecords}. */
+function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaRecords {
+  const calls = db.effects
+    .rows()
+    .filter((row) => row.machineId === machineId && row.subject === subject)
+    .filter(({ kind, ref }) => kind === "invoke" || stepOfCompensation(ref) !== undefined)
+    .sort((first, second) => first.revision - second.revision || first.id - second.id)
+    .map((row) => {
+      const { call, ...record } = toEffectRecord(db, row);
+      const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
+      return {
+        ...record,
+        hasSucceededLate,
+        isSupplied: row.items?.isSupplied === true,
+        status: row.status,
+        stepIdempotencyKey: call.stepIdempotencyKey,
+        child: awaitedChildOf(call.progress),
+      };
+    });
+  const current = db.instances.get(keyOf(machineId, subject))?.revision;
+  const letters = db.letters
+    .rows()
+    .filter((row) => row.consumer === machineId && row.subject === subject)
+    .filter(
+      ({ reason, source, revision, resolvedAtMs }) =>
+        reason === "unknown_outcome" ||
+        (source === "state" && revision === current) ||
+        (source === "effect" && resolvedAtMs === undefined),
+    )
+    .sort((first, second) => first.lastSeenAtMs - second.lastSeenAtMs)
+    .map(({ id, workKey, source, errors, effectId = null, resolution = null, revision = null }) => {
+      const errorName = source === "state" ? (errors.at(-1)?.name ?? null) : null;
+      return { id, workKey, source, effectId, errorName, resolution, revision };
+    });
+  const keys = new Map(calls.flatMap(({ child }) => (child ? [[child.subject, child]] : [])));
+  const children = [...keys.values()].flatMap((key) => {
+    const found = readLedger(db, key);
+    return found
+      ? [[key.subject, { ...key, phase: found.instance.phase, ledger: found.ledger }] as const]
+      : [];
+  });
+  return { calls, letters, children: new Map(children) };
 }

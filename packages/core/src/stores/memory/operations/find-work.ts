@@ -1,20 +1,11 @@
-import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type {
-  EarlierCall,
-  InstanceWork,
-  OpenCall,
-  SagaPast,
-  SagaRecords,
-} from "../../../ports/records.ts";
-import { stepOfCompensation } from "../../../sagas/saga-names.ts";
+import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
-import { keyOf } from "../table.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
 /** An instance's open calls, timers and dead letters. */
@@ -93,53 +84,6 @@ export function findCalls(
     wasOver: wasOver(row),
     ...lateOutputOf(lateOf(row)),
   }));
-}
-
-/** See {@link SagaPast}. */
-export function findPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
-  const isCancelRequested = db.events
-    .rows()
-    .some((row) => row.subject === key.subject && defaultEventName(row.type) === CANCEL_EVENT);
-  return { ...findSagaRecords(db, key), isCancelRequested };
-}
-
-/** See {@link SagaRecords}. */
-export function findSagaRecords(
-  db: MemoryDatabase,
-  { machineId, subject }: InstanceKey,
-): SagaRecords {
-  const calls = db.effects
-    .rows()
-    .filter((row) => row.machineId === machineId && row.subject === subject)
-    .filter(({ kind, ref }) => kind === "invoke" || stepOfCompensation(ref) !== undefined)
-    .sort((first, second) => first.revision - second.revision || first.id - second.id)
-    .map((row) => {
-      const { call, ...record } = toEffectRecord(db, row);
-      const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
-      return {
-        ...record,
-        hasSucceededLate,
-        isSupplied: row.items?.isSupplied === true,
-        status: row.status,
-        stepIdempotencyKey: call.stepIdempotencyKey,
-      };
-    });
-  const current = db.instances.get(keyOf(machineId, subject))?.revision;
-  const letters = db.letters
-    .rows()
-    .filter((row) => row.consumer === machineId && row.subject === subject)
-    .filter(
-      ({ reason, source, revision, resolvedAtMs }) =>
-        reason === "unknown_outcome" ||
-        (source === "state" && revision === current) ||
-        (source === "effect" && resolvedAtMs === undefined),
-    )
-    .sort((first, second) => first.lastSeenAtMs - second.lastSeenAtMs)
-    .map(({ id, workKey, source, errors, effectId = null, resolution = null }) => {
-      const errorName = source === "state" ? (errors.at(-1)?.name ?? null) : null;
-      return { id, workKey, source, effectId, errorName, resolution };
-    });
-  return { calls, letters };
 }
 
 function isInBackoff(

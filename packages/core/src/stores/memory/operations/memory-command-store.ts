@@ -4,11 +4,12 @@ import type { CommandRecord, RevisionRecord } from "../../../ports/records.ts";
 import { finishCommand } from "../commit/finish-commands.ts";
 import { memoryImportedLetters } from "../dead-letters/memory-imported-letters.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
+import { findPast } from "../lanes/read-ledger.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { CommandRow, HistoryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
-import { findCalls, findPast, findWork } from "./find-work.ts";
+import { findCalls, findWork } from "./find-work.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
 /**

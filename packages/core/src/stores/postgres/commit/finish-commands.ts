@@ -3,6 +3,7 @@ import type { Settlement } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
+import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 
 /**
  * Finishes running commands. `|| ''` stops the planner from scanning the index of open commands once per row, which it
@@ -45,6 +46,13 @@ const CONCLUDE_COMMANDS = `
   FROM unnest($1::text[], $2::text[]) AS s (id, ending)
   WHERE c.id = s.id AND c.status = 'running'`;
 
+const REQUEST_RESUME = `
+  WITH inserted AS (
+    INSERT INTO sagascope.operator_command (id, project, kind, target, parameters, dry_run, force, reason, actor, shard)
+    VALUES ($1, $2, 'resume', $3::json, $4::json, false, false, $5, $6, sagascope.shard_of($7::text))
+    RETURNING project)
+  SELECT pg_notify('${COMMANDS_CHANNEL}', project) FROM inserted`;
+
 type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
 /**
@@ -73,6 +81,26 @@ export function noteCommandProgress(
     again.length,
   ];
   return [{ operation: "record command progress", text: NOTE_PROGRESS, values }];
+}
+
+/** The statements that store follow-up commands, one each, because they are rare. */
+export function requestResumes(
+  project: string,
+  requested: readonly SettlementOf<"resume-requested">[],
+): readonly Statement[] {
+  return requested.map(({ commandId, target, parameters, reason, actor }) => ({
+    operation: "request a resume",
+    text: REQUEST_RESUME,
+    values: [
+      commandId,
+      project,
+      JSON.stringify(target),
+      JSON.stringify(parameters),
+      reason,
+      actor,
+      target.subject,
+    ],
+  }));
 }
 
 /** Finish commands whose retried service call has ended. */

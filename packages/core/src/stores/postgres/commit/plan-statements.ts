@@ -4,7 +4,12 @@ import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
 import { makeEffectsDue, makeTimersDue } from "./end-backoffs.ts";
-import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";
+import {
+  concludeCommands,
+  finishCommands,
+  noteCommandProgress,
+  requestResumes,
+} from "./finish-commands.ts";
 import { parkChildCalls, wakeChildCalls } from "./settle-children.ts";
 import { endDeliveries, rescheduleDeliveries } from "./settle-deliveries.ts";
 import {
@@ -83,6 +88,7 @@ function settleCauses(
     ...finishCommands(ofKind("command-finished")),
     ...noteCommandProgress([...ofKind("effect-again"), ...ofKind("command-waits")]),
     ...concludeCommands(ofKind("command-concluded")),
+    ...requestResumes(project, ofKind("resume-requested")),
     ...(ofKind("letter-resolved").length === 0 ? [] : resolveLetters(commits)),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
   ];

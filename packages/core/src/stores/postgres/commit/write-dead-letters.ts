@@ -2,6 +2,7 @@ import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
+import { MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
@@ -74,8 +75,10 @@ const WRITE_LETTER = `
   SELECT id, occurrences, $6, $19::int, errors FROM letter`;
 
 const CLOSES = "l.resolved_at IS NULL AND s.occurrences IN (0, l.occurrences)";
-/** A forced replay has run the compensation of a dead letter that an operator had resolved without it. */
-const IS_COMPENSATED = "l.resolution = 'resolved' AND s.resolution = 'compensated'";
+const MANUAL = `('${MANUAL_RESOLUTIONS.join("', '")}')`;
+/** An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation. */
+const IS_REVISED = `l.resolution IN ${MANUAL} AND s.resolution <> 'resolved'
+  AND (s.resolution = 'compensated' OR s.resolution IN ${MANUAL})`;
 const IS_SENT = "l.source = 'external' AND s.resolution IN ('replayed', 'covered')";
 const IS_PUT_BACK = "s.resolution = 'put back'";
 const onSend = (column: string, value: string): string =>
@@ -89,13 +92,13 @@ const onSend = (column: string, value: string): string =>
 const RESOLVE_LETTERS = `
   UPDATE sagascope.dead_letter l
   SET resolved_at = CASE WHEN ${CLOSES} THEN clock_timestamp() ELSE l.resolved_at END,
-      resolution = CASE WHEN ${CLOSES} OR ${IS_COMPENSATED} THEN s.resolution ELSE l.resolution END,
+      resolution = CASE WHEN ${CLOSES} OR ${IS_REVISED} THEN s.resolution ELSE l.resolution END,
       ${onSend("sent_at", "clock_timestamp()")},
       ${onSend("sent_occurrence", "coalesce(nullif(s.occurrences, 0), l.occurrences)")},
       ${onSend("sent_command_id", "s.command_id")},
       ${onSend("sent_job_id", "(SELECT c.parameters ->> 'jobId' FROM sagascope.operator_command c WHERE c.id = s.command_id)")}
   FROM unnest($1::text[], $2::text[], $3::int[], $4::text[]) AS s (id, resolution, occurrences, command_id)
-  WHERE l.id = s.id AND (${CLOSES} OR ${IS_COMPENSATED} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
+  WHERE l.id = s.id AND (${CLOSES} OR ${IS_REVISED} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
 
 const RESOLVE_LETTERS_OF_EFFECTS = `
   UPDATE sagascope.dead_letter l SET resolved_at = clock_timestamp(), resolution = s.resolution

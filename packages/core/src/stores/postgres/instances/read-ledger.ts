@@ -1,31 +1,97 @@
 import type { SagaReading } from "../../../client/client-store.ts";
 import { ledgerOf } from "../../../operations/ledger/ledger-of.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import type { ChildLedger } from "../../../ports/ledger-entry.ts";
+import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
-import { SAGA_RECORDS, type SagaRecordsRow, toSagaRecords } from "../operations/find-past.ts";
+import {
+  IS_CANCELLATION,
+  SAGA_RECORDS,
+  type SagaRecordsRow,
+  toSagaRecords,
+} from "../operations/find-past.ts";
 import type { Sql } from "../sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "./read-charts.ts";
 
 /** One statement, so that the snapshot and the calls agree. Otherwise a call that has just returned would look skipped. */
-const READ = `
-  SELECT i.status, i.phase, i.states, i.snapshot, ${SAGA_RECORDS} AS records,
-         (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version
+const COLUMNS = `
+  i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, i.snapshot, ${SAGA_RECORDS} AS records,
+  (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version`;
+
+const READ = `SELECT ${COLUMNS} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
+
+const READ_CHILDREN = `
+  SELECT ${COLUMNS} FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
+  CROSS JOIN LATERAL (
+    SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i`;
+
+const FIND_PAST = `
+  SELECT ${SAGA_RECORDS} AS records,
+         EXISTS (SELECT FROM sagascope.event e WHERE e.subject = $2 AND ${IS_CANCELLATION}) AS "isCancelRequested"
   FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
-type Row = SagaReading["instance"] & {
-  readonly records: SagaRecordsRow;
-  readonly version: ChartVersion;
-};
+type Row = SagaReading["instance"] &
+  InstanceKey & { readonly records: SagaRecordsRow; readonly version: ChartVersion };
 
-/** A saga with its unmasked ledger; undefined if the instance does not exist or is not a saga. */
+/** A saga with its family's unmasked ledger; undefined if the instance does not exist or is not a saga. */
 export async function readLedger(
   sql: Sql,
   { machineId, subject }: InstanceKey,
 ): Promise<SagaReading | undefined> {
-  const [row] = await sql.query<Row>("read ledger", READ, [machineId, subject]);
-  if (row === undefined) return undefined;
-  const { records, version, ...instance } = row;
-  const chart = (await readCharts(sql, [version])).get(version.id)?.chart;
-  const saga = chart && sagaModelOf(chart);
-  return saga && { instance, ledger: ledgerOf(saga, instance, toSagaRecords(records)) };
+  const rows = await sql.query<Row>("read ledger", READ, [machineId, subject]);
+  return (await readingsOf(sql, rows))[0];
+}
+
+/** See {@link SagaPast}. */
+export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): Promise<SagaPast> {
+  type Past = { readonly records: SagaRecordsRow; readonly isCancelRequested: boolean };
+  const [row] = await sql.query<Past>("list past calls", FIND_PAST, [machineId, subject]);
+  const { records = { calls: [], letters: [] }, isCancelRequested = false } = row ?? {};
+  return { ...(await readSagaRecords(sql, records)), isCancelRequested };
+}
+
+/** A saga's records, with the ledgers of its children. */
+export async function readSagaRecords(sql: Sql, row: SagaRecordsRow): Promise<SagaRecords> {
+  return { ...toSagaRecords(row), children: await readChildren(sql, [row]) };
+}
+
+async function readingsOf(
+  sql: Sql,
+  rows: readonly Row[],
+): Promise<readonly (SagaReading & InstanceKey)[]> {
+  const charts = await readCharts(sql, [
+    ...new Map(rows.map(({ version }) => [version.id, version])).values(),
+  ]);
+  const children = await readChildren(
+    sql,
+    rows.map(({ records }) => records),
+  );
+  return rows.flatMap(({ machineId, subject, records, version, ...instance }) => {
+    const chart = charts.get(version.id)?.chart;
+    const saga = chart && sagaModelOf(chart);
+    if (saga === undefined) return [];
+    const ledger = ledgerOf(saga, instance, { ...toSagaRecords(records), children });
+    return { machineId, subject, instance, ledger };
+  });
+}
+
+/** One statement for each level of the family. */
+async function readChildren(
+  sql: Sql,
+  parents: readonly SagaRecordsRow[],
+): Promise<ReadonlyMap<string, ChildLedger>> {
+  const linked = parents.flatMap(({ calls }) => calls.flatMap(({ child }) => child ?? []));
+  const machines = new Map(linked.map(({ subject, machineId }) => [subject, machineId]));
+  if (machines.size === 0) return new Map();
+  const values = [[...machines.values()], [...machines.keys()]];
+  const readings = await readingsOf(
+    sql,
+    await sql.query<Row>("read child ledgers", READ_CHILDREN, values),
+  );
+  return new Map(
+    readings.map(({ machineId, subject, instance: { phase }, ledger }) => [
+      subject,
+      { machineId, subject, phase, ledger },
+    ]),
+  );
 }

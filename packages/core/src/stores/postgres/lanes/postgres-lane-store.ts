@@ -32,13 +32,15 @@ export function postgresLaneStore(
     commit: async (commits) => {
       const { effects, projects, topics } = await commitSteps(sql, committer, commits);
       onCommit?.();
-      // Another worker may own the shard of a parent whose call has become due.
-      const wakesParent = commits.some(({ settlements }) =>
-        settlements.some(({ kind }) => kind === "child-ended"),
+      // Another worker may own the shard of a parent whose call has become due, or of a child that a call has restarted.
+      const wakesRelative = commits.some(({ settlements, instance }) =>
+        settlements.some(
+          ({ kind }) => kind === "child-ended" || (instance && kind === "child-awaited"),
+        ),
       );
       announcer.announce(
         commits,
-        wakesParent ? [...projects, committer.project] : projects,
+        wakesRelative ? [...projects, committer.project] : projects,
         topics,
       );
       return { effects, hasDeliveries: projects.includes(committer.project) };

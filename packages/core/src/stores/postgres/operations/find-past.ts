@@ -2,11 +2,12 @@ import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { PastCall, PastLetter, SagaPast, SagaRecords } from "../../../ports/records.ts";
+import type { PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
-import type { Sql } from "../sql.ts";
+import { childOfCall } from "../instances/family-sql.ts";
 
-interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate"> {
+interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate" | "child"> {
+  readonly child: InstanceKey | null;
   readonly late: JsonObject | null;
   /** The stored call; set only for a compensation. */
   readonly call: { readonly stepIdempotencyKey?: string } | null;
@@ -24,14 +25,14 @@ const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
 const CALLS = `
   SELECT e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
          e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied",
-         CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call
+         CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call, ${childOfCall("e")} AS child
   FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status <> 'waiting' AND (e.kind = 'invoke' OR ${IS_COMPENSATION})
   ORDER BY e.revision, e.id`;
 
 /** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
-  SELECT l.id, l.work_key AS "workKey", l.source, l.effect_id::text AS "effectId",
+  SELECT l.id, l.work_key AS "workKey", l.source, l.revision, l.effect_id::text AS "effectId",
          CASE WHEN l.source = 'state' THEN l.errors -> -1 ->> 'name' END AS "errorName",
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
@@ -51,24 +52,17 @@ export const SAGA_RECORDS = `json_build_object(
  */
 export const IS_CANCELLATION = `(e.type = '${CANCEL_EVENT}' OR e.type LIKE 'xsm.%.${CANCEL_EVENT}')`;
 
-const FIND_PAST = `
-  SELECT ${SAGA_RECORDS} AS records,
-         EXISTS (SELECT FROM sagascope.event e WHERE e.subject = $2 AND ${IS_CANCELLATION}) AS "isCancelRequested"
-  FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
-
+/** The records without the children, which `readSagaRecords` adds. */
 export function toSagaRecords({ calls, letters }: SagaRecordsRow): SagaRecords {
   return { calls: calls.map(toPastCall), letters };
 }
 
-function toPastCall({ late, call, ...row }: PastCallRow): PastCall {
+function toPastCall({ late, call, child, ...row }: PastCallRow): PastCall {
   const { hasSucceededLate = false } = lateOutputOf([late]);
-  return { ...row, hasSucceededLate, stepIdempotencyKey: call?.stepIdempotencyKey };
-}
-
-/** See {@link SagaPast}. */
-export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): Promise<SagaPast> {
-  type Row = { readonly records: SagaRecordsRow; readonly isCancelRequested: boolean };
-  const [row] = await sql.query<Row>("list past calls", FIND_PAST, [machineId, subject]);
-  const { records = { calls: [], letters: [] }, isCancelRequested = false } = row ?? {};
-  return { ...toSagaRecords(records), isCancelRequested };
+  return {
+    ...row,
+    hasSucceededLate,
+    stepIdempotencyKey: call?.stepIdempotencyKey,
+    child: child ?? undefined,
+  };
 }

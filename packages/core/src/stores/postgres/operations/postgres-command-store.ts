@@ -5,9 +5,9 @@ import { findLetters } from "../dead-letters/find-letter.ts";
 import { isLastSendUnconfirmed } from "../dead-letters/last-send.ts";
 import { postgresImportedLetters } from "../dead-letters/postgres-imported-letters.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
+import { findPast } from "../instances/read-ledger.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
-import { findPast } from "./find-past.ts";
 import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
 

@@ -8,7 +8,8 @@ import { summarizeLedger } from "../../../operations/ledger/ledger-summary.ts";
 import type { SagaPosition } from "../../../operations/ledger/saga-progress.ts";
 import { isIrreversible, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
-import { type SagaRecordsRow, toSagaRecords } from "../operations/find-past.ts";
+import { readSagaRecords } from "../instances/read-ledger.ts";
+import type { SagaRecordsRow } from "../operations/find-past.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import type { Sql } from "../sql.ts";
 
@@ -26,7 +27,7 @@ export async function readFailureFacts(
   redactor: Redactor,
 ): Promise<FailureFacts | undefined> {
   const { chart, snapshot, revision } = instance;
-  const records = toSagaRecords(instance.records);
+  const records = await readSagaRecords(sql, instance.records);
   const { calls } = records;
   const last = failureIn(snapshot, calls);
   const saga = sagaModelOf(chart);
@@ -36,7 +37,7 @@ export async function readFailureFacts(
     error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
   });
   const facts = {
-    ...summarizeLedger(saga, ledgerOf(saga, instance, records)),
+    ...summarizeLedger(ledgerOf(saga, instance, records)),
     repeatable: saga.steps
       .filter((step) => isIrreversible(step) || step.child !== undefined)
       .map(({ name }) => name),

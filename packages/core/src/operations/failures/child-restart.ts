@@ -1,0 +1,104 @@
+// A parent's call that finds its child saga failed from an earlier attempt restarts that child. These are its checks.
+
+import { awaitedChildOf } from "../../ports/child-calls.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
+import type { ChildLedger } from "../../ports/ledger-entry.ts";
+import { standingOf } from "../../ports/ledger-standing.ts";
+import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
+import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
+import { type Finding, finding } from "../findings.ts";
+import { ledgerOf } from "../ledger/ledger-of.ts";
+import type { OperationDependencies } from "../operation-dependencies.ts";
+import { effectFindings } from "./effect-findings.ts";
+
+/** Whether repeating a call restarts its child. */
+export interface ChildRestart {
+  readonly findings: readonly Finding[];
+  /** The child's revision, if the restart is safe. */
+  readonly revision?: number;
+}
+
+/**
+ * Check the restart of a call's child. Undefined unless the child has ended without completing.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function checkChildRestart(
+  deps: OperationDependencies,
+  key: InstanceKey | undefined,
+): Promise<ChildRestart | undefined> {
+  const child = key && (await deps.lanes.load([key], [])).instance(key);
+  if (child === undefined || child.status === "active" || child.phase === "completed")
+    return undefined;
+  await deps.prepareCharts([child.chartId]);
+  const lookup = deps.env.machines.version(child.machineId, child.chartId);
+  const past = await deps.commands.findPast?.(child);
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  const found =
+    child.phase === "failed" || saga === undefined || past === undefined
+      ? [
+          finding(
+            "Child",
+            "refusal",
+            lookup.kind === "missing" ? lookup.why : "its compensation is incomplete",
+          ),
+        ]
+      : [
+          ...effectFindings(saga, ledgerOf(saga, child, past), []),
+          ...(await childVersionFindings(deps, past.children?.values() ?? [])),
+        ];
+  const name = `the child saga '${child.machineId}'`;
+  const refusals = found.filter(({ weight }) => weight === "refusal").map(({ detail }) => detail);
+  if (refusals.length > 0) {
+    const detail = `this only reads the outcome of ${name} again, because it cannot be restarted as it is: ${refusals.join("; ")}`;
+    return { findings: [finding("Child", "warning", detail)] };
+  }
+  const detail = `${name} runs again from its first step, and a step that may have taken effect keeps its key`;
+  return { findings: [finding("Child", "fine", detail), ...found], revision: child.revision };
+}
+
+/**
+ * {@link checkChildRestart} for a dead-lettered call. A saga that is being cancelled only reads its child's outcome.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function checkRestartOfCall(
+  deps: OperationDependencies,
+  { snapshot }: InstanceRecord,
+  { call }: EffectRecord,
+): Promise<ChildRestart | undefined> {
+  const isForward = call.stepIdempotencyKey === undefined && !hasAcceptedCancellation(snapshot);
+  return isForward ? checkChildRestart(deps, awaitedChildOf(call.progress)) : undefined;
+}
+
+/**
+ * Check that this worker has the version of each child that a restart would run again.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function childVersionFindings(
+  { lanes, env, prepareCharts }: OperationDependencies,
+  children: Iterable<ChildLedger>,
+): Promise<readonly Finding[]> {
+  const keys = [...children].flatMap(restartedIn);
+  if (keys.length === 0) return [];
+  const loaded = await lanes.load(keys, []);
+  const instances = keys.flatMap((key) => loaded.instance(key) ?? []);
+  await prepareCharts([...new Set(instances.map(({ chartId }) => chartId))]);
+  const reasons = instances.flatMap(({ machineId, chartId }) => {
+    const lookup = env.machines.version(machineId, chartId);
+    return lookup.kind === "missing"
+      ? `its child saga runs again on its own chart, but ${lookup.why}`
+      : [];
+  });
+  return [...new Set(reasons)].map((why) => finding("Version", "refusal", why));
+}
+
+function restartedIn({ machineId, subject, phase, ledger }: ChildLedger): readonly InstanceKey[] {
+  const uncleared = ledger.filter((entry) => standingOf(entry) !== "cleared");
+  if (phase === "completed" || uncleared.length === 0) return [];
+  return [
+    { machineId, subject },
+    ...uncleared.flatMap(({ child }) => (child ? restartedIn(child) : [])),
+  ];
+}

@@ -1,0 +1,130 @@
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { awaitsOperator, remainsInEffect, standingOf } from "../../ports/ledger-standing.ts";
+import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
+import { type Finding, finding } from "../findings.ts";
+import { type Remainder, remainderOf } from "../ledger/ledger-summary.ts";
+
+/** What remains of a step, as the name of a finding and a predicate for the step. */
+const REMAINDERS = {
+  outstanding: ["Not compensated", "was not compensated"],
+  irreversible: ["Not compensated", "took effect and has no compensation"],
+  skipped: [
+    "Not compensated",
+    "may still be in effect, because an operator skipped its compensation",
+  ],
+  kept: ["Not compensated", "took effect, and an operator kept it"],
+  unconfirmed: ["Unknown outcome", "may still be in effect, because its compensation failed"],
+  unknown: ["Unknown outcome", "may have taken effect and was not compensated"],
+  resolved: [
+    "Unknown outcome",
+    "may have taken effect, and its dead letter was resolved without compensation",
+  ],
+} as const satisfies Record<
+  Exclude<Remainder, "compensated" | "undoneByHand">,
+  readonly [string, string]
+>;
+
+/**
+ * Check that running a saga again can neither double nor hide an effect of its family. A compensable step that an operator
+ * settled without an answer has no safe key. If it is still in effect, a new key applies it twice. If it was undone by
+ * hand, its old key returns the result that was undone.
+ *
+ * @param repeat - the saga's steps that may run twice; for a step with a child, this covers the child's steps
+ */
+export function effectFindings(
+  saga: SagaModel,
+  ledger: readonly LedgerEntry[],
+  repeat: readonly string[],
+): readonly Finding[] {
+  const found = ledger.flatMap((entry) => {
+    const { step } = entry;
+    if (findStep(saga, step) !== undefined) return findingsOf(entry, [], repeat.includes(step));
+    const [name, predicate] = textsOf(entry) ?? [];
+    const fact = `step '${step}' ${predicate}, and is no longer in the saga`;
+    return name === undefined ? [] : finding(name, "warning", fact);
+  });
+  return [...new Map(found.map((one) => [one.detail, one])).values()];
+}
+
+/** @param path - the steps whose children lead to the entry */
+function findingsOf(
+  entry: LedgerEntry,
+  path: readonly string[],
+  mayRepeat: boolean,
+): readonly Finding[] {
+  const { child } = entry;
+  const steps = [...path, entry.step];
+  const label = `step '${steps.join(" › ")}'`;
+  if (entry.isReadOnly) return [];
+  if (child === undefined) return ownFindings(entry, label, mayRepeat, path.length > 0);
+  const refuse = (why: string): Finding =>
+    finding("Child", "refusal", `the child saga of ${label} ${why}`);
+  if (child.phase === "failed") return [refuse("has a failed compensation: resume the saga first")];
+  if (child.phase === "running" || child.phase === "compensating")
+    return [refuse("has not ended: wait for it, or cancel it")];
+  const below = child.ledger.flatMap((one) => findingsOf(one, steps, mayRepeat));
+  // A completed child does not run again, and gives its results to the new run.
+  if (child.phase === "completed" && standingOf(entry) === "in-effect")
+    return [
+      ...ownFindings(entry, label, mayRepeat, true),
+      ...openLetterFindings(child.ledger, steps),
+    ];
+  if (below.some(({ weight }) => weight === "refusal")) return below;
+  const isExplained = child.ledger.some(remainsInEffect);
+  if (standingOf(entry) === "in-effect" && !isExplained)
+    return [refuse("would run again, although an operator supplied its result and that stays")];
+  const isOwn =
+    standingOf(entry) === "unanswered" || awaitsOperator(entry) || entry.declared === "applied";
+  return isOwn ? [...ownFindings(entry, label, mayRepeat, path.length > 0), ...below] : below;
+}
+
+/** @param isInChild - whether the restart's other checks cannot see the entry's calls and dead letters */
+function ownFindings(
+  entry: LedgerEntry,
+  label: string,
+  mayRepeat: boolean,
+  isInChild: boolean,
+): readonly Finding[] {
+  const [name, predicate] = textsOf(entry) ?? [];
+  if (isInChild && awaitsOperator(entry)) return [openLetterFinding(label)];
+  if (isInChild && entry.isPending)
+    return [finding("Running call", "refusal", `${label} of the failed run has not finished`)];
+  if (name === undefined) return [];
+  const fact = `${label} ${predicate}`;
+  if (entry.isIrreversible && entry.child?.phase !== "completed")
+    return mayRepeat
+      ? [finding(name, "warning", `${fact}, and runs again`)]
+      : [finding(name, "refusal", `${fact}: if it is safe to run twice, allow it to repeat`)];
+  if (entry.answer === "kept" && entry.key !== undefined)
+    return [finding(name, "warning", `${fact}: it keeps its key, so that it is applied once`)];
+  if (entry.isIrreversible && standingOf(entry) === "in-effect")
+    return [finding(name, "warning", `${fact}: its child saga does not run again`)];
+  const advice =
+    remainderOf(entry) === "resolved"
+      ? ": resolve that dead letter again with an answer, or force a replay of it"
+      : "";
+  return [finding(name, "refusal", fact + advice)];
+}
+
+function openLetterFindings(
+  ledger: readonly LedgerEntry[],
+  path: readonly string[],
+): readonly Finding[] {
+  return ledger.flatMap((entry) => {
+    const steps = [...path, entry.step];
+    const own = awaitsOperator(entry) ? [openLetterFinding(`step '${steps.join(" › ")}'`)] : [];
+    return [...own, ...openLetterFindings(entry.child?.ledger ?? [], steps)];
+  });
+}
+
+function openLetterFinding(label: string): Finding {
+  const why = `${label} may have taken effect: replay its dead letter, or resolve it with an answer`;
+  return finding("Dead letter", "refusal", why);
+}
+
+function textsOf(entry: LedgerEntry): (typeof REMAINDERS)[keyof typeof REMAINDERS] | undefined {
+  const remainder = remainsInEffect(entry) ? remainderOf(entry) : undefined;
+  return remainder === undefined || remainder === "compensated" || remainder === "undoneByHand"
+    ? undefined
+    : REMAINDERS[remainder];
+}

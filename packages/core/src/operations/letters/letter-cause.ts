@@ -1,0 +1,49 @@
+import { abandonedCallOf } from "../../planner/saga/unknown-outcome-letter.ts";
+import { awaitedChildOf } from "../../ports/child-calls.ts";
+import { awaitsOperator, leavesOf } from "../../ports/ledger-standing.ts";
+import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { stoppedIn } from "../instances/deepest-cause.ts";
+import type { OperationDependencies } from "../operation-dependencies.ts";
+import { findLetterEntry } from "./letter-entry.ts";
+
+/** What the replay of a parent's dead letter does first, because the cause is in the child's family. */
+type LetterCause =
+  | { readonly kind: "resume"; readonly command: CommandRecord }
+  | { readonly kind: "replay"; readonly letter: LetterRecord };
+
+/**
+ * Undefined unless the dead letter is that of a call whose child still has a failed compensation, or is that of an unknown
+ * outcome which the child has reported too, as before 0.5.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function findLetterCause(
+  deps: OperationDependencies,
+  command: CommandRecord,
+  letter: LetterRecord,
+): Promise<LetterCause | undefined> {
+  const { id: letterId, source, consumer: machineId, subject, effectId, resolvedAt } = letter;
+  if (source !== "effect" || resolvedAt !== undefined || command.parameters.edit !== undefined)
+    return undefined;
+  const resume = (call?: string): LetterCause => {
+    const parameters = { ...command.parameters, ...(call === undefined ? {} : { call }) };
+    return {
+      kind: "resume",
+      command: { ...command, target: { letterId, machineId, subject }, parameters },
+    };
+  };
+  const abandoned = abandonedCallOf(letter);
+  if (abandoned === undefined) {
+    const call = effectId === undefined ? undefined : await deps.commands.findEffect(effectId);
+    const key = call?.status === "dead" ? awaitedChildOf(call.call.progress) : undefined;
+    const child =
+      key && (await deps.commands.findPast?.({ machineId, subject }))?.children?.get(key.subject);
+    return child && stoppedIn(child, false).length > 0 ? resume(call?.ref) : undefined;
+  }
+  const child = (await findLetterEntry(deps, letter))?.entry.child;
+  if (child === undefined) return undefined;
+  if (stoppedIn(child, false).length > 0) return resume(abandoned.step);
+  const open = leavesOf(child.ledger).find(({ entry }) => awaitsOperator(entry))?.entry;
+  const ofChild = open?.deadLetterId && (await deps.commands.findLetter(open.deadLetterId));
+  return ofChild ? { kind: "replay", letter: ofChild } : undefined;
+}

@@ -1,0 +1,71 @@
+import { startInstance } from "../../instances/step.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { ParentLink } from "../../ports/child-calls.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import type { StepCommit } from "../../ports/step-commit.ts";
+import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
+import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
+import type { MachineRuntime } from "../machines/machine-runtime.ts";
+import type { PlanEnvironment } from "../plan-environment.ts";
+import { takeStep } from "../take-step.ts";
+import { keysToReuse } from "./reused-keys.ts";
+import { type SkipAnswers, skipAnswersOf } from "./skip-answers.ts";
+
+/** The cause of a restart in the history. */
+export const RESTART_EVENT = "operator.restart";
+
+/** A saga that has ended, and what its next run starts from. */
+export interface SagaRestart {
+  readonly instance: InstanceRecord;
+  readonly ledger: readonly LedgerEntry[];
+  readonly input: JsonValue;
+  /** Set if a call of the saga's parent restarts it. */
+  readonly parent?: ParentLink;
+}
+
+/**
+ * The first step of a saga's new run, and its commit.
+ *
+ * @throws {StepFailedError} if the saga's code throws
+ */
+export function restartSaga(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  { instance, ledger, input, parent }: SagaRestart,
+  cause: Omit<StepCause, "event">,
+): { readonly step: StepResult; readonly commit: StepCommit } {
+  const { compiled, saga } = runtime;
+  const type = saga?.startEvent;
+  const first =
+    type === undefined
+      ? startInstance(compiled, input)
+      : takeStep(compiled, undefined, { type, payload: input });
+  // An empty `stepCalls` discards the failed run's calls.
+  const step = { ...first, snapshot: { ...(first.snapshot as JsonObject), stepCalls: {} } };
+  const restart = { ...cause, event: RESTART_EVENT };
+  const commit = buildStepCommit(env, runtime, instance.subject, instance, step, restart, [], {
+    reusedKeys: saga && keysToReuse(saga, instance, ledger),
+    answers: saga && compensatedRequests(saga, instance, ledger),
+    parent,
+  });
+  return { step, commit };
+}
+
+/** The requests that have an operator's answer or a dead letter, and that the saga has compensated since. */
+function compensatedRequests(
+  saga: SagaModel,
+  { snapshot, revision }: InstanceRecord,
+  ledger: readonly LedgerEntry[],
+): SkipAnswers | undefined {
+  const answers = skipAnswersOf(snapshot) ?? {};
+  const compensated = ledger.flatMap(({ step, key = "", state, deadLetterId, isSuperseded }) => {
+    const isListed = deadLetterId !== undefined || Object.hasOwn(answers, key);
+    const isRequest = findStep(saga, step)?.kind === "request";
+    return isRequest && isListed && state === "undone" && !isSuperseded
+      ? [[key, { answer: "undone", revision: revision + 1, isCompensated: true }] as const]
+      : [];
+  });
+  return compensated.length === 0 ? undefined : Object.fromEntries(compensated);
+}

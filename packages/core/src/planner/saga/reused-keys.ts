@@ -1,0 +1,31 @@
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { standingOf } from "../../ports/ledger-standing.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import type { SagaModel } from "../../sagas/saga-model.ts";
+import { type ReusedKeys, reusedKeysOf, runOf } from "./saga-run.ts";
+
+/**
+ * The keys that a restart repeats: those that may be in effect, so that a wrong guess cannot apply a step twice. A
+ * cleared key is replaced, because a service would answer it with the refunded charge, the same refusal or a stale
+ * reading. The key of a child saga is its subject: the parent's call restarts that child, by the same rule.
+ */
+export function keysToReuse(
+  saga: SagaModel,
+  instance: InstanceRecord,
+  ledger: readonly LedgerEntry[],
+): ReusedKeys {
+  const uncleared = ledger.filter((entry) => standingOf(entry) !== "cleared");
+  const byStep = saga.steps.flatMap(({ name, kind }) => {
+    const own = uncleared.filter(
+      ({ step, item }) => step === name && (item !== undefined) === (kind === "forEach"),
+    );
+    // A step with a key per attempt can repeat only one: the latest that is more than an assumption, if there is one.
+    const likeliest = own.findLast(({ state }) => state !== "assumed") ?? own.at(-1);
+    const keys = (kind === "forEach" ? own : [likeliest]).flatMap((entry) => entry?.key ?? []);
+    // Only the snapshot records a request of an earlier run that the failed run did not reach.
+    const unreached = kind === "request" ? reusedKeysOf(runOf(instance.snapshot), name) : undefined;
+    const reused = unreached?.filter((id) => own.some(({ key }) => key === id)) ?? keys;
+    return reused.length === 0 ? [] : [[name, reused] as const];
+  });
+  return Object.fromEntries(byStep);
+}
