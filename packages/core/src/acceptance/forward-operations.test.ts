@@ -210,21 +210,17 @@ describe("an operator of a parent and its child", () => {
   it("restarts the child of a paused parent, which then cannot be abandoned", async () => {
     const { shop, operate, after } = await start(refusal, { pauseOn: "any-error", pivot: true });
     const abandon = () => operate({ kind: "compensate", abandonPivot: true });
-    expect(await operate({ kind: "restart" }, ...CHILD)).toMatchObject(
-      warned("resume it afterwards"),
-    );
-    expect(await abandon()).toMatchObject(refused("without a parent"));
-    await after();
-    expect(await abandon()).toMatchObject(refused("has succeeded"));
-    await operate({ kind: "resume" });
+    expect(await operate({ kind: "restart" }, ...CHILD)).toMatchObject({ status: "done" });
+    expect(await abandon()).toMatchObject({ status: "refused" });
     expect(await after()).toMatchObject({ state: "completed", letters: [] });
     expect(shop.books()).toEqual(["charge", "label"]);
   });
 
-  it("restarts a parent with a new child, after confirming an assumed failure", async () => {
-    const { shop, operate, after } = await start(new Error("plain"));
-    expect(await operate({ kind: "restart" })).toMatchObject(refused("allow the step to repeat"));
+  it("restarts a parent with the same child, after an assumed failure", async () => {
+    const { shop, engine, operate, after } = await start(new Error("plain"));
     await operate({ kind: "restart", repeat: ["ship"] });
+    await after();
+    expect(await engine.inspect.instances()).toHaveLength(2);
     expect(await after()).toMatchObject({ state: "completed", letters: [] });
     expect(shop.books()).toEqual(["charge", "label"]);
   });

@@ -150,7 +150,7 @@ describe("restarting a failed saga", () => {
     bench.request({ ...command, kind: "resolve" });
     await bench.runUntilQuiet();
     expect((await restart()).refusals).toEqual([
-      expect.stringMatching(/^step 'charge' .* resolved without compensation: force a replay/),
+      expect.stringMatching(/^step 'charge' .* resolved without compensation: .* force a replay/),
     ]);
 
     bench.request({ ...command, kind: "replay", force: true });
