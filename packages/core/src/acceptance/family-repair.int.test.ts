@@ -5,7 +5,7 @@ import { createPostgresClient } from "../stores/postgres/client/postgres-client.
 import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
-import { createTestDatabase } from "../testing/fixtures/test-database.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { createBank } from "./family-shop.ts";
 
@@ -24,9 +24,9 @@ const order = sagaBuilder("order", { unrecognizedErrors: "unknown" })
   .step("send", bank.step("send"))
   .machine();
 
-let database;
-let engine;
-let client;
+let database: TestDatabase;
+let engine: Awaited<ReturnType<typeof startTestEngine>>;
+let client: ReturnType<typeof createPostgresClient>;
 
 beforeAll(async () => {
   database = await createTestDatabase();
@@ -40,7 +40,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await client.close();
-  await engine.stop();
+  await engine.stop(0);
   await database.drop();
 });
 
