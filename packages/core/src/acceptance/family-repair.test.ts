@@ -173,6 +173,18 @@ it("a restart keeps the key of a grandchild's step that is only assumed to have 
   expect((await summary()).states).toHaveLength(3);
 });
 
+it.each([1, 2, 3])(
+  "a saga that was refunded cannot resume from its revision %i",
+  async (revision) => {
+    const { bank, act } = await start({ send: "refused" });
+    bank.faults.clear();
+    expect((await act({ kind: "resume", revision })).refusals).toEqual([
+      expect.stringContaining("could repeat or overlook"),
+    ]);
+    expect(bank.books()).toEqual([]);
+  },
+);
+
 it("client.result names the grandchild's failed step and its code", async () => {
   const { engine } = await start({ file: "refused" });
   await expect(engine.client.result("order", "o-1")).rejects.toMatchObject({

@@ -27,6 +27,9 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   readonly furtherCauses?: number;
 }
 
+/** An {@link ActionContext} before its action is chosen. */
+export type Situation = Omit<ActionContext, "action">;
+
 /** A command's report and, unless the command is a dry run, its commit. */
 export interface InstancePlan {
   readonly report: InstanceReport;

@@ -8,11 +8,9 @@ import type { SagaRecords } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { failureIn } from "../failures/step-failure.ts";
-import type { ActionContext, InstancePlan } from "./action-context.ts";
+import type { InstancePlan, Situation } from "./action-context.ts";
 import { isOfStep } from "./deepest-cause.ts";
 import type { ResumeAction } from "./instance-action.ts";
-
-type Situation = Omit<ActionContext, "action">;
 
 /**
  * Add the follow-up commands to a plan that is applied: for the parent of a child that the plan sets going again, and for

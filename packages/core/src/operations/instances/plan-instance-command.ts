@@ -1,40 +1,19 @@
-import { parseChart } from "../../charts/parse-chart.ts";
-import { activeTreeActors } from "../../instances/actors/active-tree.ts";
-import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
-import { atEngineTime } from "../../kernel/engine-time.ts";
-import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
-import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
-import type { ChartRecord, CommandRecord } from "../../ports/records.ts";
-import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
+import type { CommandRecord } from "../../ports/records.ts";
 import { OperationRefusedError } from "../errors.ts";
-import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
-import { loadRestartFacts, planRestart } from "../failures/plan-restart.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
-import { type ActionContext, type InstancePlan, refusedPlan } from "./action-context.ts";
+import { type InstancePlan, refusedPlan, type Situation } from "./action-context.ts";
 import { causesOfResume } from "./deepest-cause.ts";
 import { loadFamily } from "./family.ts";
 import { resumeAfterChild, withFollowUps } from "./family-commands.ts";
 import {
   type InstanceAction,
   type InstanceActionKind,
-  type MigrateAction,
   parseInstanceAction,
   type ResumeAction,
 } from "./instance-action.ts";
 import { emptyInstanceReport } from "./instance-report.ts";
-import { planCancel } from "./plan-cancel.ts";
-import { planCompensate } from "./plan-compensate.ts";
-import { type Migration, planMigrate } from "./plan-migrate.ts";
-import { planResume } from "./plan-resume.ts";
-import { planRetry } from "./plan-retry.ts";
-import { type EarlierStep, planRewind } from "./plan-rewind.ts";
-import { planSend } from "./plan-send.ts";
-import { planSkip } from "./plan-skip.ts";
-import { type ResumeTarget, resumeTarget } from "./resume-target.ts";
-import { unknownVersion } from "./unknown-version.ts";
-
-type Situation = Omit<ActionContext, "action">;
+import { isCallInFlight, planAction } from "./plan-action.ts";
 
 /**
  * Load the data for a command on an instance, and plan it. Nothing is written.
@@ -125,86 +104,6 @@ async function planAfterChild(
   };
 }
 
-function isCallInFlight({ command, work }: Situation): boolean {
-  return work.calls.some(
-    ({ commandId, status }) => commandId === command.id && status === "pending",
-  );
-}
-
-async function planAction(
-  deps: OperationDependencies,
-  situation: Situation,
-  action: InstanceAction,
-): Promise<InstancePlan> {
-  // If the command is executed again while the call that it started is in flight, do nothing.
-  if (isCallInFlight(situation)) {
-    const report = emptyInstanceReport(situation.command, action.kind, deps.env.clock.now());
-    return { report, commit: undefined, isUnderWay: true };
-  }
-  const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
-  switch (action.kind) {
-    case "send":
-      return now(() => planSend({ ...situation, action }));
-    case "skip": {
-      const { instance, lookup } = situation;
-      const hasFailed =
-        lookup.kind === "found" && lookup.runtime.saga && hasFailedToCompensate(instance);
-      const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
-      const past = action.answer && (await deps.commands.findPast?.(instance));
-      return now(() => planSkip({ ...situation, action }, step, past));
-    }
-    case "retry":
-      return planRetry({ ...situation, action });
-    case "cancel":
-      return planCancel({ ...situation, action });
-    case "compensate": {
-      const isSaga =
-        situation.lookup.kind === "found" && situation.lookup.runtime.saga !== undefined;
-      const past = isSaga ? await deps.commands.findPast?.(situation.instance) : undefined;
-      return now(() => planCompensate({ ...situation, action }, past));
-    }
-    case "rewind": {
-      const step = await loadStep(deps, situation, action.revision);
-      return now(() => planRewind({ ...situation, action }, step));
-    }
-    case "restart": {
-      const facts = await loadRestartFacts(deps, situation);
-      return now(() => planRestart({ ...situation, action }, facts));
-    }
-    case "resume": {
-      const resume = { ...situation, action };
-      const target = resumeTarget(resume);
-      const isReturn = target.kind === "revision";
-      const step = isReturn ? await loadStep(deps, situation, target.revision) : undefined;
-      const children = await checkRepeatedChildren(deps, situation, target, step);
-      return now(() => planResume(resume, target, step, children));
-    }
-    case "migrate": {
-      const migration = await loadMigration(deps, situation.instance, action);
-      return now(() => planMigrate({ ...situation, action }, migration));
-    }
-  }
-}
-
-/** What a resume does to the failed children of the calls that it repeats, by the ref of the call. */
-async function checkRepeatedChildren(
-  deps: OperationDependencies,
-  { instance }: Situation,
-  target: ResumeTarget,
-  earlier: EarlierStep | undefined,
-): Promise<ReadonlyMap<string, ChildRestart>> {
-  const calls =
-    target.kind === "call"
-      ? [target.call]
-      : (earlier?.calls.filter(({ wasOver }) => !wasOver) ?? []);
-  const checked = new Map<string, ChildRestart>();
-  for (const call of calls) {
-    const child = await checkRestartOfCall(deps, instance, call);
-    if (child !== undefined) checked.set(call.ref, child);
-  }
-  return checked;
-}
-
 /** @returns the action, or a validation error message */
 function actionOf(command: CommandRecord, kind: InstanceActionKind): InstanceAction | string {
   try {
@@ -224,56 +123,4 @@ function refuse(
 ): InstancePlan {
   const report = emptyInstanceReport(command, kind, env.clock.now());
   return refusedPlan(command, { ...report, refusals: [why] });
-}
-
-async function loadStep(
-  { commands, env, prepareCharts }: OperationDependencies,
-  { instance }: Pick<ActionContext, "instance">,
-  wanted: number,
-): Promise<EarlierStep> {
-  const revision = await commands.findRevision(instance, wanted);
-  if (revision === undefined) {
-    return {
-      revision,
-      calls: [],
-      lookup: { kind: "missing", why: `revision ${wanted} is not stored` },
-    };
-  }
-  await prepareCharts([revision.chartId]);
-  const lookup = env.machines.version(instance.machineId, revision.chartId);
-  const refs = refsOf(revision.snapshot as JsonObject);
-  return { revision, lookup, calls: await commands.findCalls(instance, refs, wanted) };
-}
-
-function refsOf(snapshot: JsonObject): readonly string[] {
-  const tree = asTreeSnapshot(snapshot);
-  if (tree !== undefined) return activeTreeActors(undefined, tree).map(({ ref }) => ref);
-  const { children } = snapshot;
-  return isJsonObject(children) ? Object.keys(children) : [];
-}
-
-async function loadMigration(
-  deps: OperationDependencies,
-  { machineId, chartId }: ActionContext["instance"],
-  { version }: MigrateAction,
-): Promise<Migration> {
-  const record = await deps.charts.findChart(chartId);
-  const own = record === undefined ? undefined : { record, chart: parseChart(record.chart) };
-  if (version === undefined) return { own, target: deps.env.machines.current(machineId) };
-  const wanted = await deps.charts.findVersion(machineId, version);
-  return { own, target: await lookUp(deps, machineId, version, wanted) };
-}
-
-async function lookUp(
-  { env, charts, prepareCharts }: OperationDependencies,
-  machineId: string,
-  version: string,
-  record: ChartRecord | undefined,
-): Promise<MachineLookup> {
-  if (record === undefined) {
-    const why = unknownVersion(machineId, version, await charts.listVersions?.(machineId));
-    return { kind: "missing", why };
-  }
-  await prepareCharts([record.id]);
-  return env.machines.version(machineId, record.id);
 }

@@ -18,7 +18,7 @@ import type {
   StepCommit,
 } from "../../ports/step-commit.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
-import { summarizeFindings } from "../findings.ts";
+import { type Finding, summarizeFindings } from "../findings.ts";
 import {
   type ActionContext,
   causeOf,
@@ -65,6 +65,8 @@ export interface Restoration {
   /** The instance's new phase; derived from the states if absent. */
   readonly phase?: InstancePhase;
   readonly turnover: WorkChanges;
+  /** Further checks, which are reported only if the pivot and the family allow the restoration. */
+  readonly findings?: readonly Finding[] | undefined;
   /** Dead letters to resolve, in addition to those of cancelled calls. */
   readonly letters: readonly LetterRecord[];
   /** The resolution recorded on all of these dead letters. */
@@ -131,7 +133,7 @@ export function planRestoration(
 function checkedReport(
   situation: ActionContext,
   report: InstanceReport,
-  { runtime, formerChart, standing, phase, turnover }: Restoration,
+  { runtime, formerChart, standing, phase, turnover, findings: further = [] }: Restoration,
 ): InstanceReport {
   const { instance, lookup } = situation;
   const own = lookup.kind === "found" ? lookup.runtime : runtime;
@@ -146,6 +148,7 @@ function checkedReport(
   const ofCharts = formerChart
     ? migrationFindings(situation, formerChart, runtime.compiled.chart, standing.states)
     : [];
+  const isRefused = findings.some(({ weight }) => weight === "refusal");
   const { checks, refusals, warnings } = summarizeFindings([...ofMove, ...ofCharts], false);
   return {
     ...report,

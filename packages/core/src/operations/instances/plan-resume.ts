@@ -5,6 +5,7 @@ import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { pauseRuleOf } from "../../planner/saga/pause-saga.ts";
 import { pausedRequestIdOf, RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
+import type { SagaRecords } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { instanceTarget } from "../commands/command-request.ts";
@@ -38,10 +39,21 @@ import type { InstanceReport } from "./instance-report.ts";
 import { planRestoration, type WorkChanges } from "./plan-restoration.ts";
 import { type EarlierStep, isUndone, revisionFinding, unknownCall } from "./plan-rewind.ts";
 import type { ResumeTarget } from "./resume-target.ts";
+import { returnFindings } from "./return-findings.ts";
 import { unknownCalls, workChangesOfResume } from "./work-changes.ts";
 
 type Resume = ActionContext<ResumeAction>;
 type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
+
+/** What a resume depends on besides the instance and its open work. */
+interface ResumeFacts {
+  /** The step to return to, if the target is a revision. */
+  readonly earlier: EarlierStep | undefined;
+  /** The failed children of the calls to repeat, by ref. */
+  readonly children: ReadonlyMap<string, ChildRestart>;
+  /** Loaded if the operator chose the revision. */
+  readonly past: SagaRecords | undefined;
+}
 
 /**
  * Retry an instance's failed work with the same idempotency key:
@@ -52,15 +64,11 @@ type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
  *   whose success reply arrived late is not sent again.
  * - A paused request's command is sent again.
  * - A timer whose step threw becomes due again immediately.
- *
- * @param earlier - the step to return to, if the target is a revision
- * @param children - the failed children of the calls to repeat, by ref
  */
 export function planResume(
   situation: Resume,
   target: ResumeTarget,
-  earlier: EarlierStep | undefined,
-  children: ReadonlyMap<string, ChildRestart> = new Map(),
+  facts: ResumeFacts,
 ): InstancePlan {
   switch (target.kind) {
     case "none": {
@@ -68,13 +76,13 @@ export function planResume(
       return refusedPlan(situation.command, reportOf(situation, found));
     }
     case "call":
-      return planCallAgain(situation, target, children.get(target.call.ref));
+      return planCallAgain(situation, target, facts.children.get(target.call.ref));
     case "request":
       return planRequestAgain(situation, target);
     case "timer":
       return planTimerAgain(situation, target);
     case "revision":
-      return planReturn(situation, target, earlier, children);
+      return planReturn(situation, target, facts);
   }
 }
 
@@ -169,8 +177,7 @@ function planRequestAgain(
 function planReturn(
   situation: Resume,
   { revision: wanted, letter }: TargetOf<"revision">,
-  earlier: EarlierStep | undefined,
-  children: ReadonlyMap<string, ChildRestart>,
+  { earlier, children, past }: ResumeFacts,
 ): InstancePlan {
   const { command, work } = situation;
   const record = earlier?.revision;
@@ -218,6 +225,7 @@ function planReturn(
       standing,
       event: "operator.resume",
       phase: record.phase,
+      findings: past && returnFindings(situation, record, past),
       turnover,
       letters: work.letters.filter((one) => one.id === letter?.id || isUndone(one, wanted)),
       resolution: "resumed",

@@ -1,0 +1,45 @@
+import { findStepCall } from "../../planner/saga/saga-calls.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { standingOf } from "../../ports/ledger-standing.ts";
+import type { RevisionRecord, SagaRecords } from "../../ports/records.ts";
+import { findStep } from "../../sagas/saga-model.ts";
+import { type Finding, finding } from "../findings.ts";
+import { ledgerOf } from "../ledger/ledger-of.ts";
+import { progressOf } from "../ledger/saga-progress.ts";
+import type { ActionContext } from "./action-context.ts";
+
+/**
+ * Check that a saga which resumes from a chosen revision loses track of no effect. A step or compensation that it has
+ * started since would run again under a new key, and a result that it holds there may have been undone.
+ */
+export function returnFindings(
+  { instance, lookup }: ActionContext,
+  record: RevisionRecord,
+  records: SagaRecords,
+): readonly Finding[] {
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  if (saga === undefined) return [];
+  const then = { ...record, status: "active" };
+  const isLost = (entry: LedgerEntry): boolean => {
+    const step = findStep(saga, entry.step);
+    if (step === undefined || entry.isReadOnly) return false;
+    const { result, isAtStep, isAtCompensation, hasPassedCompensation } = progressOf(step, then);
+    const firstCall = records.calls.find(({ idempotencyKey }) => idempotencyKey === entry.key);
+    const isKnown = firstCall
+      ? firstCall.revision <= record.revision
+      : entry.key === findStepCall(record.snapshot, step.name)?.requestId;
+    if (!isKnown) return standingOf(entry) !== "cleared";
+    if (isAtCompensation || hasPassedCompensation || !(isAtStep || result !== undefined))
+      return false;
+    return (
+      entry.compensation !== undefined || entry.state === "undone" || entry.answer === "undone"
+    );
+  };
+  const steps = new Set(
+    ledgerOf(saga, instance, records)
+      .filter(isLost)
+      .map(({ step }) => step),
+  );
+  const why = `since revision ${record.revision}, the saga has run or compensated '${[...steps].join("', '")}', which a resume from there could repeat or overlook: resume without a revision, restart it, or rewind it if you accept that`;
+  return steps.size === 0 ? [] : [finding("Revision", "refusal", why)];
+}
