@@ -148,8 +148,12 @@ function checkedReport(
   const ofCharts = formerChart
     ? migrationFindings(situation, formerChart, runtime.compiled.chart, standing.states)
     : [];
+  const findings = [...ofMove, ...ofCharts];
   const isRefused = findings.some(({ weight }) => weight === "refusal");
-  const { checks, refusals, warnings } = summarizeFindings([...ofMove, ...ofCharts], false);
+  const { checks, refusals, warnings } = summarizeFindings(
+    isRefused ? findings : [...findings, ...further],
+    false,
+  );
   return {
     ...report,
     checks: [...report.checks, ...checks],
