@@ -7,12 +7,14 @@ import { migrate } from "../../prisma/src/migrate.ts";
 import first from "./format-1/project.ts";
 import second from "./format-2/project.ts";
 import third from "./format-3/project.ts";
+import fourth from "./format-4/project.ts";
 import { restoreDatabase } from "./released-database.ts";
 
 it.each([
   ["format-1", first],
   ["format-2", second],
   ["format-3", third],
+  ["format-4", fourth],
 ])(
   "a deploy preview reproduces every step that an older Sagascope version recorded (%s)",
   async (format, project) => {

@@ -12,6 +12,7 @@ const PROGRAMS = [
   { release: "0.1.0", loader: "tsx" },
   { release: "0.2.0", loader: "sagascope/register" },
   { release: "0.3.0", loader: "sagascope/register" },
+  { release: "0.4.0", loader: "sagascope/register" },
 ].map((each) => ({
   ...each,
   file: path.join(import.meta.dirname, "programs", `${each.release}.ts`),
