@@ -1,5 +1,6 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { isJsonObject } from "../../kernel/json.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { PastCall } from "../../ports/records.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
@@ -26,6 +27,8 @@ export function failureIn(
 /** A failed call. For a `forEach`, it has the errors of the item that failed first. */
 export interface FailedCall extends Pick<PastCall, "ref" | "errors"> {
   readonly itemErrors: PastCall["errors"] | null;
+  /** The child saga that the call, or that item, ran or undid. */
+  readonly child?: InstanceKey | null;
 }
 
 /** Like {@link failureIn}, but with an item's error for a `forEach`, whose own message lists the items and so differs between sagas. */
@@ -38,6 +41,15 @@ export function rootFailureIn(
   return item
     ? { ...failure, type: item.name, message: item.message, causes: item.causes }
     : failure;
+}
+
+/** The child saga whose call ended a saga, if any. */
+export function failedChildIn(
+  snapshot: unknown,
+  calls: readonly FailedCall[],
+): InstanceKey | undefined {
+  const failure = failureIn(snapshot);
+  return (failure && calls.findLast(({ ref }) => ref === refOf(failure))?.child) ?? undefined;
 }
 
 function refOf({ step, reason }: SagaFailure): string {

@@ -1,28 +1,43 @@
 import { groupFailure } from "../../../operations/failures/failure-group.ts";
-import { type FailedCall, rootFailureIn } from "../../../operations/failures/step-failure.ts";
+import {
+  failedChildIn,
+  failureIn,
+  rootFailureIn,
+} from "../../../operations/failures/step-failure.ts";
+import { parentOf } from "../../../ports/child-calls.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
+import { FAILED_FAMILY, type FailedSaga, readFailedSagas } from "./read-failed-sagas.ts";
 
 /** Failed sagas grouped per batch; limited because each snapshot is read into memory. */
 const BATCH = 200;
+/** Bounds the walk through a family, in case its links form a cycle. */
+const DEPTH_MAX = 100;
 
 /**
  * Lists ungrouped failures newest first, so that failures from a current outage do not wait behind the backlog left by
  * an upgrade.
  */
 const LIST_UNGROUPED = `
-  SELECT f.machine_id AS "machineId", f.subject, f.revision, i.snapshot,
-         (SELECT coalesce(json_agg(c), '[]') FROM (
-            SELECT DISTINCT ON (e.ref) e.ref, e.errors, (
-              SELECT item.errors FROM sagascope.effect item
-              WHERE e.items IS NOT NULL AND item.machine_id = e.machine_id AND item.subject = e.subject AND item.revision = e.revision
-                AND item.status = 'failed' AND starts_with(item.ref, e.ref || '[')
-              ORDER BY item.finished_at, item.id LIMIT 1) AS "itemErrors"
-            FROM sagascope.effect e
-            WHERE e.machine_id = f.machine_id AND e.subject = f.subject AND e.status = 'failed' AND e.ref NOT LIKE '%]'
-            ORDER BY e.ref, e.revision DESC) c) AS calls
-  FROM (SELECT * FROM sagascope.saga_failure WHERE fingerprint IS NULL ORDER BY fingerprint DESC, failed_at DESC LIMIT ${BATCH}) f
-  JOIN sagascope.instance i USING (machine_id, subject)`;
+  SELECT machine_id AS "machineId", subject FROM sagascope.saga_failure
+  WHERE fingerprint IS NULL ORDER BY fingerprint DESC, failed_at DESC LIMIT ${BATCH}`;
+
+/**
+ * Deletes the failures of the descendants that these sagas stand for. It skips locked rows, like `WRITE_GROUPS`, and
+ * returns their roots.
+ */
+const DELETE_DESCENDANTS = `
+  WITH RECURSIVE ${FAILED_FAMILY}, counted AS MATERIALIZED (
+    SELECT d.* FROM family d JOIN sagascope.saga_failure USING (machine_id, subject)
+    WHERE (d.machine_id, d.subject) <> (d.root_machine_id, d.root_subject)
+  ), free AS MATERIALIZED (
+    SELECT machine_id, subject FROM counted JOIN sagascope.saga_failure f USING (machine_id, subject) FOR UPDATE OF f SKIP LOCKED
+  ), deleted AS (
+    DELETE FROM sagascope.saga_failure f USING free WHERE f.machine_id = free.machine_id AND f.subject = free.subject
+  )
+  SELECT DISTINCT root_machine_id AS "machineId", root_subject AS subject FROM counted
+  WHERE (machine_id, subject) NOT IN (SELECT * FROM free)`;
 
 /**
  * Stores each failure's group. Locked rows are skipped, so that the statement cannot deadlock with a commit or a purge.
@@ -32,8 +47,7 @@ const WRITE_GROUPS = `
   WITH free AS MATERIALIZED (
     SELECT g.* FROM unnest($1::text[], $2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[])
       AS g (machine_id, subject, revision, fingerprint, step, reason, error)
-    JOIN sagascope.saga_failure f USING (machine_id, subject, revision)
-    WHERE f.fingerprint IS NULL FOR UPDATE OF f SKIP LOCKED
+    JOIN sagascope.saga_failure f USING (machine_id, subject, revision) FOR UPDATE OF f SKIP LOCKED
   ), grouped AS (
     UPDATE sagascope.saga_failure f SET fingerprint = g.fingerprint, step = g.step, reason = g.reason, error = g.error
     FROM free g WHERE f.machine_id = g.machine_id AND f.subject = g.subject AND g.fingerprint IS NOT NULL
@@ -43,35 +57,95 @@ const WRITE_GROUPS = `
   )
   SELECT count(*)::int AS count FROM free`;
 
-interface Row {
-  readonly machineId: string;
-  readonly subject: string;
-  readonly revision: number;
-  readonly snapshot: unknown;
-  readonly calls: readonly FailedCall[];
-}
-
 /**
  * Assign one batch of failed sagas to their groups. This needs no project code, so any worker may run it at any time.
+ *
+ * A failure that has spread through a family counts once. It belongs to the highest saga that it failed, which is the
+ * one to restart, and is grouped by the step and error of the deepest.
  *
  * @returns whether another batch may be waiting
  */
 export async function groupFailures(sql: Sql): Promise<boolean> {
-  const rows = await sql.query<Row>("list ungrouped failures", LIST_UNGROUPED);
-  if (rows.length === 0) return false;
+  const keys = await sql.query<InstanceKey>("list ungrouped failures", LIST_UNGROUPED);
+  if (keys.length === 0) return false;
+  const failed = await readFailedSagas(sql, keys);
+  const highest = await follow(sql, failed, ({ snapshot }) => parentOf(snapshot), hasFailedWith);
+  const roots = await deleteDescendants(sql, [...byKey(highest).values()]);
+  const causes = await follow(sql, roots, ({ snapshot, calls }) => failedChildIn(snapshot, calls));
   const redaction = await readDisplayRedaction(sql);
-  const groups = rows.map(({ machineId, snapshot, calls }) => {
-    const failure = rootFailureIn(snapshot, calls);
-    const mask = (text: string) => redaction.of(machineId).redactErrorText(text, snapshot);
-    return failure && groupFailure(machineId, failure, mask);
+  const groups = roots.map((root, at) => {
+    const cause = causes[at] ?? root;
+    const failure = rootFailureIn(cause.snapshot, cause.calls);
+    const mask = (text: string): string =>
+      [...new Set([cause, root])].reduce(
+        (masked, one) => redaction.of(one.machineId).redactErrorText(masked, one.snapshot),
+        text,
+      );
+    return failure && groupFailure(root.machineId, failure, mask);
   });
   const [written] = await sql.query<{ count: number }>("group failures", WRITE_GROUPS, [
-    rows.map(({ machineId }) => machineId),
-    rows.map(({ subject }) => subject),
-    rows.map(({ revision }) => revision),
+    roots.map(({ machineId }) => machineId),
+    roots.map(({ subject }) => subject),
+    roots.map(({ revision }) => revision),
     ...(["fingerprint", "step", "reason", "error"] as const).map((column) =>
       groups.map((group) => group?.[column].replaceAll("\0", "") ?? null),
     ),
   ]);
-  return rows.length === BATCH && (written?.count ?? 0) > 0;
+  return keys.length === BATCH && (written?.count ?? 0) > 0;
+}
+
+/** For each saga, the last failed saga that its links lead to. */
+async function follow(
+  sql: Sql,
+  sagas: readonly FailedSaga[],
+  linkOf: (saga: FailedSaga) => InstanceKey | undefined,
+  accepts: (next: FailedSaga, from: FailedSaga) => boolean = () => true,
+): Promise<readonly FailedSaga[]> {
+  let reached = sagas;
+  for (let depth = 0; depth < DEPTH_MAX; depth += 1) {
+    const links = reached.map(linkOf);
+    const linked = byKey(
+      await readFailedSagas(
+        sql,
+        links.flatMap((link) => link ?? []),
+      ),
+    );
+    const next = reached.map((from, at) => {
+      const to = links[at] && linked.get(keyOf(links[at]));
+      return to && failureIn(to.snapshot) && accepts(to, from) ? to : from;
+    });
+    if (next.every((saga, at) => saga === reached[at])) break;
+    reached = next;
+  }
+  return reached;
+}
+
+function hasFailedWith({ children }: FailedSaga, child: InstanceKey): boolean {
+  return children.some((one) => one.subject === child.subject && one.machineId === child.machineId);
+}
+
+/** @returns the roots that may be grouped now; the others have a locked descendant, and wait for the next batch */
+async function deleteDescendants(
+  sql: Sql,
+  roots: readonly FailedSaga[],
+): Promise<readonly FailedSaga[]> {
+  const parents = roots.filter(
+    ({ children, snapshot }) => children.length > 0 && failureIn(snapshot),
+  );
+  if (parents.length === 0) return roots;
+  const busy = byKey(
+    await sql.query<InstanceKey>("delete the failures of child sagas", DELETE_DESCENDANTS, [
+      parents.map(({ machineId }) => machineId),
+      parents.map(({ subject }) => subject),
+    ]),
+  );
+  return roots.filter((root) => !busy.has(keyOf(root)));
+}
+
+function keyOf({ machineId, subject }: InstanceKey): string {
+  return JSON.stringify([machineId, subject]);
+}
+
+function byKey<Saga extends InstanceKey>(sagas: readonly Saga[]): ReadonlyMap<string, Saga> {
+  return new Map(sagas.map((saga) => [keyOf(saga), saga]));
 }
