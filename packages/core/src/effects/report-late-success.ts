@@ -15,6 +15,7 @@ import {
   keyOfStepCall,
 } from "../planner/saga/saga-calls.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
+import { CommitConflictError } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
@@ -30,10 +31,26 @@ export interface LateSuccessDependencies {
 /**
  * Record in a call's dead letter that it succeeded after its saga had abandoned it, or had begun to compensate its step.
  * A resolved dead letter is reopened, because a compensation may have run before the call took effect.
- * A saga that is still retrying the
- * step with the same idempotency key needs no dead letter, since it reports the call itself if it stops retrying.
+ * A saga that is still retrying the step with the same idempotency key needs no dead letter, since it reports the call
+ * itself if it stops retrying.
+ *
+ * This runs outside the instance's lane, so it decides again if a step, a restart or an erasure has intervened. A
+ * decision to write nothing needs no such check, because whatever the saga does next follows the call's success.
  */
 export async function reportLateSuccess(
+  deps: LateSuccessDependencies,
+  effect: EffectRecord,
+): Promise<void> {
+  for (;;) {
+    try {
+      return await reportOnce(deps, effect);
+    } catch (error) {
+      if (!(error instanceof CommitConflictError)) throw error;
+    }
+  }
+}
+
+async function reportOnce(
   { env, lanes, store }: LateSuccessDependencies,
   effect: EffectRecord,
 ): Promise<void> {
@@ -56,7 +73,10 @@ export async function reportLateSuccess(
   const { subject, revision } = effect;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
   const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
-  await lanes.commit([settleOnly(instance, [], { deadLetters })]);
+  const read = { machineId: instance.machineId, subject, revision: instance.revision };
+  await lanes.commit([
+    settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters }),
+  ]);
 }
 
 function outcomeOfStep(

@@ -85,6 +85,13 @@ export type Settlement =
       readonly ref: string;
       readonly revision: number;
     }
+  | {
+      /** Writes nothing. Expects the instance to have this revision, for a commit that is planned outside its lane. */
+      readonly kind: "instance-unchanged";
+      readonly machineId: string;
+      readonly subject: string;
+      readonly revision: number;
+    }
   | { readonly kind: "timer-fired"; readonly ref: string; readonly revision: number }
   | {
       readonly kind: "command-finished";

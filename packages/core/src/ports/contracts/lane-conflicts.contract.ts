@@ -77,6 +77,18 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([], { instance: instanceWrite(chartId, 3) });
     });
 
+    it("is rejected if an instance that it only read has changed or does not exist", async () => {
+      const { stores, chartId } = bench();
+      const read = (subject: string, revision: number): readonly Settlement[] => [
+        { kind: "instance-unchanged", machineId: "order", subject, revision },
+      ];
+      await stores.lanes.commit([commitOf("o-2", [], { instance: instanceWrite(chartId, 1) })]);
+      await stores.lanes.commit([commitOf("o-2", read("o-2", 1))]);
+      await stores.lanes.commit([commitOf("o-2", [], { instance: instanceWrite(chartId, 2) })]);
+      await expectConflict(read("o-2", 1));
+      await expectConflict(read("o-3", 1));
+    });
+
     it("is rejected if a receipt with the same key already exists [INB-09]", async () => {
       const { stores } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { receipt: receiptOf("e-1") })]);

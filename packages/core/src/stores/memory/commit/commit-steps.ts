@@ -27,7 +27,7 @@ import {
 } from "./settle-effects.ts";
 import { settleItems } from "./settle-items.ts";
 import { writeEffects } from "./write-effects.ts";
-import { writeHistory, writeInstance } from "./write-instance.ts";
+import { isUnchanged, writeHistory, writeInstance } from "./write-instance.ts";
 import { resolveLetter, resolveLettersOfEffect, writeLetter } from "./write-letters.ts";
 import { writeReceipt } from "./write-receipt.ts";
 import { endFiredTimer, writeTimers } from "./write-timers.ts";
@@ -56,6 +56,7 @@ export function commitSteps(
 
 function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCommit): void {
   const all = commit.settlements;
+  requireAll("instance", ofKind(all, "instance-unchanged"), (read) => isUnchanged(db, read));
   requireAll("delivery", ofKind(all, "delivery-done"), (done) => endDelivery(db, done));
   requireAll("delivery", ofKind(all, "delivery-retry"), (retry) => putDeliveryBack(db, retry));
   const ended = [

@@ -1,5 +1,5 @@
 import { CommitConflictError } from "../../../ports/errors.ts";
-import type { StepCommit } from "../../../ports/step-commit.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { keyOf } from "../table.ts";
@@ -33,6 +33,14 @@ export function writeInstance(
     updatedAtMs: nowMs,
     finishedAtMs: instance.status === "active" ? undefined : nowMs,
   });
+}
+
+/** Whether an instance still exists with this revision. */
+export function isUnchanged(
+  db: MemoryDatabase,
+  { machineId, subject, revision }: Extract<Settlement, { readonly kind: "instance-unchanged" }>,
+): boolean {
+  return db.instances.get(keyOf(machineId, subject))?.revision === revision;
 }
 
 /** Write the step's history row. */

@@ -25,7 +25,12 @@ import { writeCounts } from "./write-counts.ts";
 import { resolveLetters, resolveLettersOfEffects, writeDeadLetters } from "./write-dead-letters.ts";
 import { requestedEffects, writeEffects } from "./write-effects.ts";
 import { writeHistory } from "./write-history.ts";
-import { advanceInstances, createInstances, restartTimeBudgets } from "./write-instances.ts";
+import {
+  advanceInstances,
+  createInstances,
+  holdInstances,
+  restartTimeBudgets,
+} from "./write-instances.ts";
 import { writeReceipts } from "./write-receipts.ts";
 import { writeStarts } from "./write-starts.ts";
 import { cancelTimers, endFiredTimers, writeTimers } from "./write-timers.ts";
@@ -75,6 +80,7 @@ function settleCauses(
 ): readonly Statement[] {
   const ofKind = byKind(gather(commits, (commit) => commit.settlements));
   return [
+    ...holdInstances(ofKind("instance-unchanged")),
     ...endDeliveries(ofKind("delivery-done")),
     ...rescheduleDeliveries(ofKind("delivery-retry")),
     ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),

@@ -1,4 +1,4 @@
-import { isNextStep, type StepCommit } from "../../../ports/step-commit.ts";
+import { isNextStep, type Settlement, type StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
@@ -60,6 +60,21 @@ const RESUMING_EVENTS: ReadonlySet<string> = new Set([
 ]);
 
 type WithInstance = StepCommit & { readonly instance: NonNullable<StepCommit["instance"]> };
+
+const HOLD_INSTANCE = `
+  WITH held AS (SELECT FROM sagascope.instance WHERE machine_id = $1 AND subject = $2 AND revision = $3 FOR SHARE)
+  SELECT sagascope.expect('instance', 1, (SELECT count(*) FROM held)::int)`;
+
+/** The statements that keep instances unchanged until the commit ends. They fail if one has changed or was deleted. */
+export function holdInstances(
+  read: readonly Extract<Settlement, { readonly kind: "instance-unchanged" }>[],
+): readonly Statement[] {
+  return read.map(({ machineId, subject, revision }) => ({
+    operation: "check an instance",
+    text: HOLD_INSTANCE,
+    values: [machineId, subject, revision],
+  }));
+}
 
 /** The statement that creates instances. It fails if an instance was created concurrently. */
 export function createInstances(
