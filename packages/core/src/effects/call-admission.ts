@@ -73,7 +73,9 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
     const reports: PermitReport[] = [];
     for (const [id, permit] of permits) {
       if (!permit.hasBegun && !held.has(permit.effectId)) permit.state = "ended";
-      if (renew || permit.state !== permit.reported) reports.push({ id, state: permit.state });
+      const isUnused = !permit.hasBegun && permit.state === "ended";
+      if (renew || permit.state !== permit.reported)
+        reports.push({ id, state: permit.state, ...(isUnused && { isUnused }) });
     }
     if (reports.length > 0) await store.reportPermits?.(reports);
     for (const { id, state } of reports) {

@@ -10,6 +10,7 @@ import { CallControl } from "./call-control.ts";
 import { createCallLog } from "./call-log.ts";
 import { createCallbackMailboxes } from "./callback-mailboxes.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
+import { createHeldDelay } from "./held-delay.ts";
 import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
 import {
@@ -80,7 +81,8 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     findOpenCalls: deps.findOpenCalls,
     onWaiting: () => deps.onRescheduled(0),
   });
-  const log = createCallLog(deps.logger, () => deps.env.clock.now().getTime());
+  const nowMs = () => deps.env.clock.now().getTime();
+  const log = createCallLog(deps.logger, nowMs);
   const admission = createCallAdmission({
     store: deps.store,
     machines: deps.env.machines,
@@ -88,7 +90,15 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     runnerIds: () => runnerIds(),
     onChange: () => deps.onLimited?.(),
   });
-  const callDeps = { ...deps, callbacks, log, admission, items: createItemCalls(deps) };
+  const items = createItemCalls(deps);
+  const callDeps = {
+    ...deps,
+    callbacks,
+    log,
+    admission,
+    items,
+    heldDelayMs: createHeldDelay(nowMs),
+  };
   let stopping = false;
 
   const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);

@@ -34,7 +34,7 @@ import { nextAttemptInMs, withError } from "./next-attempt.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
-import { HELD_MS, whenAvailable } from "./when-available.ts";
+import { whenAvailable } from "./when-available.ts";
 
 export interface EffectRunnerDependencies {
   readonly env: PlanEnvironment;
@@ -74,6 +74,7 @@ type CallRunDependencies = EffectRunnerDependencies & {
   readonly log: CallLog;
   readonly admission: CallAdmission;
   readonly items: ItemCalls;
+  readonly heldDelayMs: () => number;
 };
 
 /** Make one attempt of a call, which ends in a result, a retry, or a callback that keeps running. */
@@ -130,7 +131,7 @@ async function loadVersion(
   const isHeld = unknownVersionOf(deps.env, effect) !== undefined;
   // Without the version, the runner could apply neither its limits nor the isolation of a suspected poison call.
   if (!isHeld && !isSuspectCall(effect)) return deps.admission.admits(effect);
-  const delayMs = isHeld ? HELD_MS : 0;
+  const delayMs = isHeld ? deps.heldDelayMs() : 0;
   await whenAvailable(control.signal, () => deps.store.releaseEffects([effect.id], delayMs));
   if (!isHeld) deps.onRescheduled(0);
   return false;

@@ -23,6 +23,8 @@ export function isWithdrawn(call: { readonly queue?: string }): boolean {
 export interface PermitReport {
   readonly id: string;
   readonly state: "held" | "sent" | "ended";
+  /** Set if the permit ended without an attempt, so that no rate window needs to count it. */
+  readonly isUnused?: true;
 }
 
 /** A leased call to be queued behind its service's limits. */

@@ -59,6 +59,16 @@ export function callLimitsContract(options: EngineContractOptions): void {
       await end(calls);
     };
 
+    it("do not count a permit that ended unused", async () => {
+      const limit = service({ rate: { limit: 1, perMs: MINUTE_MS } });
+      await queue(limit, "a-1", "a-2");
+      const [held] = await claim(limit);
+      await effects().reportPermits?.([
+        { id: held?.permitId ?? "", state: "ended", isUnused: true },
+      ]);
+      expect(subjectsOf(await claim(limit))).toEqual(["a-2"]);
+    });
+
     it("count a call against the rate limit from when it was sent, not from when it was claimed", async () => {
       const limit = service({ rate: { limit: 2, perMs: 10_000 } });
       await queue(limit, "a-1", "a-2", "a-3");

@@ -78,7 +78,7 @@ export function admitCalls(
 export function reportPermit(
   db: MemoryDatabase,
   worker: MemoryWorker,
-  { id, state }: PermitReport,
+  { id, state, isUnused }: PermitReport,
 ): void {
   const permit = db.permits.get(id);
   if (permit === undefined) return;
@@ -86,7 +86,8 @@ export function reportPermit(
   db.permits.put(id, {
     ...permit,
     heldUntilMs: state === "ended" ? 0 : untilMs,
-    sentAtMs: state === "held" ? untilMs : Math.min(permit.sentAtMs, db.nowMs()),
+    sentAtMs:
+      state === "held" ? untilMs : Math.min(permit.sentAtMs, isUnused ? -Infinity : db.nowMs()),
   });
 }
 

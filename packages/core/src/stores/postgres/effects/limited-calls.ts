@@ -97,8 +97,8 @@ const ADMIT = `
 const REPORT_PERMITS = `
   UPDATE sagascope.call_permit p
   SET held_until = CASE WHEN r.state <> 'ended' THEN ${LEASE_END} END,
-      sent_at = CASE WHEN r.state = 'held' THEN ${LEASE_END} ELSE least(p.sent_at, clock_timestamp()) END
-  FROM unnest($1::bigint[], $3::text[]) AS r (id, state)
+      sent_at = CASE WHEN r.state = 'held' THEN ${LEASE_END} WHEN r.is_unused THEN 'epoch' ELSE least(p.sent_at, clock_timestamp()) END
+  FROM unnest($1::bigint[], $3::text[], $4::boolean[]) AS r (id, state, is_unused)
   WHERE p.id = ANY ($1) AND p.id = r.id`;
 
 /** Returns leased calls to their queues. The trigger `effect_lease_changed` then pauses their timeout timers. */
@@ -156,6 +156,7 @@ export function postgresLimitedCalls(
         permits.map(({ id }) => id),
         owner.effectLeaseMs,
         permits.map(({ state }) => state),
+        permits.map(({ isUnused }) => isUnused === true),
       ]);
     },
   };
