@@ -32,13 +32,14 @@ import { CallNotMadeError, ChildSagaError } from "./errors.ts";
 import { findService } from "./find-service.ts";
 import { argumentsOf, type ItemCallDependencies } from "./item-calls.ts";
 import { planChildRestart, restartsChild } from "./restart-child.ts";
-import { HELD_MS, whenAvailable } from "./when-available.ts";
+import { whenAvailable } from "./when-available.ts";
 
 interface ChildCallDependencies
   extends Pick<ItemCallDependencies, "env" | "onResult" | "onRescheduled"> {
   readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
   readonly store: Pick<EffectStore, "releaseEffects">;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
+  readonly heldDelayMs: () => number;
 }
 
 /** The child saga that a call runs or undoes, if any. What the call has stored takes precedence over the code. */
@@ -148,7 +149,7 @@ async function advance(
 
 /** Run a failed child again, and park the call. If the child cannot start, it stays as it was. */
 async function restart(
-  { env, lanes, store, prepareCharts }: ChildCallDependencies,
+  { env, lanes, store, prepareCharts, heldDelayMs }: ChildCallDependencies,
   effect: EffectRecord,
   instance: InstanceRecord,
   ledger: readonly LedgerEntry[],
@@ -157,7 +158,7 @@ async function restart(
   await prepareCharts([chartId]);
   const lookup = env.machines.version(machineId, chartId);
   if (lookup.kind === "missing") {
-    await store.releaseEffects([effect.id], HELD_MS);
+    await store.releaseEffects([effect.id], heldDelayMs());
     return undefined;
   }
   let commit: StepCommit;

@@ -2,9 +2,6 @@ import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
 import { sleep } from "../kernel/wait.ts";
 import { WorkerStoppingError } from "./errors.ts";
 
-/** How long a call waits when this worker lacks the code of a version that it needs. */
-export const HELD_MS = 5_000;
-
 /** Delay between retries while the store is unavailable. */
 const OUTAGE_WAIT_MS = 500;
 

@@ -1,9 +1,11 @@
+import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
+import { progressOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
-import { findLetterEntry, whyOwed } from "./letter-entry.ts";
+import { findLetterEntry, type LetterEntry, whyOwed } from "./letter-entry.ts";
 
 /**
  * Check whether replaying an unknown outcome could undo its step twice, or could not undo it. A replay does not share its
@@ -24,12 +26,28 @@ export async function doubleCompensationFindings(
     const detail = `the saga has yet to compensate '${step.name}' itself, so a replay could undo it twice: ${owed}`;
     return [finding("Earlier compensation", "refusal", detail)];
   }
+  if (isTakenOver(found, key)) {
+    const detail = `the saga was restarted with the same idempotency key for '${step.name}', and relies on its effect: wait until the saga has ended, and resolve the dead letter if it completes`;
+    return [finding("Compensation", "refusal", detail)];
+  }
   if (entry.child !== undefined) return childFindings(entry);
   if (entry.state !== "unknown" || entry.compensation === undefined) return [];
   if (entry.compensation.error !== undefined || entry.isPending) return [];
   // If another attempt gave the result, a service that honours the key did nothing for the late one.
   const detail = `'${step.name}' has been compensated once, and a replay compensates it again under another key: unless the service shows that the step is still in effect, resolve the dead letter instead`;
   return [finding("Earlier compensation", hasResult ? "forcible" : "warning", detail)];
+}
+
+/** Whether the saga repeats a call that an earlier run abandoned. That call may succeed late, before or during the new run. */
+function isTakenOver({ instance, entry, step, hasResult }: LetterEntry, key: string): boolean {
+  if (instance.status !== "active")
+    return instance.phase === "completed" && hasResult && !entry.isSuperseded;
+  const { reusedKeys, isAtStep } = progressOf(step, instance);
+  if (reusedKeys.includes(key)) return true;
+  if (!isAtStep) return false;
+  return entry.item === undefined
+    ? keyOfStepCall(instance, step.name) === key
+    : entry.isPending === true && entry.compensation === undefined;
 }
 
 /** A child that has ended without completing runs no further compensation. */
