@@ -54,7 +54,13 @@ export type { ApprovalPermission, ApprovalRequester } from "./operations/command
 export { instanceTarget } from "./operations/commands/command-request.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/deploy/check-deploy.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
-export type { Diagnosis } from "./operations/diagnosis/diagnosis.ts";
+export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
+export type { SuggestedAction, SuggestedRequest } from "./operations/diagnosis/advice.ts";
+export type { Link, Problem, ProblemOf } from "./operations/diagnosis/explanation.ts";
+export type { RemainingEffect } from "./operations/diagnosis/in-effect.ts";
+export { judgeRepair, judgeReply, type RepairResult, repairOf } from "./operations/diagnosis/repair-result.ts";
+export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
+export type { PathLevel } from "./operations/diagnosis/place.ts";
 export { stepRefOfLetter } from "./operations/diagnosis/letter-step.ts";
 export {
   ERASED_SUBJECTS_MAX,
@@ -257,6 +263,8 @@ export {
   lateWorkSql,
   STORED_AS,
   UNKNOWN_OUTCOME_KEYS,
+  UNKNOWN_OUTCOME_OWNERS,
+  isInDoubtSql,
 } from "./stores/postgres/instances/display-status-sql.ts";
 export {
   type InstanceSummary,

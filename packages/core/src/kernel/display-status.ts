@@ -32,7 +32,7 @@ export const STATUS_TEXTS = {
   },
   outcome_unknown: {
     label: "Outcome unknown",
-    meaning: "It ended, but a call that may have taken effect was not compensated.",
+    meaning: "It ended, but a call of it or of a child that may have taken effect was not compensated.",
   },
   failed: {
     label: "Failed",
@@ -86,28 +86,54 @@ export interface Retry {
   readonly isExhausted: boolean;
 }
 
-/** The statuses that people see and filter by. In JSON, a retrying instance stays `active` or `compensating`. */
-export const SHOWN_STATUSES = [...DISPLAY_STATUSES, "retrying"] as const;
+/**
+ * What an ended saga's status does not say about its family. `in-doubt`: it completed, but has an open unknown outcome or a
+ * child that has not finished compensating. `in-effect`: it has compensated, but an operator kept an effect.
+ */
+export type Remains = "in-doubt" | "in-effect";
 
-/** See {@link SHOWN_STATUSES}. */
-export type ShownStatus = (typeof SHOWN_STATUSES)[number];
+/** The statuses that people filter by. */
+export const FILTER_STATUSES = [...DISPLAY_STATUSES, "retrying", "in_doubt"] as const;
+
+/** See {@link FILTER_STATUSES}. */
+export type FilterStatus = (typeof FILTER_STATUSES)[number];
+
+/** The statuses that people see. JSON keeps the {@link DisplayStatus}, and adds `retries` or `remains`. */
+export type ShownStatus = FilterStatus | "effect_remains";
 
 /** {@link STATUS_TEXTS} for every shown status. */
 export const SHOWN_STATUS_TEXTS = {
   ...STATUS_TEXTS,
   retrying: { label: "Retrying", meaning: "A call has failed, and its retries have not ended." },
+  in_doubt: {
+    label: "In doubt",
+    meaning: "It completed, but a call without a result may have taken effect.",
+  },
+  effect_remains: {
+    label: "Effect remains",
+    meaning: "It did not succeed, and an operator kept an effect or skipped its compensation.",
+  },
 } as const;
 
-/** The status to show for an instance. A more urgent status takes precedence over `retrying`. */
-export function shownStatusOf({
-  displayStatus,
-  retries = [],
-}: {
+/** What decides the status that is shown. */
+export interface StatusFacts {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
-}): ShownStatus {
-  const isProgressing = displayStatus === "active" || displayStatus === "compensating";
-  return isProgressing && retries.length > 0 ? "retrying" : displayStatus;
+  readonly remains?: Remains | undefined;
+}
+
+/** The status to show for an instance. A more urgent status takes precedence over its `retries` and `remains`. */
+export function shownStatusOf({ displayStatus, retries = [], remains }: StatusFacts): ShownStatus {
+  if (displayStatus === "active" || displayStatus === "compensating")
+    return retries.length > 0 ? "retrying" : displayStatus;
+  if (remains === undefined || !["compensated", "cancelled", "completed"].includes(displayStatus))
+    return displayStatus;
+  return remains === "in-doubt" ? "in_doubt" : "effect_remains";
+}
+
+/** The `remains` of a subject or a conversation: the most urgent among its instances. */
+export function mostUrgentRemains(instances: readonly Pick<StatusFacts, "remains">[]): Remains | undefined {
+  return (["in-doubt", "in-effect"] as const).find((each) => instances.some(({ remains }) => remains === each));
 }
 
 /** What is retried: `charge`, or `the compensation of charge`. */

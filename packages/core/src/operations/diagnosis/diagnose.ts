@@ -1,16 +1,18 @@
-import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { countOfItems } from "../../ports/item-groups.ts";
-import { sagaModelOf } from "../../sagas/saga-model.ts";
-import { isTerminated } from "../../sagas/saga-state.ts";
-import { type DiagnosedCause, type Diagnosis, statesText, toDiagnosis } from "./diagnosis.ts";
-import { compensationText, failureClause, remainderText } from "./failure-text.ts";
+import { type Position, isAt } from "./place.ts";
+import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
+import { endedCauses, leftOpen } from "./ended-causes.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
-import { letterCause, withoutStep } from "./own-causes.ts";
-import type { FailureFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
+import { letterCause } from "./letter-causes.ts";
+import { deliveryCause, type Inquiry, locate } from "./own-causes.ts";
+import { notStarted, situationOf } from "./situation.ts";
+import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** A subject's instance in one machine, with its diagnosis. */
 export interface DiagnosedInstance
-  extends Omit<InstanceFacts, "chart" | "calls" | "timers" | "timerDueAt" | "wakeAt" | "consumed"> {
+  extends Omit<
+    InstanceFacts,
+    "chart" | "calls" | "timers" | "timerDueAt" | "wakeAt" | "consumed" | "ledger" | "effects"
+  > {
   readonly diagnosis: Diagnosis;
 }
 
@@ -26,135 +28,139 @@ export interface SubjectDiagnosis {
 
 /** Diagnose a subject and each of its instances. The console's pages and the CLI all show this result. */
 export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
+  const inquiry = inquiryOf(facts);
   const { subject } = facts;
   const letters = facts.letters.filter((letter) => letter.subject === subject);
-  const instances = facts.instances
+  const own = facts.instances
     .filter((instance) => instance.subject === subject)
-    .map((instance) => {
-      const {
-        chart: _chart,
-        calls: _calls,
-        timers: _timers,
-        timerDueAt: _due,
-        wakeAt: _wake,
-        consumed: _ids,
-        ...shown
-      } = instance;
-      return { ...shown, diagnosis: diagnoseInstance(facts, instance) };
-    });
-  const causes = instances.flatMap(({ diagnosis }) => diagnosis.causes);
+    .map((instance) => ({ instance, found: causesOf(inquiry, instance) }));
+  const instances = own.map(({ instance, found }) => {
+    const {
+      chart: _chart,
+      calls: _calls,
+      timers: _timers,
+      timerDueAt: _due,
+      wakeAt: _wake,
+      consumed: _ids,
+      ledger: _ledger,
+      effects: _effects,
+      ...shown
+    } = instance;
+    return { ...shown, diagnosis: toDiagnosis(found, effectsOf([instance])) };
+  });
+  const causes = own.flatMap(({ found }) => found);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
-  const [first, ...others] = [
+  const sources = own.map(({ instance }) => instance);
+  const all = [
     ...causes,
-    ...(isBlocked ? [] : letters.slice(0, LOOSE_LETTERS_MAX).map(looseLetter)),
-    ...(instances.length > 0 ? [] : queued(facts)),
+    ...(isBlocked ? [] : asides(inquiry, sources, letters, causes)),
+    ...(own.length > 0 ? [] : queued(facts, subject)),
   ];
-  return { diagnosis: first && toDiagnosis([first, ...others]), instances, letters };
+  return {
+    diagnosis: all.length === 0 ? undefined : toDiagnosis(all, effectsOf(sources)),
+    instances,
+    letters,
+  };
 }
 
-/**
- * How many dead letters that block no instance are reported as causes. The rest appear in the subject's list of dead
- * letters.
- */
-const LOOSE_LETTERS_MAX = 1;
+function effectsOf(instances: readonly InstanceFacts[]): Pick<Diagnosis, "inEffect" | "inEffectCount"> {
+  return {
+    inEffect: instances.flatMap(({ effects }) => effects?.listed ?? []),
+    inEffectCount: instances.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
+  };
+}
 
-function diagnoseInstance(facts: SubjectFacts, instance: InstanceFacts): Diagnosis {
-  if (instance.failure) return toDiagnosis([failedSaga(facts, instance, instance.failure)]);
-  const found = followCauses(facts, instance);
+function inquiryOf(facts: SubjectFacts): Inquiry {
+  const known = new Map<string, readonly FoundCause[]>();
+  const inquiry: Inquiry = {
+    ...facts,
+    causesOfChild(child) {
+      const key = JSON.stringify([child.machineId, child.subject]);
+      if (!known.has(key)) {
+        // A child can wait for an event of its parent, which leads back here.
+        known.set(key, []);
+        known.set(key, causesOfChild(inquiry, child));
+      }
+      return known.get(key) ?? [];
+    },
+  };
+  return inquiry;
+}
+
+function causesOfChild(facts: Inquiry, child: Position): readonly FoundCause[] {
+  const instance = facts.instances.find(isAt(child));
+  if (instance !== undefined) return causesOf(facts, instance);
+  const letters = facts.letters.filter(isAt(child)).map((letter) => aside(facts, letter));
+  return mostUrgent([...letters, ...queued(facts, child.subject)]);
+}
+
+/** The most urgent causes of one instance; at least one. */
+function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
+  const at = situationOf(facts, instance);
+  const found = instance.failure ? [] : followCauses(facts, instance);
   const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
-  const [first, ...others] = (live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails);
-  if (first === undefined) return toDiagnosis([withoutCause(facts, instance)]);
-  const diagnosis = toDiagnosis([first, ...others]);
+  const causes = mostUrgent((live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails));
+  const [first] = causes;
+  if (first === undefined) {
+    if (instance.status !== "active") return mostUrgent(endedCauses(facts, at, instance));
+    const root = `instance ${instance.machineId}`;
+    return [locate(at, { status: "unknown", root, problem: { kind: "unexplained" } })];
+  }
   // If no producer can publish the event any more, report that, although a timer or an external event may still advance
   // the instance.
-  const stranded = found.filter(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
+  const stranded = found.find(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
   const hasProducer = live.some(({ hops }) => hops > 0);
-  if (diagnosis.status !== "waiting" || hasProducer || stranded[0] === undefined) return diagnosis;
-  const [cause = first] = diagnosis.causes;
-  return toDiagnosis([{ ...cause, text: `${stranded[0].text} ${cause.text}` }]);
+  if (first.status !== "waiting" || hasProducer || stranded === undefined) return causes;
+  return [{ ...first, deadEnd: { links: stranded.links, at: stranded.at, problem: stranded.problem } }];
 }
 
-/** A failed saga is `blocked` while an open dead letter shows that something is left to compensate. */
-function failedSaga(
-  { letters }: SubjectFacts,
-  { machineId, subject }: InstanceFacts,
-  failure: FailureFacts,
-): DiagnosedCause {
-  const text = `${machineId} ${failureClause(failure)}. ${compensationText(failure)}`;
-  const at = { machineId, subject, isFailedSaga: true } as const;
-  const own = letters.filter((one) => one.machineId === machineId && one.subject === subject);
-  const letter =
-    own.find(({ source }) => source === "state") ??
-    own.find(({ reason }) => reason === "unknown_outcome");
-  if (letter === undefined)
-    return { ...at, status: "finished", text, root: `instance ${machineId}` };
-  const { clause, ...cause } = letterCause(letter);
-  if (letter.source !== "state")
-    return { ...at, ...cause, text: `${text} It has an open dead letter: ${clause}.` };
-  const isConfirmedLate = letter.errorName === LATE_COMPENSATION;
-  const next = isConfirmedLate
-    ? `Since then, ${letter.error}.`
-    : "Resume it to finish compensating.";
-  return { ...at, ...cause, text: `${text} ${next}` };
-}
-
-function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCause): DiagnosedCause {
+function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCause): FoundCause {
   return cause;
 }
 
-function withoutCause(facts: SubjectFacts, instance: InstanceFacts): DiagnosedCause {
-  const { machineId, subject, status, states } = instance;
-  const where = statesText(states);
-  const at = { machineId, subject, root: `instance ${machineId}` };
-  if (status === "active") {
-    const text = `${machineId} is in ${where}, and the cause is unknown: it has no call or timer, and no event that it waits for can still arrive.`;
-    return { ...at, status: "unknown", text };
-  }
-  const unknown = facts.letters.find(
-    (one) =>
-      one.reason === "unknown_outcome" && one.machineId === machineId && one.subject === subject,
+/**
+ * The dead letters that block no instance: every unknown outcome in the family of an active saga, or else the first of
+ * the others. The rest appear in the subject's list of dead letters.
+ */
+function asides(
+  facts: Inquiry,
+  instances: readonly InstanceFacts[],
+  letters: readonly LetterFacts[],
+  reported: readonly FoundCause[],
+): readonly FoundCause[] {
+  const open = instances.flatMap((instance) =>
+    instance.status === "active" ? leftOpen(facts, situationOf(facts, instance), instance) : [],
   );
-  const remainder = remainderText(instance.cancellation) + toleratedText(instance);
-  if (unknown === undefined)
-    return { ...at, status: "finished", text: `${machineId} ${endText(instance)}.${remainder}` };
-  const { clause, ...cause } = letterCause(unknown);
-  const ended = status === "cancelled" ? endText(instance) : `ended in ${where}`;
-  return { ...at, ...cause, text: `${machineId} ${ended}, but ${clause}.${remainder}` };
+  const blocked = open.filter(({ status }) => status === "blocked");
+  if (blocked.length > 0) return blocked.map((cause) => ({ ...cause, isAside: true }));
+  // A dead letter needs no operator while it is being replayed, or while the child that it reports is being repaired.
+  const isInRepair = (letter: LetterFacts): boolean =>
+    [...reported, ...open].some(
+      ({ problem, links: [link] }) =>
+        problem.letterId === letter.id ||
+        (link?.kind === "child" && link.at.ending !== undefined && isAt(link.at)(letter)),
+    );
+  return letters
+    .filter((letter) => !isInRepair(letter))
+    .slice(0, 1)
+    .map((letter) => aside(facts, letter));
 }
 
-function toleratedText({ tolerated = [] }: InstanceFacts): string {
-  return tolerated
-    .map(
-      ({ step, failed, total }) =>
-        ` Step ${step} had no result for ${countOfItems(failed, total)}.`,
-    )
-    .join("");
-}
-
-function endText(instance: InstanceFacts): string {
-  const { chart, status, phase, states } = instance;
-  const where = statesText(states);
-  if (isTerminated(instance, sagaModelOf(chart) !== undefined))
-    return `was terminated in ${where}, without compensation`;
-  if (status === "cancelled") return "was cancelled with compensation";
-  if (phase === "failed") return `ended in the dead-letter state ${where}`;
-  if (phase === "compensated") return `did not succeed: it ended in the state ${where}`;
-  return where === "completed" ? "completed" : `ended in the state ${where}`;
-}
-
-function looseLetter(letter: LetterFacts): DiagnosedCause {
-  const { clause, ...cause } = letterCause(letter);
+function aside(facts: SubjectFacts, letter: LetterFacts): FoundCause {
   const { machineId, subject, consumer } = letter;
-  const text = `${consumer} has an open dead letter: ${clause}.`;
-  return { ...cause, text, subject, ...(machineId === undefined ? {} : { machineId }) };
+  const key = { machineId: consumer, subject };
+  const instance = machineId === undefined ? undefined : facts.instances.find(isAt(key));
+  const at = instance === undefined ? notStarted(key) : situationOf(facts, instance);
+  return { ...locate(at, letterCause(letter, instance)), machineId, isAside: true };
 }
 
-function queued({ deliveries, subject }: SubjectFacts): DiagnosedCause[] {
-  return deliveries.slice(0, 1).map(({ machineId, type = "an event", error }) => ({
-    status: error === undefined ? "running" : "retrying",
-    text: `${machineId} has not started: ${error === undefined ? `${type} is queued for it` : `processing ${type} failed (${withoutStep(error)}) and is being retried`}.`,
-    subject,
-    root: `delivery ${machineId}`,
-  }));
+function queued({ deliveries }: SubjectFacts, subject: string): FoundCause[] {
+  return deliveries
+    .filter((delivery) => delivery.subject === subject)
+    .slice(0, 1)
+    .map((delivery) => ({
+      ...locate(notStarted(delivery), deliveryCause(delivery)),
+      machineId: undefined,
+    }));
 }

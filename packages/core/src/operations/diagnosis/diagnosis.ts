@@ -1,3 +1,9 @@
+import { type PathLevel } from "./place.ts";
+import { actionsOf, type SuggestedAction } from "./advice.ts";
+import { summaryOf } from "./diagnosis-text.ts";
+import type { Explanation } from "./explanation.ts";
+import type { RemainingEffect } from "./in-effect.ts";
+
 /**
  * The possible statuses of a diagnosed instance or subject. `blocked`: it needs an operator. `retrying`: work failed
  * and will be retried. `running`: work is in flight. `waiting`: it waits for an external event, a timer or a service's
@@ -15,8 +21,19 @@ export const DIAGNOSIS_STATUSES = [
 /** See {@link DIAGNOSIS_STATUSES}, which lists the most urgent first. */
 export type DiagnosisStatus = (typeof DIAGNOSIS_STATUSES)[number];
 
+/** An explanation, before it is ranked and worded. */
+export interface FoundCause extends Explanation {
+  readonly status: DiagnosisStatus;
+  /** Identifies the root cause: equal for chains that end at the same fact, however they reached it. */
+  readonly root: string;
+  /** The machine at the end of the chain; absent for a dead letter without a machine. */
+  readonly machineId?: string | undefined;
+  /** Actions that precede those of the problem itself. */
+  readonly actions?: readonly SuggestedAction[] | undefined;
+}
+
 /** One explanation: a chain from the waiting instance to the root cause. */
-export interface DiagnosedCause {
+export interface DiagnosedCause extends Explanation {
   readonly status: DiagnosisStatus;
   /** The explanation in whole sentences, with secrets masked. */
   readonly text: string;
@@ -25,12 +42,16 @@ export interface DiagnosedCause {
   readonly subject: string;
   /** The dead letter to dry-run and replay. */
   readonly letterId?: string;
-  /** Set if the machine is a saga that failed. If the saga has compensated, the status is still `finished`. */
+  /** Set if the diagnosed machine is a saga that failed. If the saga has compensated, the status is still `finished`. */
   readonly isFailedSaga?: true;
   /** Set if the instance has a next attempt that an operator can bring forward. */
   readonly canRetryNow?: true;
   /** Identifies the root cause: equal for chains that end at the same fact, however they reached it. */
   readonly root: string;
+  /** From the top of the family that has the problem, down to the step that threw its error. */
+  readonly path: readonly PathLevel[];
+  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary. */
+  readonly actions: readonly SuggestedAction[];
 }
 
 /** Why an instance or subject is in its current state. */
@@ -40,42 +61,72 @@ export interface Diagnosis {
   readonly summary: string;
   /** Whether there are several independent failures, any of which may be the cause. */
   readonly isAmbiguous: boolean;
-  /** At least one cause; several only if `isAmbiguous` is set. */
+  /** At least one cause, in the order in which to deal with them; several only if `isAmbiguous` is set. */
   readonly causes: readonly DiagnosedCause[];
+  /** For a saga that has failed, was cancelled or has a dead letter: the steps of its family that are or may be in effect. */
+  readonly inEffect: readonly RemainingEffect[];
+  /** How many such steps there are, because a long `inEffect` is cut. */
+  readonly inEffectCount: number;
 }
 
 /** Keep the most urgent causes, one per root. Failed sagas take precedence, then causes earlier in the list. */
-export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]]): Diagnosis {
-  const status =
-    DIAGNOSIS_STATUSES.find((each) => found.some((cause) => cause.status === each)) ?? "unknown";
+export function mostUrgent(found: readonly FoundCause[]): readonly FoundCause[] {
+  const status = DIAGNOSIS_STATUSES.find((each) => found.some((cause) => cause.status === each));
   const distinct = found
     .filter((cause) => cause.status === status)
-    .sort((one, other) => Number(other.isFailedSaga ?? false) - Number(one.isFailedSaga ?? false))
+    .sort((one, other) => Number(isFailedSaga(other)) - Number(isFailedSaga(one)))
     .filter((cause, at, all) => all.findIndex(({ root }) => root === cause.root) === at);
-  const isAmbiguous = distinct.length > 1 && (status === "blocked" || status === "retrying");
-  const causes = isAmbiguous ? distinct : distinct.slice(0, 1);
-  const texts = causes.map(({ text }) => text);
-  return { status, summary: isAmbiguous ? listed(texts) : texts.join(" "), isAmbiguous, causes };
+  return status === "blocked" || status === "retrying" ? distinct : distinct.slice(0, 1);
 }
 
-/** Matches the space after each sentence of a chain, such as `order is waiting for payment.captured.` */
-const AFTER_LINK = /(?<= waiting for \S+\.) /;
+/** Rank and word the causes that were found, of which there is at least one. */
+export function toDiagnosis(
+  found: readonly FoundCause[],
+  effects: Pick<Diagnosis, "inEffect" | "inEffectCount">,
+): Diagnosis {
+  const causes = mostUrgent(found);
+  return {
+    status: causes[0]?.status ?? "unknown",
+    summary: summaryOf(causes),
+    isAmbiguous: causes.length > 1,
+    causes: causes.map(toCause),
+    ...effects,
+  };
+}
 
-/** Format several causes as a numbered list. The prefix that all their chains share is stated once. */
-function listed(texts: readonly string[]): string {
-  const chains = texts.map((text) => text.split(AFTER_LINK));
-  const [first = []] = chains;
-  const shared = first.findIndex((link, at) =>
-    chains.some((chain) => chain[at] !== link || at === chain.length - 1),
-  );
+function toCause(found: FoundCause): DiagnosedCause {
+  const { machineId, actions: first = [], ...cause } = found;
+  const { letterId } = cause.problem;
+  const actions = [...first, ...actionsOf(cause)];
+  return {
+    ...cause,
+    text: summaryOf([found]),
+    ...(machineId !== undefined && { machineId }),
+    subject: cause.at.subject,
+    ...(letterId !== undefined && { letterId }),
+    ...(isFailedSaga(cause) && { isFailedSaga: true }),
+    ...(actions.some(({ kind }) => kind === "retry") && { canRetryNow: true }),
+    path: pathOf(cause),
+    actions,
+  };
+}
+
+function isFailedSaga({ links, at }: Explanation): boolean {
+  const { ending } = links[0]?.at ?? at;
+  return ending?.kind === "failed" || ending?.failedCompensation !== undefined;
+}
+
+function pathOf({ links, at, problem }: Explanation): readonly PathLevel[] {
+  const top = links.findLastIndex(({ kind }) => kind !== "child") + 1;
+  const parents = links.slice(top).filter((link) => link.kind === "child");
   return [
-    ...first.slice(0, shared),
-    `There are ${texts.length} possible causes.`,
-    ...chains.map((chain, at) => `(${at + 1}) ${chain.slice(shared).join(" ")}`),
-  ].join(" ");
-}
-
-/** The active states, as text to follow "in". A chart without states has only its root, whose path is empty. */
-export function statesText(states: readonly string[]): string {
-  return states.join(" and ") || "its root state";
+    ...[...parents, { ...problem, at }].map(({ at: owner, step, item, isCompensation }) => ({
+      machineId: owner.machineId,
+      subject: owner.subject,
+      step,
+      item,
+      isCompensation,
+    })),
+    ...(problem.thrownAt ?? []),
+  ];
 }

@@ -1,19 +1,9 @@
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
-import type { FailureFacts } from "./subject-facts.ts";
 
-/** How a saga failed, as a clause to follow its name: `failed at step charge (card answered 503)`. */
-export function failureClause(failure: FailureFacts): string {
-  const { step, error, isCancelled, failedCompensation } = failure;
-  const withoutStep = isCancelled ? "was cancelled" : "failed";
-  const failed = step === undefined ? withoutStep : `failed at step ${step} (${error})`;
-  if (failedCompensation === undefined) return failed;
-  return `${failed}, and the compensation of ${failedCompensation.step} failed (${failedCompensation.error})`;
-}
-
-/** What a cancelled saga left in place, as sentences to append; empty if it left nothing. */
+/** What a cancelled saga left in place, as sentences; empty if it left nothing. */
 export function remainderText(summary: LedgerSummary | undefined): string {
   const isClean = summary === undefined || remainderSentences(summary).length === 0;
-  return isClean ? "" : ` ${compensationText(summary)}`;
+  return isClean ? "" : compensationText(summary);
 }
 
 /** What a failed saga did and did not undo, as sentences. */

@@ -1,15 +1,16 @@
+import { type Position } from "./place.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
-import { sagaModelOf } from "../../sagas/saga-model.ts";
-import { isTerminated } from "../../sagas/saga-state.ts";
+import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
-import { type DiagnosedCause, type DiagnosisStatus, statesText } from "./diagnosis.ts";
-import { failureClause } from "./failure-text.ts";
-import { type OwnCause, ownCauses } from "./own-causes.ts";
-import { awaitedRequest, sagaWaitCause } from "./saga-waits.ts";
-import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subject-facts.ts";
+import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
+import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
+import { type Inquiry, locate, ownCauses } from "./own-causes.ts";
+import { sagaWaitCause } from "./saga-waits.ts";
+import { notStarted, situationOf } from "./situation.ts";
+import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** A cause, with the number of machines in its chain. */
-export interface FollowedCause extends DiagnosedCause {
+export interface FollowedCause extends FoundCause {
   readonly hops: number;
   /**
    * Set if the producer can never publish the event. That is normal for a branch not taken, so this cause is reported
@@ -22,8 +23,8 @@ interface Visit extends Position {
   readonly instance: InstanceFacts | undefined;
   /** The event type that the previous instance in the chain waits for. */
   readonly wanted: string | undefined;
-  /** The sentences that describe the chain up to this instance. */
-  readonly before: readonly string[];
+  /** The chain up to this instance. */
+  readonly links: readonly Link[];
 }
 
 /**
@@ -31,9 +32,9 @@ interface Visit extends Position {
  * it waits for. The search is breadth-first, so each producer is visited once per event type, by the shortest chain,
  * and cycles terminate.
  */
-export function followCauses(facts: SubjectFacts, instance: InstanceFacts): FollowedCause[] {
+export function followCauses(facts: Inquiry, instance: InstanceFacts): FollowedCause[] {
   const { machineId, subject } = instance;
-  const queue: Visit[] = [{ machineId, subject, instance, wanted: undefined, before: [] }];
+  const queue: Visit[] = [{ machineId, subject, instance, wanted: undefined, links: [] }];
   const seen = new Set<string>();
   const causes: FollowedCause[] = [];
   for (const visit of queue) {
@@ -54,46 +55,40 @@ interface Examined {
   readonly producers: readonly Visit[];
 }
 
-function examine(facts: SubjectFacts, visit: Visit): Examined {
+function examine(facts: Inquiry, visit: Visit): Examined {
   const { instance, machineId, wanted } = visit;
   const chart = instance?.chart ?? facts.machines.find((one) => one.machineId === machineId)?.chart;
   if (chart === undefined) return { causes: [], producers: [] };
   const states = instance?.states ?? initialStatesOf(chart);
+  const at = instance === undefined ? notStarted(visit, states) : situationOf(facts, instance);
   const isOver = instance !== undefined && instance.status !== "active";
   const events = isOver ? [] : awaitedEvents(chart, states, wanted);
   const routesOf = (event: string) =>
     facts.routes.filter((one) => one.machineId === machineId && matchesEvent(one.event, event));
   const types = events.flatMap(routesOf).map(({ type }) => type);
   const isPossible = wanted === undefined || (!isOver && canPublish(chart, states, wanted));
-  const own = ownCauses(facts, visit, instance, types)
+  const own = ownCauses(facts, at, instance, types)
     // If the producer cannot publish the wanted type, its own work is irrelevant. The exception is a dead-letter state,
     // which explains why the producer ended.
     .filter(({ status }) => isPossible || (isOver && status === "blocked"))
-    .map((cause) => fromOwn(facts, visit, cause));
+    .map((cause) => reached(visit, cause));
   if (own.length > 0 || (isOver && wanted === undefined)) return { causes: own, producers: [] };
-  if (!isPossible) return { causes: [deadEnd(facts, visit, states)], producers: [] };
+  if (!isPossible) return { causes: [deadEnd(visit, at)], producers: [] };
   const wait = instance && sagaWaitCause(facts, instance);
-  if (wait !== undefined) return { causes: [fromOwn(facts, visit, wait)], producers: [] };
-  if (instance !== undefined && isStuck(instance)) {
-    const text = `${nameOf(facts, visit)} is stuck in ${statesText(states)}: it has no call or timer, and its chart takes no event there. Rewind, migrate or terminate it.`;
-    const root = `stuck ${machineId} ${visit.subject}`;
-    return { causes: [{ ...causeOf(visit, "blocked", text), root }], producers: [] };
-  }
+  if (wait !== undefined) return { causes: [reached(visit, locate(at, wait))], producers: [] };
+  if (instance !== undefined && isStuck(instance))
+    return { causes: [causeOf(visit, at, "blocked", { kind: "stuck" })], producers: [] };
   const found = events.flatMap((event) => {
     const routes = routesOf(event);
-    if (routes.length > 0) return routes.map((route) => examineRoute(facts, visit, route));
-    const text = `${waitsFor(facts, visit, event)} No route delivers it, so only an operator can send it.`;
-    return {
-      causes: [{ ...causeOf(visit, "unknown", text), isDeadEnd: true as const }],
-      producers: [],
-    };
+    if (routes.length > 0) return routes.map((route) => examineRoute(facts, visit, at, route));
+    const cause = causeOf(visit, at, "unknown", awaitsEvent(at, event, "unrouted"));
+    return { causes: [{ ...cause, isDeadEnd: true as const }], producers: [] };
   });
-  const timer = instance?.timers[0];
-  const text = `${nameOf(facts, visit)} is waiting for its timer ${timer}.`;
+  const timer = instance && awaitsTimer(instance, at);
   return {
     causes: [
       ...found.flatMap(({ causes }) => causes),
-      ...(timer === undefined ? [] : [causeOf(visit, "waiting", text)]),
+      ...(timer === undefined ? [] : [causeOf(visit, at, "waiting", timer)]),
     ],
     producers: found.flatMap(({ producers }) => producers),
   };
@@ -107,30 +102,42 @@ function isStuck({ chart, states, timers }: InstanceFacts): boolean {
   return timers.length === 0 && awaitedEvents(chart, states).length === 0;
 }
 
-function examineRoute(facts: SubjectFacts, visit: Visit, route: RouteFacts): Examined {
-  const waits = waitsFor(facts, visit, route.type);
-  if (wasMissed(facts, visit, route)) {
-    const text = `${waits} That event was recorded but caused no transition: it may have arrived too early, failed a guard, or been resolved without a replay.`;
-    return { causes: [causeOf(visit, "unknown", text)], producers: [] };
-  }
-  const before = [...visit.before, waits];
-  const producers = producersOf(facts, visit, route).map((producer) => ({
-    ...producer,
-    wanted: route.type,
-    before,
-  }));
+function examineRoute(facts: SubjectFacts, visit: Visit, at: Situation, route: RouteFacts): Examined {
+  const event = route.type;
+  if (wasMissed(facts, visit, route))
+    return { causes: [causeOf(visit, at, "unknown", awaitsEvent(at, event, "missed"))], producers: [] };
+  const links: readonly Link[] = [...visit.links, { kind: "awaits-event", at, event }];
+  const producers = producersOf(facts, visit, route).map((one) => ({ ...one, wanted: event, links }));
   const services = facts.observers
-    .filter(({ topic, types }) => topic === route.topic && types.includes(route.type))
+    .filter(({ topic, types }) => topic === route.topic && types.includes(event))
     .map(({ name }) => name);
   if (producers.length > 0 && services.length === 0) return { causes: [], producers };
-  const from =
-    services.length > 0
-      ? `It comes from the external service ${services.join(" or ")}`
-      : facts.isPartial
-        ? "No machine that your role can see publishes it"
-        : "No machine publishes it";
-  const text = `${waits} ${from}, so the reason it has not arrived is unknown.`;
-  return { causes: [causeOf(visit, "waiting", text)], producers };
+  const unseen = facts.isPartial ? "hidden" : "none";
+  const problem = awaitsEvent(at, event, services.length > 0 ? "external" : unseen, services);
+  return { causes: [causeOf(visit, at, "waiting", problem)], producers };
+}
+
+function awaitsEvent(
+  { steps }: Situation,
+  event: string,
+  producer: ProblemOf<"awaits-event">["producer"],
+  services: readonly string[] = [],
+): Problem {
+  return { kind: "awaits-event", step: steps?.[0], event, producer, services };
+}
+
+function awaitsTimer(instance: InstanceFacts, { steps = [] }: Situation): Problem | undefined {
+  const [timer] = instance.timers;
+  if (timer === undefined) return undefined;
+  const saga = sagaModelOf(instance.chart);
+  const step = saga && findStep(saga, steps[0] ?? "");
+  return {
+    kind: "awaits-timer",
+    step: step?.name,
+    timer,
+    events: step?.kind === "wait" ? step.events : [],
+    deadline: instance.timerDueAt?.toISOString(),
+  };
 }
 
 /**
@@ -140,7 +147,7 @@ function examineRoute(facts: SubjectFacts, visit: Visit, route: RouteFacts): Exa
 function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
   return facts.machines
     .filter(({ topic }) => topic === undefined || topic === route.topic)
-    .flatMap(({ machineId, chart }): Omit<Visit, "wanted" | "before">[] => {
+    .flatMap(({ machineId, chart }): Omit<Visit, "wanted" | "links">[] => {
       const own = facts.instances.filter((one) => one.machineId === machineId);
       const same = own.filter(({ subject }) => subject === visit.subject);
       const instances = same.length > 0 || !route.isKeyed ? same : own;
@@ -168,60 +175,20 @@ function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: Rou
   );
 }
 
-function fromOwn(facts: SubjectFacts, visit: Visit, own: OwnCause): FollowedCause {
-  const { status, clause, namesSteps, ...rest } = own;
-  const name = nameOf(facts, visit);
-  const where = statesText(visit.instance?.states ?? []);
-  const position = namesSteps
-    ? `is ${status}`
-    : `${status === "blocked" ? "has stopped" : "is"} in ${where}`;
-  const lead =
-    visit.wanted !== undefined
-      ? `${name} ${status === "blocked" ? "cannot publish it" : "has not published it yet"}`
-      : `${name} ${position}`;
-  return { ...causeOf(visit, status, `${lead}: ${clause}.${cancellationNote(visit)}`), ...rest };
+function deadEnd(visit: Visit, at: Situation): FollowedCause {
+  const { failedAt: [own, ...thrownAt] = [], error } = at.ending ?? {};
+  const problem = { kind: "dead-end", step: own?.step, item: own?.item, error, thrownAt } as const;
+  const cause = { ...causeOf(visit, at, "blocked", problem), root: `end ${at.machineId} ${at.subject}` };
+  const isAborted = ["cancelled", "failed"].includes(visit.instance?.phase ?? "");
+  return isAborted ? cause : { ...cause, isDeadEnd: true };
 }
 
-function cancellationNote({ instance }: Visit): string {
-  if (!instance?.isCancelling) return "";
-  if (instance.phase === "compensating") return " It is compensating because it was cancelled.";
-  const pivot = sagaModelOf(instance.chart)?.pivot;
-  if (pivot && instance.states.some((state) => `${state}.`.startsWith(`${pivot.state}.`)))
-    return " Its cancellation was requested, and applies only if the pivot has no effect.";
-  const settled = awaitedRequest(instance) ? "the request has" : "its calls have";
-  return ` Its cancellation was requested: compensation starts once ${settled} settled.`;
+function causeOf(visit: Visit, at: Situation, status: DiagnosisStatus, problem: Problem): FollowedCause {
+  const event = problem.kind === "awaits-event" ? ` ${problem.event}` : "";
+  const root = `${problem.kind} ${at.machineId} ${at.subject}${event}`;
+  return reached(visit, locate(at, { status, problem, root }));
 }
 
-function deadEnd(facts: SubjectFacts, visit: Visit, states: readonly string[]): FollowedCause {
-  const { status = "active", phase = "" } = visit.instance ?? {};
-  const terminated =
-    visit.instance && isTerminated(visit.instance, sagaModelOf(visit.instance.chart) !== undefined);
-  const aborted = { cancelled: terminated ? "was terminated" : "was cancelled", failed: "failed" }[
-    phase
-  ];
-  const failure = visit.instance?.failure;
-  const where = statesText(states);
-  const ended = status === "active" ? `is in ${where}` : `ended in the state ${where}`;
-  const how = failure ? failureClause(failure) : aborted ? `${aborted} in ${where}` : ended;
-  const text = `${nameOf(facts, visit)} can no longer publish it: it ${how}.`;
-  const cause = {
-    ...causeOf(visit, "blocked", text),
-    root: `end ${visit.machineId} ${visit.subject}`,
-  };
-  return aborted === undefined ? { ...cause, isDeadEnd: true } : cause;
-}
-
-function waitsFor(facts: SubjectFacts, visit: Visit, type: string): string {
-  const verb = visit.instance === undefined ? "has not started: it is" : "is";
-  return `${nameOf(facts, visit)} ${verb} waiting for ${type}.`;
-}
-
-function nameOf(facts: SubjectFacts, { machineId, subject }: Position): string {
-  return subject === facts.subject ? machineId : `${machineId} (${subject})`;
-}
-
-function causeOf(visit: Visit, status: DiagnosisStatus, sentence: string): FollowedCause {
-  const { machineId, subject, before } = visit;
-  const text = [...before, sentence].join(" ");
-  return { status, text, machineId, subject, root: sentence, hops: before.length };
+function reached({ links }: Visit, cause: FoundCause): FollowedCause {
+  return { ...cause, links: [...links, ...cause.links], hops: links.length };
 }

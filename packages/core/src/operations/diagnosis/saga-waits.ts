@@ -1,8 +1,10 @@
+import { isAt } from "./place.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
-import { letterCause, type OwnCause, pivotNote } from "./own-causes.ts";
+import type { OwnCause } from "./letter-causes.ts";
+import { pivotOf } from "./own-causes.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** The saga request for which the instance is awaiting a reply, if any. */
@@ -38,27 +40,39 @@ export function sagaWaitCause(facts: SubjectFacts, instance: InstanceFacts): Own
   const { chart, states, machineId, subject, timerDueAt, wakeAt } = instance;
   const paused = requestsOf(chart).find((one) => states.some((state) => state === one.paused));
   if (paused !== undefined) return pauseCause(facts, instance, paused);
-  if (activeSleep(chart, states) === undefined || timerDueAt === undefined) return undefined;
+  const step = activeSleep(chart, states);
+  if (step === undefined || timerDueAt === undefined) return undefined;
   return {
     status: "waiting",
-    clause: `it sleeps until ${(wakeAt ?? timerDueAt).toISOString()}`,
+    problem: { kind: "sleeping", step, until: (wakeAt ?? timerDueAt).toISOString() },
     root: `sleep ${machineId} ${subject}`,
   };
 }
 
 function pauseCause(
   { letters }: SubjectFacts,
-  { machineId, subject, chart }: InstanceFacts,
-  { step, command }: ChartRequest,
+  instance: InstanceFacts,
+  { step, command, success }: ChartRequest,
 ): OwnCause {
-  const letter = letters.find(
-    (one) => one.reason === "paused" && one.machineId === machineId && one.subject === subject,
-  );
-  const why = letter
-    ? `${letter.error}, which paused the saga`
-    : `it is paused, and sends ${command} again only if it is resumed`;
-  const cause = letter ? letterCause(letter) : { root: `request ${machineId} ${subject}` };
-  return { ...cause, status: "blocked", clause: why + pivotNote(chart, step, letter?.isInDoubt) };
+  const { machineId, subject, chart, ledger } = instance;
+  const letter = letters.filter(isAt(instance)).find(({ reason }) => reason === "paused");
+  const entry = ledger?.findLast((one) => one.step === step && !one.isSuperseded);
+  return {
+    status: "blocked",
+    root: letter === undefined ? `request ${machineId} ${subject}` : `letter ${letter.id}`,
+    problem: {
+      kind: "stopped",
+      step,
+      request: { command, success },
+      key: entry?.key,
+      letterId: letter?.id,
+      attempts: letter?.attempts ?? 0,
+      error: letter?.error,
+      isPaused: true,
+      isInDoubt: letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true,
+      pivot: pivotOf(chart, step),
+    },
+  };
 }
 
 function requestCause(
@@ -67,14 +81,9 @@ function requestCause(
   request: ChartRequest,
 ): OwnCause {
   const { machineId, subject, timerDueAt } = instance;
-  const { command, service } = request;
-  const waits = `it waits for a reply to ${command} from ${service}`;
+  const { command, service, step, isCompensation } = request;
+  const awaited = { command, service, step, isCompensation: isCompensation || undefined };
   const root = `request ${machineId} ${subject}`;
-  const blocked = (why: string): OwnCause => ({
-    status: "blocked",
-    clause: `${waits}, but ${why}`,
-    root,
-  });
 
   const letter = facts.letters.findLast(
     (one) =>
@@ -83,26 +92,26 @@ function requestCause(
       ["relay", "feed"].includes(one.source) &&
       one.lastSeenAt >= instance.startedAt,
   );
-  if (letter !== undefined)
-    return {
-      ...letterCause(letter),
-      clause: `${waits}, but ${letter.consumer} could not deliver the command (${letter.error})`,
-    };
+  if (letter !== undefined) {
+    const { id: letterId, consumer, error } = letter;
+    const problem = { kind: "command-undelivered", ...awaited, letterId, consumer, error } as const;
+    return { status: "blocked", problem, root: `letter ${letterId}` };
+  }
   const topic = facts.machines.find((one) => one.machineId === machineId)?.topic;
   const isDelivered = facts.outlets?.some(
     (one) => one.topic === topic && (one.types?.includes(command) ?? true),
   );
   if (isDelivered === false && topic !== undefined)
-    return blocked(`no relay, feed or route on topic ${topic} delivers the command`);
-  const unrouted = replyTypesOf([request]).find(
+    return { status: "blocked", problem: { kind: "command-unrouted", ...awaited, topic }, root };
+  const event = replyTypesOf([request]).find(
     (type) => !facts.routes.some((one) => one.machineId === machineId && one.event === type),
   );
-  if (unrouted !== undefined) return blocked(`no route delivers ${unrouted} to it`);
+  if (event !== undefined)
+    return { status: "blocked", problem: { kind: "reply-unrouted", ...awaited, event }, root };
 
   const relay = facts.relaying?.find(
     (one) => one.subject === subject && one.type === command,
   )?.relay;
-  const pending = relay === undefined ? "" : `; relay ${relay} has not delivered the command yet`;
-  const deadline = timerDueAt === undefined ? "" : `, until ${timerDueAt.toISOString()}`;
-  return { status: "waiting", clause: `${waits}${deadline}${pending}`, root };
+  const deadline = timerDueAt?.toISOString();
+  return { status: "waiting", problem: { kind: "awaits-reply", ...awaited, deadline, relay }, root };
 }

@@ -1,15 +1,11 @@
+import { type Position } from "./place.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry } from "../../kernel/display-status.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
-import type { DiagnosedCause } from "./diagnosis.ts";
-
-/** Identifies an instance. */
-export interface Position {
-  readonly machineId: string;
-  readonly subject: string;
-}
+import type { RemainingEffect } from "./in-effect.ts";
 
 /** An instance, with the work that is stored for it. Error texts are masked. */
 export interface InstanceFacts extends Position {
@@ -47,11 +43,29 @@ export interface InstanceFacts extends Position {
   /** Set for a saga that has ended because a step or a compensation failed. */
   readonly failure?: FailureFacts | undefined;
   /** For a completed saga: the `forEach` steps that tolerated items which did not succeed. */
-  readonly tolerated?:
-    | readonly { readonly step: string; readonly failed: number; readonly total: number }[]
-    | undefined;
+  readonly tolerated?: readonly ToleratedStep[] | undefined;
   /** Set for a saga that was cancelled, and has run its compensations. */
   readonly cancellation?: FailureFacts | undefined;
+  /** Set for a failed saga that a parent started. */
+  readonly isChild?: boolean | undefined;
+  /** Set for a saga that has failed or was cancelled, or whose family has a dead letter. */
+  readonly ledger?: readonly LedgerEntry[] | undefined;
+  /** What remains in effect of the `ledger` of one of the subject's own instances. A long list is cut. */
+  readonly effects?: { readonly listed: readonly RemainingEffect[]; readonly count: number } | undefined;
+}
+
+/** A `forEach` that succeeded although items did not. */
+export interface ToleratedStep {
+  readonly step: string;
+  readonly failed: number;
+  readonly total: number;
+}
+
+/** A child saga, and the latest call of its parent that ran or undid it. */
+export interface ChildFacts {
+  readonly parent: Position;
+  readonly ref: string;
+  readonly child: Position;
 }
 
 /** Why a saga failed, and what it undid. Errors are masked and include their causes. Steps may name items: `pay[0, 2]`. */
@@ -107,7 +121,12 @@ export interface LetterFacts {
   readonly revision: number | undefined;
   readonly attempts: number;
   readonly error: string;
+  /** Absent if the dead letter has no error, in which case `error` is its title. */
   readonly errorName?: string | undefined;
+  /** If `error` reports that a transition failed: what the chart's code threw. */
+  readonly thrown?: string | undefined;
+  /** For an unknown outcome: its step or item, such as `pay[2]`. */
+  readonly ref?: string | undefined;
   /** Set for the unknown outcome of a step that a replay cannot compensate. */
   readonly hasNoCompensation?: boolean | undefined;
   /** For the unknown outcome of a step that ran a child saga: the child's machine. */
@@ -152,7 +171,7 @@ export interface SubjectFacts {
   readonly subject: string;
   /**
    * The subject's instances, oldest first. Where routes use `keyFrom`, also includes the other instances in the
-   * subject's conversations.
+   * subject's conversations. Includes the `children` that exist.
    */
   readonly instances: readonly InstanceFacts[];
   readonly letters: readonly LetterFacts[];
@@ -186,8 +205,8 @@ export interface SubjectFacts {
     readonly relay: string;
     readonly type: string | null;
   }[];
-  /** Why some of the awaited child sagas have not ended, by subject; null if one does not exist. */
-  readonly children?: ReadonlyMap<string, DiagnosedCause | null>;
+  /** The descendants that were read, which are those most likely to need an operator. */
+  readonly children?: readonly ChildFacts[];
   /** Whether the user's role is limited to some machines, in which case a producer may be hidden. */
   readonly isPartial: boolean;
 }

@@ -87,7 +87,24 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       const effect = db.effects.get(effectId);
       return effect?.kind === "invoke" && effect.status === "dead";
     };
-    return { instance, blocker: summaryOf(openLetters(key).findLast(blocks)) };
+    const hasFailed = instance && instance.status !== "active" && instance.phase !== "completed";
+    const own = openLetters(key).findLast(blocks);
+    return { instance, blocker: summaryOf(own ?? (hasFailed ? blockerBelow(key) : undefined)) };
+  };
+
+  const descendantsOf = (key: InstanceKey): readonly InstanceKey[] => {
+    const calls = db.effects.rows().filter(isOf(key));
+    const children = calls.flatMap(({ progress = "null" }) => awaitedChildOf(JSON.parse(progress)) ?? []);
+    const distinct = new Map(children.map((child) => [child.subject, child]));
+    return [...distinct.values()].flatMap((child) => [child, ...descendantsOf(child)]);
+  };
+
+  const blockerBelow = (key: InstanceKey): LetterRow | undefined => {
+    const letters = descendantsOf(key).flatMap(openLetters);
+    return (
+      letters.findLast(({ reason }) => reason === "dead_letter_state") ??
+      letters.findLast(({ reason }) => reason === "unknown_outcome")
+    );
   };
 
   return {

@@ -11,7 +11,7 @@ import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/names.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
-import { childOfCall } from "../instances/family-sql.ts";
+import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import type { Published } from "../outbox/publish-and-wake.ts";
 import { lookUpAndInsert } from "../outbox/publish-events.ts";
@@ -25,12 +25,21 @@ const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type,
   'errorName', l.errors -> -1 ->> 'name', 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
 
+/** A parent has no dead letter for a failed compensation or an unknown outcome of its descendant. */
+const BLOCKER_BELOW = `
+  SELECT ${LETTER} FROM (${descendantsOf("i")}) d CROSS JOIN LATERAL (
+    SELECT * FROM sagascope.dead_letter
+    WHERE machine_id = d.machine_id AND subject = d.subject AND resolved_at IS NULL
+      AND (reason = 'unknown_outcome' OR (source = 'state' AND d.phase = 'failed')) OFFSET 0) l
+  ORDER BY l.source = 'state' DESC, l.last_seen_at DESC LIMIT 1`;
+
 /**
  * Reads instances, each with the open dead letter that blocks it, if any. A dead-lettered start does not block while
  * another start is pending. If `$3` is true, only instances that have ended or are blocked are returned.
  */
 const READ = `
-  SELECT k.n::int, b.blocker, CASE WHEN i.status IS NOT NULL THEN
+  SELECT k.n::int, coalesce(b.blocker, CASE WHEN i.status <> 'active' AND i.phase <> 'completed' THEN (${BLOCKER_BELOW}) END) AS blocker,
+         CASE WHEN i.status IS NOT NULL THEN
            json_build_object('status', i.status, 'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot) END AS instance
   FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
   LEFT JOIN LATERAL (

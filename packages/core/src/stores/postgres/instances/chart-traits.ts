@@ -5,19 +5,21 @@ import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * Lists the chart versions that have active or cancelled instances, the only ones whose traits are needed. The query
- * reads one entry of `instance_list_idx` per version.
+ * Lists the chart versions that have instances, the only ones whose traits are needed. The query reads one entry of
+ * `instance_list_idx` per version.
  */
 const VERSIONS_IN_USE = `
-  SELECT v.id, v.content_hash AS hash FROM sagascope.machine_version v
+  SELECT v.id, v.content_hash AS hash, used.status FROM sagascope.machine_version v
   CROSS JOIN LATERAL (
-    SELECT FROM sagascope.instance i WHERE i.chart_id = v.id AND i.status < 'done' ORDER BY i.status LIMIT 1) AS used`;
+    SELECT i.status FROM sagascope.instance i WHERE i.chart_id = v.id ORDER BY i.status LIMIT 1) AS used`;
 
 const CHARTS =
   "SELECT content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY($1::int[])";
 
 interface Traits {
   readonly isSaga: boolean;
+  /** Whether it is a saga with a step that runs a child. */
+  readonly isParent: boolean;
   /**
    * The states in which no event has a transition. Undefined if the root state has an event transition, which applies
    * in every state.
@@ -30,7 +32,7 @@ const traitsByHash = new Map<string, Traits>();
 
 /** The chart traits that `displayStatusSql` needs, as JSON text. */
 export async function readChartTraits(sql: Sql): Promise<string> {
-  const versions = await sql.query<{ id: number; hash: string }>(
+  const versions = await sql.query<{ id: number; hash: string; status: string }>(
     "list charts in use",
     VERSIONS_IN_USE,
   );
@@ -47,9 +49,11 @@ export async function readChartTraits(sql: Sql): Promise<string> {
       known.set(hash, traits);
     }
   }
+  const live = versions.filter(({ status }) => status !== "done");
   return JSON.stringify({
-    sagas: versions.filter(({ hash }) => known.get(hash)?.isSaga).map(({ id }) => id),
-    deadEnds: Object.fromEntries(versions.map(({ id, hash }) => [id, known.get(hash)?.deadEnds])),
+    sagas: live.filter(({ hash }) => known.get(hash)?.isSaga).map(({ id }) => id),
+    parents: versions.filter(({ hash }) => known.get(hash)?.isParent).map(({ id }) => id),
+    deadEnds: Object.fromEntries(live.map(({ id, hash }) => [id, known.get(hash)?.deadEnds])),
   });
 }
 
@@ -64,6 +68,7 @@ function traitsOf(chart: Chart): Traits {
     path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
   return {
     isSaga: sagaModelOf(chart) !== undefined,
+    isParent: sagaModelOf(chart)?.steps.some(({ child }) => child !== undefined) === true,
     deadEnds: sources.has("")
       ? undefined
       : [...parents.keys()].filter((path) => !takesEvents(path)),

@@ -1,8 +1,9 @@
 import { LATE_MS } from "../../../alerts/raised-within.ts";
-import type { DisplayStatus, ShownStatus } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, FilterStatus } from "../../../kernel/display-status.ts";
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
+import { descendantsOf, mayBeChild, parentOfRow, withAncestors } from "./family-sql.ts";
 
 const OWN = (row: string): string =>
   `${row}.machine_id = i.machine_id AND ${row}.subject = i.subject`;
@@ -77,12 +78,34 @@ export function lateWorkSql(now: string, scope = "true"): string {
     WHERE due_at < ${now} - ${LATE_MS} * interval '1 ms'`;
 }
 
-const HAS_UNKNOWN_OUTCOME = `
-  EXISTS (SELECT FROM sagascope.dead_letter l WHERE ${OWN("l")} AND l.resolved_at IS NULL AND l.reason = 'unknown_outcome')`;
+const hasUnknownOutcome = (row: string): string => `
+  EXISTS (
+    SELECT FROM sagascope.dead_letter l
+    WHERE l.machine_id = ${row}.machine_id AND l.subject = ${row}.subject AND l.resolved_at IS NULL AND l.reason = 'unknown_outcome')`;
 
-/** A query for `machine_id` and `subject` of every instance that may have the status `outcome_unknown`. */
-export const UNKNOWN_OUTCOME_KEYS = `
+/**
+ * A condition on a row `i` of `sagascope.instance`: it or a descendant has an open unknown outcome, or a descendant has not
+ * finished compensating. Descendants are looked for only if the chart has a step that runs a child.
+ */
+export const isInDoubtSql = (traits: string): string => `
+  (${hasUnknownOutcome("i")} OR CASE WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN EXISTS (
+    SELECT FROM (${descendantsOf("i")}) d WHERE d.phase IN ('failed', 'compensating') OR ${hasUnknownOutcome("d")}) ELSE false END)`;
+
+const UNCOMPENSATED_CHILDREN = `
+  SELECT link.parent ->> 'machineId', link.parent ->> 'subject' FROM (
+    SELECT ${parentOfRow("c")} AS parent FROM sagascope.instance c
+    WHERE c.chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
+      AND c.status IN ('active', 'done') AND c.phase IN ('failed', 'compensating') AND ${mayBeChild("c")} OFFSET 0) link
+  WHERE link.parent IS NOT NULL`;
+
+/** A query for `machine_id` and `subject` of every instance with an open unknown outcome of its own. */
+export const UNKNOWN_OUTCOME_OWNERS = `
   SELECT DISTINCT machine_id, subject FROM sagascope.dead_letter WHERE resolved_at IS NULL AND reason = 'unknown_outcome'`;
+
+/** A query for `machine_id` and `subject` of every instance that may have the status `outcome_unknown` or `in_doubt`. */
+export const UNKNOWN_OUTCOME_KEYS: string = withAncestors(
+  `${UNKNOWN_OUTCOME_OWNERS} UNION ${UNCOMPENSATED_CHILDREN}`,
+);
 
 /**
  * Whether an instance was terminated, as opposed to being a cancelled saga. Both are stored as `cancelled`, but a
@@ -112,7 +135,7 @@ export function displayStatusSql(traits: string): string {
       ["completed", "i.phase = 'completed'"],
       ["failed", "i.phase = 'failed'"],
       ["terminated", isTerminated(traits)],
-      ["outcome_unknown", HAS_UNKNOWN_OUTCOME],
+      ["outcome_unknown", isInDoubtSql(traits)],
       ["cancelled", "i.status = 'cancelled'"],
     ],
     "compensated",
@@ -141,5 +164,6 @@ export const STORED_AS = {
   terminated: { statuses: ["cancelled"], phases: ["cancelled"] },
   compensated: { statuses: ["done"], phases: ["compensated"] },
   cancelled: { statuses: ["cancelled"], phases: ["cancelled"] },
+  in_doubt: { statuses: ["done"], phases: ["completed"] },
   completed: { statuses: ["done"], phases: ["completed"] },
-} as const satisfies Record<ShownStatus, { statuses: string[]; phases: string[] }>;
+} as const satisfies Record<FilterStatus, { statuses: string[]; phases: string[] }>;

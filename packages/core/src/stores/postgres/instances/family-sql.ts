@@ -15,9 +15,13 @@ export const AWAITED_CHILDREN: string = `
   SELECT ${childOfCall("e")} ->> 'machineId', ${childOfCall("e")} ->> 'subject'
   FROM sagascope.effect e WHERE e.status = 'pending' AND ${isChildCall("e")}`;
 
-/** The `{ machineId, subject }` of the parent in a row's `snapshot`; null if it has none. A child's subject is an idempotency key. */
+/** A cheap condition that every child meets, because its subject is an idempotency key. */
+export const mayBeChild = (row: string): string =>
+  `${row}.subject LIKE ANY (ARRAY['%/%/%/%', 'sha256-%'])`;
+
+/** The `{ machineId, subject }` of the parent in a row's `snapshot`; null if it has none. */
 export const parentOfRow = (row: string): string => `
-  (CASE WHEN ${row}.subject LIKE ANY (ARRAY['%/%/%/%', 'sha256-%']) THEN
+  (CASE WHEN ${mayBeChild(row)} THEN
      (substring(${row}.snapshot::text FROM '^.*"parent":([{]"machineId":${JSON_NAME},"subject":${JSON_NAME}),"ref":') || '}')::json END)`;
 
 /** A condition: `row` has the machine and subject of `key`, which is JSON. */
@@ -34,5 +38,20 @@ export const descendantsOf = (row: string): string => `
   WITH RECURSIVE below AS (
     ${childrenOf(row)} UNION SELECT deeper.* FROM below CROSS JOIN LATERAL (${childrenOf("below")}) deeper)
   SELECT found.* FROM below CROSS JOIN LATERAL (
-    SELECT machine_id, subject, status, finished_at FROM sagascope.instance
+    SELECT machine_id, subject, status, phase, finished_at FROM sagascope.instance
     WHERE machine_id = below.machine_id AND subject = below.subject LIMIT 1) found`;
+
+/**
+ * A query for `machine_id` and `subject` of the instances in `keys` and of their ancestors.
+ *
+ * @param keys - a query with those two columns
+ */
+export const withAncestors = (keys: string): string => `
+  WITH RECURSIVE above AS (
+    SELECT * FROM (${keys}) given
+    UNION
+    SELECT link.parent ->> 'machineId', link.parent ->> 'subject' FROM above CROSS JOIN LATERAL (
+      SELECT ${parentOfRow("member")} AS parent FROM sagascope.instance member
+      WHERE ${mayBeChild("above")} AND member.machine_id = above.machine_id AND member.subject = above.subject LIMIT 1) link
+    WHERE link.parent IS NOT NULL)
+  SELECT machine_id, subject FROM above`;

@@ -1,10 +1,11 @@
-import type { DisplayStatus, Retry, ShownStatus } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, FilterStatus, Remains, Retry } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
-import { displayStatusSql, STORED_AS } from "./display-status-sql.ts";
+import { displayStatusSql, isInDoubtSql, STORED_AS, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
+import { remainsSql, type WithStoredRemains, withRemains } from "./read-remains.ts";
 
 const COLUMNS = `
   machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
@@ -13,15 +14,21 @@ const COLUMNS = `
 
 const DISPLAY_STATUS = displayStatusSql("$6::jsonb");
 
-const listText = (join: string): string => `
-  SELECT ${COLUMNS}, ${DISPLAY_STATUS} AS "displayStatus", ${retriesOfInstance()} AS retries
+const listText = (join: string, condition = "true"): string => `
+  SELECT ${COLUMNS}, ${DISPLAY_STATUS} AS "displayStatus", ${retriesOfInstance()} AS retries,
+         ${remainsSql("$6::jsonb")} AS remains
   FROM sagascope.instance i ${join}
-  WHERE ($1::text IS NULL OR machine_id = $1) AND ($2::text IS NULL OR phase = $2)
+  WHERE ${condition} AND ($1::text IS NULL OR machine_id = $1) AND ($2::text IS NULL OR phase = $2)
     AND ($4::text IS NULL OR (phase = ANY ($5::text[]) AND ${DISPLAY_STATUS} = $4))
   ORDER BY started_at DESC, machine_id, subject LIMIT $3`;
 
 const LIST_INSTANCES = listText("");
 const LIST_RETRYING = listText(`JOIN (${RETRYING_KEYS}) k USING (machine_id, subject)`);
+
+const LIST_IN_DOUBT = listText(
+  `JOIN (${UNKNOWN_OUTCOME_KEYS}) k USING (machine_id, subject)`,
+  isInDoubtSql("$6::jsonb"),
+);
 
 const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
 
@@ -47,6 +54,7 @@ export interface InstanceSummary {
 export interface ListedInstance extends InstanceSummary {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[];
+  readonly remains?: Remains;
 }
 
 /** Instances, most recently started first. */
@@ -55,12 +63,12 @@ export async function listInstances(
   filter: {
     readonly machineId?: string;
     readonly phase?: InstancePhase;
-    readonly is?: ShownStatus;
+    readonly is?: FilterStatus;
     readonly limit: number;
   },
 ): Promise<readonly ListedInstance[]> {
-  const [text, is] = filter.is === "retrying" ? [LIST_RETRYING] : [LIST_INSTANCES, filter.is];
-  const rows = await sql.query<Omit<ListedInstance, "retries"> & WithStoredRetries>(
+  const [text, is] = filter.is === "retrying" ? [LIST_RETRYING] : filter.is === "in_doubt" ? [LIST_IN_DOUBT, "completed" as const] : [LIST_INSTANCES, filter.is];
+  const rows = await sql.query<Omit<ListedInstance, "retries" | "remains"> & WithStoredRetries & WithStoredRemains>(
     "list instances",
     text,
     [
@@ -72,7 +80,7 @@ export async function listInstances(
       await readChartTraits(sql),
     ],
   );
-  return maskRetries(sql, rows);
+  return withRemains(sql, await maskRetries(sql, rows));
 }
 
 /** The instances of all machines for one subject. */

@@ -7,8 +7,7 @@ import {
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
-import { judgeRestarts } from "./judge-restarts.ts";
-import { judgeRetries } from "./judge-retries.ts";
+import { JUDGES } from "./judge-commands.ts";
 import { holdBack, releaseNextItems } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
 
@@ -17,7 +16,7 @@ import { updateItems } from "./update-items.ts";
  * as `lost`.
  */
 const LIST_ENDED = `
-  SELECT i.ordinal, i.lane, i.turn, coalesce(c.status, 'failed') AS status,
+  SELECT i.ordinal, i.command_id AS "commandId", i.lane, i.turn, coalesce(c.status, 'failed') AS status,
          coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome, ${WITHOUT_CONSUMER} AS "withoutConsumer",
          CASE WHEN c.result -> 'delivery' IS NOT NULL OR c.result ->> 'outcome' = 'duplicate' THEN (
            SELECT l.consumer FROM sagascope.dead_letter l
@@ -33,6 +32,7 @@ const END_ITEMS = updateItems(
 
 interface EndedRow {
   readonly ordinal: number;
+  readonly commandId: string;
   readonly lane: number;
   readonly turn: number;
   readonly status: string;
@@ -58,7 +58,7 @@ export async function endItems(
     job.counts.open === 0
       ? []
       : await sql.query<EndedRow>("list finished items of job", LIST_ENDED, [jobNo]);
-  const { ended: rows, isWaiting } = await withOutcomes(sql, jobNo, job, found);
+  const { ended: rows, isWaiting } = await withOutcomes(sql, job, found);
   if (rows.length === 0)
     return { job, ended: 0, sources: [], isWaiting: isWaiting && found.length === job.counts.open };
   const ended = rows.map((row) => ({
@@ -87,27 +87,24 @@ export async function endItems(
 }
 
 /**
- * Of the items whose command has ended, keep those that have an outcome. A restarted or retried instance stays in flight
- * until then, like a replayed service call, so the canary, the failure limit and the concurrency limit all wait for it.
+ * Of the items whose command has ended, keep those that have an outcome. A resumed, restarted or retried instance stays
+ * in flight until then, like a replayed service call, so the canary, the failure limit and the concurrency limit all wait for it.
  */
 async function withOutcomes(
   sql: Sql,
-  jobNo: number,
   { kind, dryRun }: ReplayJobRecord,
   items: readonly EndedRow[],
 ): Promise<{ readonly ended: readonly EndedRow[]; readonly isWaiting: boolean }> {
-  const isJudged = !dryRun && (kind === "restart" || kind === "retry");
-  const started = items.filter(({ outcome }) => isJudged && outcome === "processed");
-  if (started.length === 0) return { ended: items, isWaiting: false };
-  const judge = kind === "restart" ? judgeRestarts : judgeRetries;
+  const judge = dryRun ? undefined : JUDGES[kind];
+  const started = items.filter(({ outcome }) => outcome === "processed");
+  if (judge === undefined || started.length === 0) return { ended: items, isWaiting: false };
   const judged = await judge(
     sql,
-    jobNo,
-    started.map(({ ordinal }) => ordinal),
+    started.map(({ commandId }) => commandId),
   );
-  const outcomes = new Map(judged.map(({ ordinal, outcome }) => [ordinal, outcome]));
+  const outcomes = new Map(judged.map(({ id, outcome }) => [id, outcome]));
   const ended = items.flatMap((item) => {
-    const outcome = item.outcome === "processed" ? outcomes.get(item.ordinal) : item.outcome;
+    const outcome = item.outcome === "processed" ? outcomes.get(item.commandId) : item.outcome;
     return outcome === undefined ? [] : [{ ...item, outcome }];
   });
   return { ended, isWaiting: ended.length === 0 && !judged.some(({ isRecent }) => isRecent) };

@@ -14,19 +14,21 @@ export const RECENT_SECONDS = 5;
  * since.
  */
 const LIST_RUNS = `
-  SELECT i.ordinal, n.snapshot, c.result ->> 'failedStep' AS "failedStep",
+  SELECT c.id, n.snapshot, c.result ->> 'failedStep' AS "failedStep",
          c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent",
          coalesce((
            SELECT h.phase FROM sagascope.history h
            WHERE h.machine_id = n.machine_id AND h.subject = n.subject AND h.revision > i.revision AND h.phase <> 'running'
            ORDER BY h.revision LIMIT 1), n.phase) AS phase
-  FROM sagascope.replay_item i JOIN sagascope.operator_command c ON c.id = i.command_id
+  FROM sagascope.operator_command c CROSS JOIN LATERAL (
+    SELECT c.target ->> 'subject' AS subject, (c.result #>> '{before,revision}')::int AS revision) i
   LEFT JOIN sagascope.instance n ON n.machine_id = c.target ->> 'machineId' AND n.subject = i.subject AND n.revision > i.revision
-  WHERE i.job_no = $1 AND i.state = 'open' AND i.ordinal = ANY ($2::int[])`;
+  WHERE c.id = ANY ($1::text[])`;
 
-/** What became of an instance after a job's command. */
+/** What became of an instance after a command. */
 export interface Judged {
-  readonly ordinal: number;
+  /** The command's id. */
+  readonly id: string;
   /** Undefined while it is not known yet. */
   readonly outcome: string | undefined;
   readonly isRecent: boolean;
@@ -37,9 +39,8 @@ type RunRow = RestartedRun & Omit<Judged, "outcome">;
 /** The outcomes of restarted sagas. */
 export async function judgeRestarts(
   sql: Sql,
-  jobNo: number,
-  ordinals: readonly number[],
+  commandIds: readonly string[],
 ): Promise<readonly Judged[]> {
-  const runs = await sql.query<RunRow>("list restarted sagas", LIST_RUNS, [jobNo, ordinals]);
+  const runs = await sql.query<RunRow>("list restarted sagas", LIST_RUNS, [commandIds]);
   return runs.map((run) => ({ ...run, outcome: restartOutcomeOf(run) }));
 }

@@ -6,7 +6,7 @@ import { type Judged, RECENT_SECONDS } from "./judge-restarts.ts";
  * fired. A call that was rescheduled since the command has failed. A cancelled call timed out.
  */
 const LIST_ATTEMPTS = `
-  SELECT i.ordinal, c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent", ARRAY(
+  SELECT c.id, c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent", ARRAY(
     SELECT coalesce((
       SELECT CASE WHEN e.status = 'done' THEN 'processed'
                   WHEN e.status <> 'pending' THEN 'failed_again'
@@ -14,14 +14,13 @@ const LIST_ATTEMPTS = `
                     AND e.due_at > greatest(e.started_at, c.finished_at) THEN 'failed_again'
                   ELSE 'open' END
       FROM sagascope.effect e
-      WHERE e.machine_id = c.target ->> 'machineId' AND e.subject = i.subject AND e.ref = retried ->> 'ref'
+      WHERE e.machine_id = c.target ->> 'machineId' AND e.subject = c.target ->> 'subject' AND e.ref = retried ->> 'ref'
         AND coalesce(e.finished_at, 'infinity') > c.requested_at
       ORDER BY e.revision LIMIT 1), (
       SELECT 'open' FROM sagascope.timer t
-      WHERE t.machine_id = c.target ->> 'machineId' AND t.subject = i.subject AND t.due_at <= clock_timestamp() LIMIT 1), 'ignored')
+      WHERE t.machine_id = c.target ->> 'machineId' AND t.subject = c.target ->> 'subject' AND t.due_at <= clock_timestamp() LIMIT 1), 'ignored')
     FROM json_array_elements(c.result -> 'effects') retried) AS outcomes
-  FROM sagascope.replay_item i JOIN sagascope.operator_command c ON c.id = i.command_id
-  WHERE i.job_no = $1 AND i.state = 'open' AND i.ordinal = ANY ($2::int[])`;
+  FROM sagascope.operator_command c WHERE c.id = ANY ($1::text[])`;
 
 /** An instance's outcome is the first of these that any of its calls has. */
 const PRECEDENCE = ["failed_again", "open", "processed", "ignored"];
@@ -33,10 +32,9 @@ interface Row extends Omit<Judged, "outcome"> {
 /** The outcomes of early attempts. The job waits for them, so that an outage that is not over costs only the canary an attempt. */
 export async function judgeRetries(
   sql: Sql,
-  jobNo: number,
-  ordinals: readonly number[],
+  commandIds: readonly string[],
 ): Promise<readonly Judged[]> {
-  const rows = await sql.query<Row>("list early attempts", LIST_ATTEMPTS, [jobNo, ordinals]);
+  const rows = await sql.query<Row>("list early attempts", LIST_ATTEMPTS, [commandIds]);
   return rows.map(({ outcomes, ...row }) => {
     const outcome = PRECEDENCE.find((one) => outcomes.includes(one));
     return { ...row, outcome: outcome === "open" ? undefined : outcome };

@@ -1,14 +1,11 @@
-import { errorChainText } from "../../../dead-letters/error-chain.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
-import {
-  childMachineOf,
-  hasNoCompensation,
-  isInDoubt,
-} from "../../../operations/diagnosis/letter-step.ts";
+import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
+import { lastErrorText, letterDetailsOf, thrownText } from "../../../operations/diagnosis/saga-facts.ts";
 import { declaredWakeTime } from "../../../operations/diagnosis/saga-waits.ts";
 import type {
   CallFacts,
+  ChildFacts,
   DeliveryFacts,
   InstanceFacts,
   LetterFacts,
@@ -22,7 +19,8 @@ import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
-import { type FailedInstance, readFailureFacts } from "./read-failure-facts.ts";
+import { readChildren } from "./read-children.ts";
+import { type FailedRow, withSagaFacts } from "./read-saga-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
 /** The type of `Facts` after a JSON round trip. */
@@ -47,12 +45,15 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "wakeAt"
       | "failure"
       | "cancellation"
+      | "isChild"
+      | "ledger"
+      | "effects"
     >
   > & {
     readonly chartId: number;
     readonly snapshot: unknown;
     readonly retries: readonly StoredRetry[] | null;
-    readonly failed: Pick<FailedInstance, "snapshot" | "records"> | null;
+    readonly failed: FailedRow | null;
     readonly calls: readonly (WithErrors<CallFacts> & {
       readonly call: unknown;
       readonly deaths: number;
@@ -75,18 +76,11 @@ export async function readSubjectFacts(
   sql: Sql,
   subject: string,
 ): Promise<Omit<SubjectFacts, "isPartial">> {
-  const [row] = await sql.query<Row>("read subject", READ_SUBJECT, [subject]);
-  if (row === undefined) throw new Error("the subject was not read"); // unreachable: a SELECT without FROM always returns a row
+  const own = await readRow(sql, subject, []);
+  const children = (await hasChildren(sql, own)) ? await readChildren(sql, subject) : [];
+  const row = children.length === 0 ? own : await readRow(sql, subject, children);
   const redaction = await readDisplayRedaction(sql);
   const versions = await readCharts(sql, row.versions);
-  const failures = await Promise.all(
-    row.instances.map(({ failed, ...instance }) => {
-      const chart = versions.get(instance.chartId)?.chart;
-      if (failed === null || chart === undefined) return undefined;
-      const redactor = redaction.of(instance.machineId);
-      return readFailureFacts(sql, { ...instance, ...failed, chart }, redactor);
-    }),
-  );
   const chartOf = ({
     machineId,
     subject,
@@ -94,8 +88,27 @@ export async function readSubjectFacts(
     const own = row.instances.find((one) => one.machineId === machineId && one.subject === subject);
     return own && versions.get(own.chartId)?.chart;
   };
+  const letters = row.letters.map(({ errors, title, workKey, ...letter }) => ({
+    ...letter,
+    ...letterDetailsOf({ errors, title, workKey }, chartOf(letter), redaction.of(letter.machineId ?? undefined)),
+    machineId: letter.machineId ?? undefined,
+    effectId: letter.effectId ?? undefined,
+    revision: letter.revision ?? undefined,
+    reason: letter.reason ?? undefined,
+    lastSeenAt: new Date(letter.lastSeenAt),
+  }));
+  const instances: InstanceFacts[] = [];
+  for (const { chartId, failed, ...stored } of row.instances) {
+    const version = versions.get(chartId);
+    if (version === undefined) continue;
+    const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
+    instances.push(await withSagaFacts(sql, { subject, letters }, instance, failed, redaction));
+  }
   return {
     subject,
+    instances,
+    children,
+    letters,
     events: row.events,
     observers: row.observers,
     routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
@@ -103,67 +116,59 @@ export async function readSubjectFacts(
       const chart = versions.get(chartId)?.chart;
       return chart === undefined ? [] : { ...machine, chart, topic: topic ?? undefined };
     }),
-    instances: row.instances.flatMap(({ chartId, snapshot, failed: _failed, ...instance }, at) => {
-      const version = versions.get(chartId);
-      if (version === undefined) return [];
-      const isCancelled = instance.status === "cancelled";
-      return {
-        ...instance,
-        ...version,
-        failure: isCancelled ? undefined : failures[at],
-        cancellation: isCancelled ? failures[at] : undefined,
-        startedAt: new Date(instance.startedAt),
-        updatedAt: new Date(instance.updatedAt),
-        timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
-        wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
-        consumed: instance.consumed ?? undefined,
-        tolerated: instance.tolerated ?? undefined,
-        heldBecause: instance.heldBecause ?? undefined,
-        isCancelling:
-          (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
-        retries: instance.retries?.map((one) => toRetry(one, redaction.of(instance.machineId))),
-        calls: instance.calls.map(({ errors, deaths, call, ...rest }) => ({
-          ...rest,
-          isInDoubt: isInDoubt(errors, deaths) || undefined,
-          ref: rest.ref ?? undefined,
-          child: rest.child ?? undefined,
-          waiting: rest.waiting ?? undefined,
-          items: rest.items ?? undefined,
-          error: lastError(errors, redaction.of(instance.machineId), call),
-        })),
-      };
-    }),
-    letters: row.letters.map(({ errors, title, workKey, ...letter }) => ({
-      ...letter,
-      errorName: Array.isArray(errors) ? errors.at(-1)?.name : undefined,
-      hasNoCompensation: hasNoCompensation(chartOf(letter), workKey) || undefined,
-      childMachineId: childMachineOf(chartOf(letter), workKey),
-      isInDoubt: isInDoubt(errors) || undefined,
-      machineId: letter.machineId ?? undefined,
-      effectId: letter.effectId ?? undefined,
-      revision: letter.revision ?? undefined,
-      reason: letter.reason ?? undefined,
-      lastSeenAt: new Date(letter.lastSeenAt),
-      error: lastError(errors, redaction.of(letter.machineId ?? undefined)) ?? title,
-    })),
     deliveries: row.deliveries.map(({ errors, type, ...delivery }) => ({
       ...delivery,
       type: type ?? undefined,
       waitingTimer: delivery.waitingTimer ?? undefined,
-      error: lastError(errors, redaction.of(delivery.machineId)),
+      error: thrownText(errors, redaction.of(delivery.machineId)),
     })),
   };
 }
 
-/**
- * The last error of a list, as masked text.
- *
- * @param context - values under its secret keys are masked in the message too
- */
-function lastError(errors: unknown, redactor: Redactor, context?: unknown): string | undefined {
-  const last: { name?: unknown; message?: unknown } | undefined = Array.isArray(errors)
-    ? errors.at(-1)
-    : undefined;
-  if (!last) return undefined;
-  return errorChainText(last, (text) => redactor.redactErrorText(text, context));
+async function readRow(sql: Sql, subject: string, children: readonly ChildFacts[]): Promise<Row> {
+  const [row] = await sql.query<Row>("read subject", READ_SUBJECT, [
+    subject,
+    children.map(({ child }) => child.machineId),
+    children.map(({ child }) => child.subject),
+  ]);
+  if (row === undefined) throw new Error("the subject was not read"); // unreachable: a SELECT without FROM always returns a row
+  return row;
+}
+
+async function hasChildren(sql: Sql, { instances, versions }: Row): Promise<boolean> {
+  const charts = await readCharts(sql, versions);
+  return instances.some(({ chartId, calls }) => {
+    const chart = charts.get(chartId)?.chart;
+    const steps = (chart && sagaModelOf(chart))?.steps ?? [];
+    return [...calls, ...steps].some(({ child }) => child);
+  });
+}
+
+function toInstanceFacts(
+  { snapshot, ...instance }: Omit<Row["instances"][number], "chartId" | "failed">,
+  version: Pick<InstanceFacts, "version" | "chart">,
+  redactor: Redactor,
+): InstanceFacts {
+  return {
+    ...instance,
+    ...version,
+    startedAt: new Date(instance.startedAt),
+    updatedAt: new Date(instance.updatedAt),
+    timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
+    wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
+    consumed: instance.consumed ?? undefined,
+    tolerated: instance.tolerated ?? undefined,
+    heldBecause: instance.heldBecause ?? undefined,
+    isCancelling: (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
+    retries: instance.retries?.map((one) => toRetry(one, redactor)),
+    calls: instance.calls.map(({ errors, deaths, call, ...rest }) => ({
+      ...rest,
+      isInDoubt: isInDoubt(errors, deaths) || undefined,
+      ref: rest.ref ?? undefined,
+      child: rest.child ?? undefined,
+      waiting: rest.waiting ?? undefined,
+      items: rest.items ?? undefined,
+      error: lastErrorText(errors, redactor, call),
+    })),
+  };
 }

@@ -1,8 +1,7 @@
 import { IN_SHARED_LIMIT } from "../effects/list-limits.ts";
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
-import { childOfCall, hasKey } from "../instances/family-sql.ts";
+import { childOfCall } from "../instances/family-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
-import { SAGA_RECORDS } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
@@ -26,9 +25,7 @@ const LIMITS = `
     SELECT machine_id, src, declared FROM sagascope.service_limit shared
     WHERE (machine_id = e.machine_id AND src = e.src) OR ${IN_SHARED_LIMIT} ORDER BY machine_id = e.machine_id LIMIT 1) l ON true`;
 
-const CHILD_HAS_LETTER = `
-  e.progress IS NOT NULL AND EXISTS (
-    SELECT FROM sagascope.dead_letter l WHERE ${hasKey("l", childOfCall("e"))} AND l.resolved_at IS NULL OFFSET 0)`;
+const IS_CHILD_READ = `coalesce(${childOfCall("e")} ->> 'subject' = ANY ($3::text[]), false)`;
 
 /** The latest run of each `forEach`, if it succeeded although items failed. */
 const TOLERATED = `
@@ -45,7 +42,11 @@ const CALLS = `
            THEN (${LIMITS}) END AS waiting
   FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.kind = 'invoke' AND e.status IN ('pending', 'dead')
-  ORDER BY e.revision, e.items -> 'total' IS NULL, e.status <> 'dead', NOT (${CHILD_HAS_LETTER}), e.ref LIMIT ${ROWS_MAX}`;
+  ORDER BY e.revision, e.items -> 'total' IS NULL, e.status <> 'dead', NOT ${IS_CHILD_READ}, e.ref LIMIT ${ROWS_MAX}`;
+
+const FAILED_CALLS = `
+  SELECT e.ref, e.errors FROM sagascope.effect e
+  WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.errors::text <> '[]' ORDER BY e.revision, e.id`;
 
 const STEPS = `
   FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
@@ -61,7 +62,7 @@ const INSTANCES = `
          (SELECT s.snapshot FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
-         (SELECT json_build_object('snapshot', s.snapshot, 'records', ${SAGA_RECORDS})
+         (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(FAILED_CALLS)})
           FROM sagascope.instance s
           WHERE i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')
             AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
@@ -106,8 +107,8 @@ const COLUMNS =
   "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
 
 /**
- * Reads everything about subject $1 in one statement, and therefore from one snapshot. Otherwise an event that is
- * processed between two reads would look lost.
+ * Reads everything about subject $1, and about the children with machines $2 and subjects $3, in one statement and
+ * therefore from one snapshot. Otherwise an event that is processed between two reads would look lost.
  */
 export const READ_SUBJECT = `
   WITH routes AS MATERIALIZED (
@@ -125,8 +126,11 @@ export const READ_SUBJECT = `
     CROSS JOIN LATERAL (
       SELECT ${COLUMNS} FROM sagascope.instance WHERE correlation_id = c.correlation_id AND subject <> $1
       LIMIT ${RELATED_MAX}) related
+    UNION
+    SELECT child.* FROM unnest($2::text[], $3::text[]) AS k (machine_id, subject) CROSS JOIN LATERAL (
+      SELECT ${COLUMNS} FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) child
   ), subjects AS MATERIALIZED (
-    SELECT $1::text AS subject UNION SELECT subject FROM involved
+    SELECT $1::text AS subject UNION SELECT subject FROM involved UNION SELECT unnest($3::text[])
   )
   SELECT ${list(INSTANCES)} AS instances, ${list(LETTERS)} AS letters, ${list(DELIVERIES)} AS deliveries,
          ${list(EVENTS)} AS events, ${list("SELECT * FROM routes")} AS routes, ${list(MACHINES)} AS machines,

@@ -1,0 +1,131 @@
+import { isAt } from "./place.ts";
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
+import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
+import { remainsInEffect } from "../../ports/ledger-standing.ts";
+import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
+import type { FoundCause } from "./diagnosis.ts";
+import type { Situation } from "./explanation.ts";
+import { remainingEffectsOf } from "./in-effect.ts";
+import { letterCause, type OwnCause } from "./letter-causes.ts";
+import { type Inquiry, locate, throughChild } from "./own-causes.ts";
+import { childrenOf } from "./situation.ts";
+import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
+
+/**
+ * What an instance that has ended has left open, in itself and in its descendants, or else how it ended. A step whose
+ * child has something open is no cause of its own, even if an earlier release wrote a dead letter for it.
+ */
+export function endedCauses(facts: Inquiry, at: Situation, instance: InstanceFacts): readonly FoundCause[] {
+  const below = openInChildren(facts, at, instance);
+  const step = instance.failure?.failedCompensation?.step;
+  const isOwn =
+    hasFailedToCompensate(instance) &&
+    step !== undefined &&
+    !below.some(({ links: [link] }) => link?.kind === "child" && link.step === step);
+  const open = [
+    ...(isOwn ? [locate(at, failedCompensation(facts, instance, step))] : []),
+    ...unknownOutcomes(facts, at, instance, below),
+  ];
+  // A replay can be refused until the saga's own compensations have run.
+  const rank = ({ problem }: FoundCause): number => Number(problem.kind !== "compensation-failed");
+  return open.length > 0
+    ? open.sort((one, other) => rank(one) - rank(other))
+    : [locate(at, ending(at, instance))];
+}
+
+/** What the children that an active instance no longer waits for have left open, and its own unknown outcomes. */
+export function leftOpen(facts: Inquiry, at: Situation, instance: InstanceFacts): readonly FoundCause[] {
+  return unknownOutcomes(facts, at, instance, openInChildren(facts, at, instance));
+}
+
+function openInChildren(facts: Inquiry, at: Situation, parent: InstanceFacts): readonly FoundCause[] {
+  return childrenOf(facts, parent)
+    .filter(({ instance }) => !parent.calls.some(({ child }) => child && isAt(instance)(child)))
+    .flatMap(({ instance, ...place }) =>
+      facts
+        .causesOfChild(instance)
+        .filter(({ status }) => status !== "finished")
+        .map((cause) => throughChild(at, place, cause)),
+    );
+}
+
+/** The causes `below`, followed by the instance's unknown outcomes that they do not explain. */
+function unknownOutcomes(
+  facts: SubjectFacts,
+  at: Situation,
+  instance: InstanceFacts,
+  below: readonly FoundCause[],
+): FoundCause[] {
+  const openChildren = new Set(below.map((cause) => (cause.links[1] ?? cause).at.subject));
+  const own = facts.letters
+    .filter(isAt(instance))
+    .filter(({ reason }) => reason === "unknown_outcome")
+    .map((letter) => locate(at, unknownOutcome(instance, letter)))
+    .filter(({ problem: { key } }) => key === undefined || !openChildren.has(key))
+    .sort((one, other) => (one.problem.item ?? 0) - (other.problem.item ?? 0));
+  return [...below, ...own];
+}
+
+/** An unknown outcome needs no operator while a replay is compensating it. */
+function unknownOutcome(instance: InstanceFacts, letter: LetterFacts): OwnCause {
+  const cause = letterCause(letter, instance);
+  const entry = instance.ledger?.find(({ deadLetterId }) => deadLetterId === letter.id);
+  if (!entry?.isPending || entry.compensation === undefined) return cause;
+  const { step, item, key, compensation } = entry;
+  const error = compensation.error?.message;
+  return {
+    status: error === undefined ? "running" : "retrying",
+    root: cause.root,
+    problem: { kind: "call", src: step, step, item, isCompensation: true, key, error, letterId: letter.id },
+  };
+}
+
+function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: string): OwnCause {
+  const { machineId, subject, chart, failure, ledger = [] } = instance;
+  const letter = facts.letters.filter(isAt(instance)).findLast(({ source }) => source === "state");
+  const saga = sagaModelOf(chart);
+  const declared = saga && findStep(saga, step);
+  const remaining = ledger.filter((one) => one.step === step && !one.isSuperseded && remainsInEffect(one));
+  const only = remaining.length === 1 ? remaining[0] : undefined;
+  // A child that the failed compensation of a `forEach` did not reach can still be undone.
+  const isStuck = remaining.some(({ compensation, child }) => compensation?.error && (child?.ledger.some(remainsInEffect) ?? true));
+  const child = declared?.child === undefined ? undefined : isStuck ? "remains" : "settled";
+  return {
+    status: "blocked",
+    root: letter === undefined ? `compensation ${machineId} ${subject}` : `letter ${letter.id}`,
+    problem: {
+      kind: "compensation-failed",
+      step,
+      item: only?.item,
+      isCompensation: true,
+      key: only?.key,
+      error: child === "settled" ? undefined : failure?.failedCompensation?.error,
+      letterId: letter?.id,
+      isInDoubt: remaining.some(({ error }) => error !== undefined),
+      confirmation: letter?.errorName === LATE_COMPENSATION ? letter.error : undefined,
+      child,
+    },
+  };
+}
+
+function ending(at: Situation, instance: InstanceFacts): OwnCause {
+  const root = `instance ${at.machineId}`;
+  if (instance.failure === undefined) return { status: "finished", root, problem: { kind: "ended" } };
+  const { failedAt: [own, ...thrownAt] = [], error } = at.ending ?? {};
+  return {
+    status: "finished",
+    root,
+    problem: { kind: "step-failed", step: own?.step, item: own?.item, error, thrownAt },
+    actions: instance.isChild ? [] : restartActions(instance),
+  };
+}
+
+/** A restart, if it cannot repeat an effect, or else the answers that it lacks. */
+function restartActions(instance: InstanceFacts): readonly SuggestedAction[] {
+  const risks = remainingEffectsOf(instance, instance.ledger ?? []).filter(({ answer }) => answer === undefined);
+  if (risks.length === 0) return [onInstance("restart", instance, { kind: "restart" })];
+  return risks.flatMap(({ declared, letterId }) =>
+    declared === "resolved" && letterId !== undefined ? answerLetter(letterId) : [],
+  );
+}

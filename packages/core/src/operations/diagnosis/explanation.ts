@@ -1,0 +1,201 @@
+// The facts of a diagnosis, which each interface words for itself. Errors are masked. Steps have their declared names.
+
+import { type Position, type StepPlace, type PathLevel } from "./place.ts";
+import type { Retry } from "../../kernel/display-status.ts";
+import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { LedgerSummary } from "../ledger/ledger-summary.ts";
+import type { LimitFacts, ToleratedStep } from "./subject-facts.ts";
+
+/** How an instance has ended. */
+export interface Ending {
+  /** `unsuccessful`: in a state that counts as compensated. `failed`: a saga whose step failed. */
+  readonly kind:
+    | "completed"
+    | "failed"
+    | "cancelled"
+    | "terminated"
+    | "unsuccessful"
+    | "dead-letter-state";
+  /** The step that failed, followed by the step in each descendant if it ran a child. Empty if that is not known. */
+  readonly failedAt: readonly PathLevel[];
+  /** The error of the last level of `failedAt`. */
+  readonly error?: string | undefined;
+  /** The step whose compensation failed. Its error is that of the cause's problem. */
+  readonly failedCompensation?: string | undefined;
+  readonly effects?: LedgerSummary | undefined;
+  readonly tolerated?: readonly ToleratedStep[] | undefined;
+}
+
+/** Where an instance is. */
+export interface Situation {
+  /** For a dead letter without a machine, its consumer. */
+  readonly machineId: string;
+  readonly subject: string;
+  readonly isStarted: boolean;
+  readonly states: readonly string[];
+  /** The steps that a saga is at or is compensating; undefined for any other machine. */
+  readonly steps?: readonly string[] | undefined;
+  readonly isCompensating?: true | undefined;
+  /** For an active saga that has accepted a cancellation: what its compensation waits for. */
+  readonly cancellation?: "compensating" | "pivot" | "request" | "calls" | undefined;
+  readonly ending?: Ending | undefined;
+}
+
+/** One hop from a waiting instance towards the cause. */
+export type Link =
+  /** The instance waits for an event that the next one publishes. */
+  | { readonly kind: "awaits-event"; readonly at: Situation; readonly event: string }
+  /** The next instance is a child saga of this one. */
+  | ({
+      readonly kind: "child";
+      readonly at: Situation;
+      readonly progress?: GroupProgress | undefined;
+    } & StepPlace);
+
+/** A step or call that is being retried, with what delays it. */
+export interface RetryInProgress extends Retry {
+  readonly limits?: LimitFacts | undefined;
+  readonly progress?: GroupProgress | undefined;
+}
+
+/** The fields that any problem may have. */
+interface ProblemBase extends StepPlace {
+  /** The error that the service or the code threw, with its causes. Never a parent's report of its child's error. */
+  readonly error?: string | undefined;
+  /** If a descendant threw `error`: the levels down to it. */
+  readonly thrownAt?: readonly PathLevel[] | undefined;
+  /** The step's idempotency key or request id. */
+  readonly key?: string | undefined;
+  readonly letterId?: string | undefined;
+  /** The progress of the `forEach` that the problem is in. */
+  readonly progress?: GroupProgress | undefined;
+}
+
+/** A call or request that has stopped retrying, and that its instance still waits for. */
+interface Stopped {
+  readonly kind: "stopped";
+  /** Absent for a request. */
+  readonly call?: { readonly ref: string | undefined; readonly src: string } | undefined;
+  readonly request?: { readonly command: string; readonly success: string | undefined } | undefined;
+  readonly attempts: number;
+  /** Whether its saga is paused by design, so that it has compensated nothing. */
+  readonly isPaused: boolean;
+  /** Whether any attempt may have taken effect. */
+  readonly isInDoubt: boolean;
+  readonly pivot?: "at" | "after" | undefined;
+}
+
+/** A step that may have taken effect, and has an open dead letter. */
+interface UnknownOutcome {
+  readonly kind: "unknown-outcome";
+  readonly src: string;
+  /** What the dead letter reports. Absent once a replay has failed. */
+  readonly report?: string | undefined;
+  /** The error of a replay, which ran the step's compensation. */
+  readonly replayError?: string | undefined;
+  /**
+   * What a replay would do: `none` if the step has no compensation, `owed` if the saga has yet to run it itself, and
+   * `repeats` if it has run once already.
+   */
+  readonly compensation: "available" | "none" | "owed" | "repeats";
+}
+
+interface CompensationFailed {
+  readonly kind: "compensation-failed";
+  /** Whether the step itself may have had no effect. */
+  readonly isInDoubt: boolean;
+  /** The report that the service has confirmed the compensation since. */
+  readonly confirmation?: string | undefined;
+  /** If the step ran a child saga: whether nothing of it remains, or it cannot be undone. */
+  readonly child?: "settled" | "remains" | undefined;
+}
+
+/** An open dead letter that no other kind of problem describes. */
+interface OpenLetter {
+  readonly kind: "dead-letter";
+  readonly source: string;
+  readonly reason: string | undefined;
+  /** The type of the event, the label of the timer, or the service of the call. */
+  readonly work: string;
+  /** The call's id in the chart. */
+  readonly ref?: string | undefined;
+  readonly attempts: number;
+}
+
+interface AwaitedReply {
+  readonly command: string;
+  readonly service: string;
+}
+
+/** What the end of a chain is doing, or what has gone wrong there. */
+export type Problem = ProblemBase &
+  (
+    | Stopped
+    | UnknownOutcome
+    | CompensationFailed
+    | OpenLetter
+    /** A saga failed, and has passed its compensations. */
+    | { readonly kind: "step-failed" }
+    /** Any other ending. */
+    | { readonly kind: "ended" }
+    | { readonly kind: "held"; readonly because: string }
+    | { readonly kind: "no-worker" }
+    /** No call, timer or event can move the instance. */
+    | { readonly kind: "stuck" }
+    | { readonly kind: "unexplained" }
+    /** The instance can no longer publish the event that the last link waits for. */
+    | { readonly kind: "dead-end" }
+    /** A call is in flight, waits for `limits`, or is retried after `error`. */
+    | { readonly kind: "call"; readonly src: string; readonly limits?: LimitFacts | undefined }
+    /** A `forEach` has no open item. */
+    | { readonly kind: "items" }
+    | { readonly kind: "retries"; readonly retries: readonly RetryInProgress[] }
+    /** An event is queued, or is retried after `error`. */
+    | {
+        readonly kind: "event-queued";
+        readonly event: string | undefined;
+        readonly waitingTimer?: string | undefined;
+      }
+    | { readonly kind: "awaits-child"; readonly child: Position }
+    | { readonly kind: "child-missing"; readonly child: Position; readonly ref: string | undefined }
+    | { readonly kind: "sleeping"; readonly until: string }
+    | {
+        readonly kind: "awaits-timer";
+        readonly timer: string;
+        readonly deadline: string | undefined;
+        /** For a saga's `waitFor`, whose timeout this is: the events that complete the step. */
+        readonly events: readonly string[];
+      }
+    | {
+        readonly kind: "awaits-event";
+        readonly event: string;
+        /** `missed`: it was recorded, but caused no transition. `hidden`: the role may not see its producer. */
+        readonly producer: "external" | "none" | "hidden" | "unrouted" | "missed";
+        readonly services: readonly string[];
+      }
+    | (AwaitedReply & {
+        readonly kind: "awaits-reply";
+        readonly deadline?: string | undefined;
+        /** The relay that has yet to deliver the command. */
+        readonly relay?: string | undefined;
+      })
+    | (AwaitedReply & { readonly kind: "command-undelivered"; readonly consumer: string })
+    | (AwaitedReply & { readonly kind: "command-unrouted"; readonly topic: string })
+    | (AwaitedReply & { readonly kind: "reply-unrouted"; readonly event: string })
+  );
+
+/** The problem of one kind. */
+export type ProblemOf<Kind extends Problem["kind"]> = Extract<Problem, { readonly kind: Kind }>;
+
+/** A chain from the diagnosed instance to a problem. */
+export interface Explanation {
+  /** Empty if the diagnosed instance has the problem itself. */
+  readonly links: readonly Link[];
+  /** The instance that has the problem. */
+  readonly at: Situation;
+  readonly problem: Problem;
+  /** Set if the problem is a dead letter that does not block the instance. */
+  readonly isAside?: true | undefined;
+  /** Why another event that the instance waits for can no longer be published. */
+  readonly deadEnd?: Explanation | undefined;
+}

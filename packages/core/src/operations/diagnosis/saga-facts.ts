@@ -1,0 +1,96 @@
+import type { Chart } from "../../charts/chart.ts";
+import { errorChainText } from "../../dead-letters/error-chain.ts";
+import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { PastCall } from "../../ports/records.ts";
+import { isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
+import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
+import { failureIn, type StepFailure } from "../failures/step-failure.ts";
+import { summarizeLedger } from "../ledger/ledger-summary.ts";
+import { childMachineOf, hasNoCompensation, isInDoubt, stepRefOfLetter } from "./letter-step.ts";
+import type { FailureFacts, LetterFacts } from "./subject-facts.ts";
+
+/** What is stored about a saga that has ended in `failed` or `compensationFailed`. Not masked. */
+export interface FailedSaga {
+  readonly snapshot: unknown;
+  /** The snapshot before a compensation failed, which overwrites the step's failure in the context. */
+  readonly snapshotBefore: unknown;
+  readonly calls: readonly Pick<PastCall, "ref" | "errors">[];
+  readonly ledger: readonly LedgerEntry[];
+}
+
+/** Why a saga failed and what it compensated, masked. */
+export function failureFactsOf(
+  saga: SagaModel,
+  { snapshot, snapshotBefore, calls, ledger }: FailedSaga,
+  redactor: Redactor,
+): FailureFacts | undefined {
+  const last = failureIn(snapshot, calls);
+  if (last === undefined) return undefined;
+  const shown = (failure: StepFailure) => ({
+    step: failure.step,
+    error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
+  });
+  const facts = {
+    ...summarizeLedger(ledger),
+    repeatable: saga.steps
+      .filter((step) => isIrreversible(step) || step.child !== undefined)
+      .map(({ name }) => name),
+  };
+  if (last.reason !== "compensation") return { ...facts, ...shown(last) };
+  const first = failureIn(snapshotBefore, calls);
+  const isOfStep = first !== undefined && !["compensation", "cancelled"].includes(first.reason);
+  return {
+    ...facts,
+    ...(isOfStep ? shown(first) : {}),
+    ...(hasAcceptedCancellation(snapshot) && { isCancelled: true }),
+    failedCompensation: shown(last),
+  };
+}
+
+/** The facts that follow from a dead letter's stored errors and work key. */
+export function letterDetailsOf(
+  { errors, title, workKey }: { readonly errors: unknown; readonly title: string; readonly workKey: string },
+  chart: Chart | undefined,
+  redactor: Redactor,
+): Pick<LetterFacts, "error" | "errorName" | "thrown" | "ref" | "hasNoCompensation" | "childMachineId" | "isInDoubt"> {
+  const last = lastOf(errors);
+  return {
+    error: lastErrorText(errors, redactor) ?? title,
+    errorName: last?.name,
+    thrown: last?.code === "STEP_FAILED" ? thrownText(errors, redactor) : undefined,
+    ref: stepRefOfLetter(workKey),
+    hasNoCompensation: hasNoCompensation(chart, workKey) || undefined,
+    childMachineId: childMachineOf(chart, workKey),
+    isInDoubt: isInDoubt(errors) || undefined,
+  };
+}
+
+/** A stored error, which has not been validated. */
+interface StoredError {
+  readonly name?: string;
+  readonly message?: unknown;
+  readonly code?: unknown;
+  readonly causes?: readonly StoredError[];
+}
+
+function lastOf(errors: unknown): StoredError | undefined {
+  return (Array.isArray(errors) && errors.at(-1)) || undefined;
+}
+
+/**
+ * The last error of a list, as masked text.
+ *
+ * @param context - values under its secret keys are masked in the message too
+ */
+export function lastErrorText(errors: unknown, redactor: Redactor, context?: unknown): string | undefined {
+  const last = lastOf(errors);
+  return last && errorChainText(last, (text) => redactor.redactErrorText(text, context));
+}
+
+/** Like {@link lastErrorText}, but for a failed transition only what the chart's code threw, without event and machine. */
+export function thrownText(errors: unknown, redactor: Redactor): string | undefined {
+  const last = lastOf(errors);
+  const [thrown, ...causes] = last?.code === "STEP_FAILED" && Array.isArray(last.causes) ? last.causes : [];
+  return lastErrorText(thrown ? [{ ...thrown, causes }] : errors, redactor);
+}

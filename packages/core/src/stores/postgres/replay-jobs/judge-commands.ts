@@ -1,0 +1,24 @@
+import { judgeRepairs } from "../subjects/judge-repairs.ts";
+import type { Sql } from "../sql.ts";
+import { type Judged, judgeRestarts, RECENT_SECONDS } from "./judge-restarts.ts";
+import { judgeRetries } from "./judge-retries.ts";
+
+type Judge = (sql: Sql, commandIds: readonly string[]) => Promise<readonly Judged[]>;
+
+const OUTCOMES = { succeeded: "processed", failed: "failed_again", running: undefined } as const;
+
+async function judgeResumes(sql: Sql, commandIds: readonly string[]): Promise<readonly Judged[]> {
+  const judged = await judgeRepairs(sql, commandIds);
+  return judged.map(({ id, status, ageMs }) => ({
+    id,
+    outcome: OUTCOMES[status],
+    isRecent: ageMs < RECENT_SECONDS * 1_000,
+  }));
+}
+
+/** For each kind of job that waits for more than its commands: how the work of its processed commands has ended. */
+export const JUDGES: Readonly<Partial<Record<string, Judge>>> = {
+  restart: judgeRestarts,
+  retry: judgeRetries,
+  resume: judgeResumes,
+};

@@ -1,0 +1,98 @@
+import type { JsonValue } from "../../../kernel/json.ts";
+import { type RemainingEffect, remainingEffectsOf } from "../../../operations/diagnosis/in-effect.ts";
+import { failureFactsOf } from "../../../operations/diagnosis/saga-facts.ts";
+import type { InstanceFacts, SubjectFacts } from "../../../operations/diagnosis/subject-facts.ts";
+import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
+import { progressOf } from "../../../operations/ledger/saga-progress.ts";
+import { parentOf } from "../../../ports/child-calls.ts";
+import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
+import type { PastCall } from "../../../ports/records.ts";
+import type { DisplayRedaction } from "../../../projects/redaction-rules.ts";
+import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { hasFailedToCompensate } from "../../../sagas/saga-state.ts";
+import { readLedger } from "../instances/read-ledger.ts";
+import { findRevision } from "../operations/find-revision.ts";
+import type { Sql } from "../sql.ts";
+
+/** How many of the steps that remain in effect are listed. Those in doubt come first. */
+const EFFECTS_MAX = 100;
+
+const READ_RESULTS = `
+  SELECT (SELECT e.output FROM sagascope.effect e
+          WHERE e.machine_id = k.machine_id AND e.subject = k.subject AND e.idempotency_key = k.key AND e.status = 'done'
+          ORDER BY e.revision DESC LIMIT 1) AS output,
+         CASE WHEN row_number() OVER (PARTITION BY k.machine_id, k.subject ORDER BY k.n) = 1 THEN (
+           SELECT i.snapshot FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject) END AS snapshot
+  FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS k (machine_id, subject, key, n) ORDER BY k.n`;
+
+/** The snapshot of a saga that has ended in `failed` or `compensationFailed`, and its calls that have errors. */
+export interface FailedRow {
+  readonly snapshot: unknown;
+  readonly calls: readonly Pick<PastCall, "ref" | "errors">[];
+}
+
+/**
+ * Add a saga's ledger, failure and remaining effects, all masked. Reading a ledger loads every call of the family, so
+ * that is done only if something has gone wrong.
+ */
+export async function withSagaFacts(
+  sql: Sql,
+  { subject, letters }: Pick<SubjectFacts, "subject" | "letters">,
+  instance: InstanceFacts,
+  failed: FailedRow | null,
+  redaction: DisplayRedaction,
+): Promise<InstanceFacts> {
+  const saga = sagaModelOf(instance.chart);
+  const isOwn = instance.subject === subject;
+  const isTroubled =
+    failed !== null ||
+    instance.status === "cancelled" ||
+    instance.calls.some(({ isDead }) => isDead) ||
+    letters.some((letter) => isOwn || letter.subject === instance.subject);
+  const reading = saga && isTroubled ? await readLedger(sql, instance) : undefined;
+  if (saga === undefined || reading === undefined) return instance;
+  const { ledger } = reading;
+  const redactor = redaction.of(instance.machineId);
+  const before = hasFailedToCompensate(instance)
+    ? await findRevision(sql, instance, instance.revision - 1)
+    : undefined;
+  const failure =
+    failed === null
+      ? undefined
+      : failureFactsOf(saga, { ...failed, snapshotBefore: before?.snapshot, ledger }, redactor);
+  return {
+    ...instance,
+    ...(instance.status === "cancelled" ? { cancellation: failure } : { failure }),
+    isChild: parentOf(reading.instance.snapshot) && true,
+    ledger: maskLedger(ledger, redactor, reading.instance.snapshot),
+    effects: isOwn ? await readEffects(sql, instance, ledger, redaction) : undefined,
+  };
+}
+
+async function readEffects(
+  sql: Sql,
+  root: InstanceFacts,
+  ledger: readonly LedgerEntry[],
+  redaction: DisplayRedaction,
+): Promise<InstanceFacts["effects"]> {
+  const all = remainingEffectsOf(root, ledger);
+  const rank = ({ standing }: RemainingEffect): number => Number(standing === "in-effect");
+  const kept = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(0, EFFECTS_MAX));
+  const effects = all.filter((effect) => kept.has(effect));
+  if (effects.length === 0) return undefined;
+  const rows = await sql.query<{ readonly output: JsonValue; readonly snapshot: unknown }>(
+    "read results in effect",
+    READ_RESULTS,
+    (["machineId", "subject", "key"] as const).map((field) => effects.map((effect) => effect[field] ?? null)),
+  );
+  const listed = effects.map((effect, at): RemainingEffect => {
+    const { machineId, subject, step, item, isSuperseded } = effect;
+    const { snapshot } = rows[effects.findIndex((one) => one.machineId === machineId && one.subject === subject)] ?? {};
+    const { result: ofStep } = progressOf({ name: step }, { status: "", states: [], snapshot });
+    const ofItem = item !== undefined && Array.isArray(ofStep) ? ofStep[item] : undefined;
+    const result = rows[at]?.output ?? (isSuperseded ? undefined : item === undefined ? ofStep : ofItem);
+    if (result === undefined || result === null) return effect;
+    return { ...effect, result: redaction.of(machineId).redact(result).value as JsonValue };
+  });
+  return { listed, count: all.length };
+}
