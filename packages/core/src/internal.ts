@@ -53,15 +53,20 @@ export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts
 export type { ApprovalPermission, ApprovalRequester } from "./operations/commands/approval.ts";
 export { instanceTarget } from "./operations/commands/command-request.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/deploy/check-deploy.ts";
+export type { SuggestedAction, SuggestedRequest } from "./operations/diagnosis/advice.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
-export type { SuggestedAction, SuggestedRequest } from "./operations/diagnosis/advice.ts";
 export type { Link, Problem, ProblemOf } from "./operations/diagnosis/explanation.ts";
 export type { RemainingEffect } from "./operations/diagnosis/in-effect.ts";
-export { judgeRepair, judgeReply, type RepairResult, repairOf } from "./operations/diagnosis/repair-result.ts";
-export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
-export type { PathLevel } from "./operations/diagnosis/place.ts";
 export { stepRefOfLetter } from "./operations/diagnosis/letter-step.ts";
+export type { PathLevel } from "./operations/diagnosis/place.ts";
+export {
+  judgeRepair,
+  judgeReply,
+  type Repair,
+  type RepairResult,
+  repairOf,
+} from "./operations/diagnosis/repair-result.ts";
 export {
   ERASED_SUBJECTS_MAX,
   type Erasure,
@@ -260,11 +265,11 @@ export { countStatuses, type StatusCount } from "./stores/postgres/instances/cou
 export {
   displayStatusSql,
   HAS_NO_PENDING_WORK,
+  isInDoubtSql,
   lateWorkSql,
   STORED_AS,
   UNKNOWN_OUTCOME_KEYS,
   UNKNOWN_OUTCOME_OWNERS,
-  isInDoubtSql,
 } from "./stores/postgres/instances/display-status-sql.ts";
 export {
   type InstanceSummary,
@@ -366,6 +371,7 @@ export {
   diagnoseSubject,
   type SubjectReport,
 } from "./stores/postgres/subjects/diagnose-subject.ts";
+export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";

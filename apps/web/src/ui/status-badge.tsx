@@ -1,5 +1,6 @@
 import {
   type DisplayStatus,
+  type Remains,
   type Retry,
   SHOWN_STATUS_TEXTS,
   type ShownStatus,
@@ -22,6 +23,8 @@ export const STATUS_STYLES = {
   terminated: { tone: "faint", glyph: "st-unreachable" },
   compensated: { tone: "violet", glyph: "st-compensated" },
   cancelled: { tone: "violet", glyph: "st-compensated" },
+  in_doubt: { tone: "amber", glyph: "st-dead" },
+  effect_remains: { tone: "amber", glyph: "st-compensated" },
   completed: { tone: "green", glyph: "st-done" },
 } as const satisfies Record<ShownStatus, { readonly tone: Tone; readonly glyph: GlyphName }>;
 
@@ -29,9 +32,10 @@ export const STATUS_STYLES = {
 export function StatusBadge(props: {
   readonly status: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
+  readonly remains?: Remains | undefined;
   readonly className?: string;
 }) {
-  const status = shownStatusOf({ displayStatus: props.status, retries: props.retries });
+  const status = shownStatusOf({ ...props, displayStatus: props.status });
   const { label, meaning } = SHOWN_STATUS_TEXTS[status];
   return (
     <ToneChip {...STATUS_STYLES[status]} title={meaning} className={props.className}>

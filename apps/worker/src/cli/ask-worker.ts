@@ -1,8 +1,9 @@
-import type { CommandReport } from "@sagascope/core";
+import type { Answer, CommandReport } from "@sagascope/core";
 import type { CommandRequest, CommandView, SqlPool } from "@sagascope/core/postgres";
 import { parseDurationOption } from "./arguments.ts";
+import type { Reported } from "./client/operator-client.ts";
 import { CommandFailedError, UsageError } from "./errors.ts";
-import { flag, type Option, type OptionValues, text } from "./options.ts";
+import { choice, flag, type Option, type OptionValues, text } from "./options.ts";
 
 const DEFAULT_WAIT = "30s";
 
@@ -17,6 +18,14 @@ export const CONSENT_OPTIONS = {
   "no-dry-run": flag("apply the change (default: dry run)"),
   yes: flag("confirm; required with --no-dry-run"),
 };
+
+/** The answers of `Answer`, repeated here so that `--help` loads no engine code. */
+const ANSWERS = ["no-effect", "kept", "undone"] as const satisfies readonly Answer[];
+
+export const ANSWER = choice(
+  "what you found in the step's service: no-effect, kept (it took effect and stays) or undone (by hand)",
+  ANSWERS,
+);
 
 const WAIT: Option<number> = {
   type: "string",
@@ -67,11 +76,12 @@ export async function askWorker<Request extends CommandRequest>(
   sql: SqlPool,
   request: Request,
   timeoutMs: number,
-): Promise<ReportOf<Request>> {
+): Promise<Reported<ReportOf<Request>>> {
   const { awaitCommand, requestCommand } = await import("@sagascope/core/postgres");
   const id = await requestCommand(sql, request);
   // The report's type follows from the request's kind: a dead letter report or an instance report.
-  return getReport(await awaitCommand(sql, id, { timeoutMs }), timeoutMs) as ReportOf<Request>;
+  const report = getReport(await awaitCommand(sql, id, { timeoutMs }), timeoutMs);
+  return { commandId: id, report: report as ReportOf<Request> };
 }
 
 type ReportOf<Request extends CommandRequest> = Extract<

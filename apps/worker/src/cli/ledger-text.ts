@@ -8,32 +8,66 @@ const DECLARATIONS = {
   resolved: "dead letter resolved",
 } as const;
 
-/** A saga's ledger as a table. A long one is cut, and keeps the entries that are neither applied nor undone first. */
+const ANSWER_NOTES = { "no-effect": "no effect", kept: "kept", undone: "undone by hand" } as const;
+
+/** An entry, and how many children lie between it and the saga. */
+interface Row {
+  readonly entry: LedgerEntry;
+  readonly depth: number;
+}
+
+/**
+ * A family's ledger as a table, with a child's entries indented under the entry that ran it. A long one is cut, and keeps
+ * the entries that are neither applied nor undone first.
+ */
 export function ledgerText(ledger: readonly LedgerEntry[]): string {
-  const rankOf = ({ state }: LedgerEntry): number => ["applied", "undone"].indexOf(state);
-  const kept = new Set(ledger.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, ROWS_MAX));
+  const all = rowsOf(ledger, 0);
+  const kept = new Set(mostImportant(ledger).slice(0, ROWS_MAX));
   const table = tableText(
     ["STEP", "EFFECT", "ATTEMPTS", "KEY", "ERROR"],
-    ledger.filter((entry) => kept.has(entry)).map(rowOf),
+    all.filter(({ entry }) => kept.has(entry)).map(rowOf),
     "no step has been called",
+    ["STEP", "KEY"],
   );
-  const more = ledger.length - kept.size;
+  const more = all.length - kept.size;
   return more === 0 ? table : `${table}\nand ${more} more; --json prints all`;
 }
 
-function rowOf(entry: LedgerEntry): string[] {
+function rowsOf(ledger: readonly LedgerEntry[], depth: number): readonly Row[] {
+  return ledger.flatMap((entry) => [
+    { entry, depth },
+    ...rowsOf(entry.child?.ledger ?? [], depth + 1),
+  ]);
+}
+
+/** Each entry precedes those of its child, so that no row is kept without its parent. */
+function mostImportant(ledger: readonly LedgerEntry[]): readonly LedgerEntry[] {
+  const rankOf = ({ state }: LedgerEntry): number => ["applied", "undone"].indexOf(state);
+  return ledger
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .flatMap((entry) => [entry, ...mostImportant(entry.child?.ledger ?? [])]);
+}
+
+function rowOf({ entry, depth }: Row): string[] {
   const { step, item, state, declared, attempts, key = "-", error, compensation } = entry;
+  // The error of a step that ran a child quotes the child's, which has its own row.
+  const isExplained = entry.child?.ledger.some((one) => one.error ?? one.compensation?.error);
   const notes = [
     declared && DECLARATIONS[declared],
+    entry.answer && ANSWER_NOTES[entry.answer],
     entry.isPending && "pending",
     entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",
   ].filter(Boolean);
   return [
-    item === undefined ? step : `${step}[${item}]`,
+    "  ".repeat(depth) + (item === undefined ? step : `${step}[${item}]`),
     notes.length === 0 ? state : `${state} (${notes.join(", ")})`,
     String(attempts),
     key,
-    compensation?.error ? `compensation: ${compensation.error.message}` : (error?.message ?? "-"),
+    isExplained
+      ? "-"
+      : compensation?.error
+        ? `compensation: ${compensation.error.message}`
+        : (error?.message ?? "-"),
   ];
 }

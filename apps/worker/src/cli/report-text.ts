@@ -104,6 +104,7 @@ const FOLLOW_UP_CHECKS: readonly CheckCode[] = [
   "compensation",
   "pause",
   "retry",
+  "answer",
 ];
 
 function commonFields(
@@ -119,6 +120,9 @@ function commonFields(
     [report.dryRun ? `${kind} (dry run)` : kind, outcome],
     ["subject", report.subject],
     ...(report.machineId === undefined ? [] : [["machine", report.machineId] as const]),
+    ...(report.cause === undefined
+      ? []
+      : [["cause", `${report.cause.machineId}/${report.cause.subject}`] as const]),
     ...(after === undefined
       ? []
       : [["states", `${states(before?.states)} → ${states(after.states)}`] as const]),

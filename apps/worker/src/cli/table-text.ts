@@ -2,14 +2,21 @@ const GAP = "  ";
 /** The maximum width of a table cell. Longer cells are truncated; `--json` has the full value. */
 const CELL_CHARS_MAX = 60;
 
-/** Format an aligned table, or return `none` if there are no rows. */
+/**
+ * Format an aligned table, or return `none` if there are no rows.
+ *
+ * @param verbatim - the titles of the columns whose cells are neither truncated nor trimmed
+ */
 export function tableText(
   heading: readonly string[],
   rows: readonly (readonly string[])[],
   none: string,
+  verbatim: readonly string[] = [],
 ): string {
   if (rows.length === 0) return none;
-  const lines = [heading, ...rows.map((row) => row.map(cellText))];
+  const shown = (cell: string, at: number): string =>
+    verbatim.includes(heading[at] ?? "") ? cell.replace(/\s/g, " ") : cellText(cell);
+  const lines = [heading, ...rows.map((row) => row.map(shown))];
   const widths = heading.map((_title, at) =>
     Math.max(...lines.map((line) => line[at]?.length ?? 0)),
   );

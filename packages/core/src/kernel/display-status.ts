@@ -32,7 +32,8 @@ export const STATUS_TEXTS = {
   },
   outcome_unknown: {
     label: "Outcome unknown",
-    meaning: "It ended, but a call of it or of a child that may have taken effect was not compensated.",
+    meaning:
+      "It ended, but a call of it or of a child that may have taken effect was not compensated.",
   },
   failed: {
     label: "Failed",
@@ -132,8 +133,12 @@ export function shownStatusOf({ displayStatus, retries = [], remains }: StatusFa
 }
 
 /** The `remains` of a subject or a conversation: the most urgent among its instances. */
-export function mostUrgentRemains(instances: readonly Pick<StatusFacts, "remains">[]): Remains | undefined {
-  return (["in-doubt", "in-effect"] as const).find((each) => instances.some(({ remains }) => remains === each));
+export function mostUrgentRemains(
+  instances: readonly Pick<StatusFacts, "remains">[],
+): Remains | undefined {
+  return (["in-doubt", "in-effect"] as const).find((each) =>
+    instances.some(({ remains }) => remains === each),
+  );
 }
 
 /** What is retried: `charge`, or `the compensation of charge`. */

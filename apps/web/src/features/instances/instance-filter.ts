@@ -1,4 +1,4 @@
-import { SHOWN_STATUS_TEXTS, SHOWN_STATUSES } from "@sagascope/core/internal/status";
+import { FILTER_STATUSES, SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
 import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
@@ -16,7 +16,7 @@ export type Order = NonNullable<ListInput["order"]>;
 type Choice<Value extends string> = readonly { readonly value: Value; readonly label: string }[];
 
 /** The options of the `is` filter. */
-export const STATUS_CHOICES = SHOWN_STATUSES.map((value) => ({
+export const STATUS_CHOICES = FILTER_STATUSES.map((value) => ({
   value,
   label: SHOWN_STATUS_TEXTS[value].label,
 }));

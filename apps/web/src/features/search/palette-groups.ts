@@ -1,3 +1,4 @@
+import type { Remains } from "@sagascope/core/internal/status";
 import {
   type DisplayStatus,
   type Retry,
@@ -41,14 +42,15 @@ function noteOf({ kind, hits, more }: Group): string | undefined {
 }
 
 function toItem(hit: Hit): PaletteItem {
-  const { title, subtitle, href, displayStatus, retries } = hit;
+  const { title, subtitle, href, displayStatus, retries, remains } = hit;
   return {
     id: `${hit.kind} ${hit.id}`,
     title,
     subtitle,
     href,
     ...searchHitIcon(hit),
-    aside: displayStatus && SHOWN_STATUS_TEXTS[shownStatusOf({ displayStatus, retries })].label,
+    aside:
+      displayStatus && SHOWN_STATUS_TEXTS[shownStatusOf({ displayStatus, retries, remains })].label,
   };
 }
 
@@ -57,9 +59,11 @@ export function searchHitIcon(hit: {
   readonly kind: Hit["kind"];
   readonly displayStatus?: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
+  readonly remains?: Remains | undefined;
 }): { readonly glyph: GlyphName; readonly tone?: Tone } {
-  const { kind, displayStatus, retries } = hit;
-  if (displayStatus !== undefined) return STATUS_STYLES[shownStatusOf({ displayStatus, retries })];
+  const { kind, displayStatus, retries, remains } = hit;
+  if (displayStatus !== undefined)
+    return STATUS_STYLES[shownStatusOf({ displayStatus, retries, remains })];
   return kind === "letter"
     ? { glyph: GROUPS.letter.glyph, tone: "red" }
     : { glyph: GROUPS[kind].glyph };

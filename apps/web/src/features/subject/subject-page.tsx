@@ -1,5 +1,6 @@
 "use client";
 
+import { mostUrgentRemains } from "@sagascope/core/internal/status";
 import { type ReactNode, useState } from "react";
 import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
@@ -42,6 +43,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
           <StatusBadge
             status={displayStatus}
             retries={instances.flatMap(({ retries = [] }) => retries)}
+            remains={mostUrgentRemains(instances)}
           />
         )}
         <StatusCaveat instance={instances.find((one) => one.displayStatus === displayStatus)} />

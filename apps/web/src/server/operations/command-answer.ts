@@ -1,5 +1,5 @@
 import type { CommandReport } from "@sagascope/core";
-import { findCommand } from "@sagascope/core/internal";
+import { findCommand, type RepairResult, readRepairResult } from "@sagascope/core/internal";
 import { type CommandView, fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { CommandNotFoundError } from "../reads/dead-letters/errors.ts";
@@ -16,6 +16,8 @@ export interface CommandAnswer<Report extends CommandReport> {
   readonly requestedAt: Date;
   readonly finishedAt: Date | undefined;
   readonly report: Report | undefined;
+  /** How the work that the command started has ended, in the whole family; absent for a dry run. Poll while it is `running`. */
+  readonly repair?: RepairResult | undefined;
 }
 
 /** Whether a command is of the expected kind. Each kind has its own report type. */
@@ -35,14 +37,15 @@ export async function readCommand<Report extends CommandReport>(
 ): Promise<CommandAnswer<Report>> {
   const command = await findCommand(fromPg(pool), id);
   if (command === undefined || !isOfKind(command)) throw new CommandNotFoundError(id);
-  return answerOf(id, command);
+  return answerOf(pool, id, command);
 }
 
 /** @throws {CommandNotFoundError} if there is no such command */
-export function answerOf<Report extends CommandReport>(
+export async function answerOf<Report extends CommandReport>(
+  pool: pg.Pool,
   id: string,
   command: CommandView | undefined,
-): CommandAnswer<Report> {
+): Promise<CommandAnswer<Report>> {
   if (command === undefined) throw new CommandNotFoundError(id);
   const { kind, dryRun, status, requestedAt, finishedAt, result } = command;
   return {
@@ -53,5 +56,6 @@ export function answerOf<Report extends CommandReport>(
     requestedAt,
     finishedAt: finishedAt ?? undefined,
     report: (result ?? undefined) as Report | undefined,
+    repair: await readRepairResult(fromPg(pool), command),
   };
 }

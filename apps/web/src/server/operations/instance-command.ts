@@ -40,7 +40,7 @@ export async function runInstanceCommand(
     target: { machineId, subject },
     actor: actor.email,
   });
-  return answerOf(id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
+  return answerOf(db.pool, id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
 }
 
 /** @throws {CommandNotFoundError} */

@@ -14,7 +14,10 @@ import { answerOf, type CommandAnswer, readCommand, WAIT_MS } from "./command-an
 
 export type LetterAnswer = CommandAnswer<ReplayReport>;
 
-export type LetterRequest = Pick<CoreRequest, "kind" | "dryRun" | "force" | "reason" | "edit"> & {
+export type LetterRequest = Pick<
+  CoreRequest,
+  "kind" | "dryRun" | "force" | "reason" | "edit" | "answer"
+> & {
   readonly letterId: string;
 };
 
@@ -41,7 +44,7 @@ export async function runLetterCommand(
     target: { letterId },
     actor: actor.email,
   });
-  return answerOf(id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
+  return answerOf(db.pool, id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
 }
 
 /** @throws {CommandNotFoundError} */

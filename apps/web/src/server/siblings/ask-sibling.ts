@@ -37,6 +37,7 @@ const hit = z.object({
   href: z.string().startsWith("/"),
   exact: z.boolean(),
   displayStatus: z.enum(DISPLAY_STATUSES).optional().catch(undefined),
+  remains: z.enum(["in-doubt", "in-effect"]).optional().catch(undefined),
   phase: z.string().optional(),
   attention: z.enum(["letters", "stuck", "overdue"]).optional().catch(undefined),
 } satisfies Record<Exclude<keyof SearchHit, "at" | "retries">, z.ZodType>);

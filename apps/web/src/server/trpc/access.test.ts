@@ -58,6 +58,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "audit.rows": "readAudit",
   "audit.verification": "readAudit",
   "choreography.get": "view",
+  "commandLine.answers": "view",
   "commandLine.feedHolders": "view",
   "commandLine.feeds": "view",
   "commandLine.forgetFeed": "operate",

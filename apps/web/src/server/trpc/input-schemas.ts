@@ -1,3 +1,4 @@
+import { ANSWERS } from "@sagascope/core/internal";
 import { z } from "zod";
 import { REASON_MAX } from "../../lib/reason-length.ts";
 
@@ -19,3 +20,6 @@ const reasonText = z
 export const reason = reasonText.min(1, "a reason is required");
 
 export const optionalReason = reasonText.optional();
+
+/** What an operator found out about a step. */
+export const optionalAnswer = z.enum(ANSWERS).optional();

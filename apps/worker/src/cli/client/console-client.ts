@@ -2,12 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import type { CommandView, LetterSummary } from "@sagascope/core/postgres";
 import { getReport } from "../ask-worker.ts";
+import { UsageError } from "../errors.ts";
 import { type ConsoleApi, onOlderConsole, unlessNotFound } from "./console-api.ts";
 import type {
   InstanceAct,
   LetterAct,
   LetterListFilter,
   OperatorClient,
+  Reported,
   ShownLetter,
 } from "./operator-client.ts";
 import { readLetterPages, readOnePage, readPages } from "./pages.ts";
@@ -43,7 +45,12 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
       commandLine.requireVersion
         .query({ machineId, version })
         .catch(onOlderConsole(() => undefined)),
-    actOnInstance: (act) => awaitReport(act, requestAction(api, act), api.operations.command),
+    async actOnInstance(act) {
+      if ("answer" in act.action && act.action.answer !== undefined) await requireAnswers(api);
+      return awaitReport(act, requestAction(api, act), api.operations.command);
+    },
+    findRepairResult: async (id, on) =>
+      (await (on === "letter" ? deadLetters : api.operations).command.query({ id })).repair,
     listFeeds: (project) => commandLine.feeds.query({ project }),
     listFeedHolders: () => commandLine.feedHolders.query(),
     moveFeed: (act) => commandLine.moveFeed.mutate(act),
@@ -57,7 +64,10 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
       (await commandLine.letter
         .query({ id })
         .catch(onOlderConsole(() => findOnOlderConsole(api, id)))) ?? undefined,
-    act: (act) => awaitReport(act, requestLetterAct(api, act), deadLetters.command),
+    async act(act) {
+      if (act.answer !== undefined) await requireAnswers(api);
+      return awaitReport(act, requestLetterAct(api, act), deadLetters.command);
+    },
     purge: (purge) => deadLetters.purge.mutate(purge),
     planErasure: (target) => erasure.dryRun.mutate(writable(target)),
     runErasure: (request) => erasure.run.mutate(request),
@@ -113,6 +123,15 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
   };
 }
 
+/** A console before 0.5 would drop the answer, and apply the command without it. */
+async function requireAnswers({ commandLine }: ConsoleApi): Promise<void> {
+  await commandLine.answers.query().catch(
+    onOlderConsole(() => {
+      throw new UsageError("this console is too old for --answer: upgrade it");
+    }),
+  );
+}
+
 type WritableArray<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 type Writable<Input> = { [Key in keyof Input]: WritableArray<Input[Key]> };
 
@@ -159,10 +178,11 @@ function requestAction(
 
 async function requestLetterAct(
   { deadLetters }: ConsoleApi,
-  { kind, letterId: id, dryRun, force, reason, edit }: LetterAct,
+  { kind, letterId: id, dryRun, force, reason, edit, answer }: LetterAct,
 ): Promise<CommandReply<ReplayReport>> {
   const required = { id, reason: reason ?? "" }; // only a dry run may lack a reason
-  if (kind === "resolve") return deadLetters[dryRun ? "dryRunResolve" : "resolve"].mutate(required);
+  if (kind === "resolve")
+    return deadLetters[dryRun ? "dryRunResolve" : "resolve"].mutate({ ...required, answer });
   const input = { id, force, reason };
   if (kind === "put-back") return deadLetters.putBack.mutate({ ...input, dryRun });
   if (edit !== undefined)
@@ -175,7 +195,7 @@ async function awaitReport<Report>(
   { project, dryRun, timeoutMs }: InstanceAct | LetterAct,
   first: Promise<CommandReply<Report>>,
   procedure: { query(input: { id: string }): Promise<CommandReply<Report>> },
-): Promise<Report> {
+): Promise<Reported<Report>> {
   const deadline = performance.now() + timeoutMs;
   let reply = await first;
   while (["waiting", "running"].includes(reply.status) && performance.now() < deadline) {
@@ -183,5 +203,6 @@ async function awaitReport<Report>(
     reply = await procedure.query({ id: reply.commandId });
   }
   const { commandId: id, status, report } = reply;
-  return getReport<Report>({ id, project, dryRun, status, result: report ?? null }, timeoutMs);
+  const command = { id, project, dryRun, status, result: report ?? null };
+  return { commandId: id, report: getReport<Report>(command, timeoutMs) };
 }

@@ -5,6 +5,7 @@ import {
   changeReplayJob,
   chooseLetterProject,
   diagnoseSubject,
+  findCommand,
   findErasure,
   findInstanceSelection,
   findReplayJob,
@@ -32,6 +33,7 @@ import {
   purgeLetters,
   type ReplayJobView,
   rankFailureGroups,
+  readRepairResult,
   recordExport,
   requireVersion,
   runErasure,
@@ -64,6 +66,10 @@ export function databaseClient(
         { ...request, kind: "instance", target: { machineId, subject }, actor },
         timeoutMs,
       ),
+    async findRepairResult(id) {
+      const command = await findCommand(sql, id);
+      return command && readRepairResult(sql, command);
+    },
     listFeeds: (project) => listFeeds(sql, { project }),
     listFeedHolders: () => listFeedHolders(sql),
     moveFeed: (act) => moveFeedCursor(sql, { ...act, actor }),

@@ -1,4 +1,10 @@
-import type { EditStep, InstanceAction, InstanceReport, ReplayReport } from "@sagascope/core";
+import type {
+  Answer,
+  EditStep,
+  InstanceAction,
+  InstanceReport,
+  ReplayReport,
+} from "@sagascope/core";
 import type {
   ApprovalView,
   AuditFilter,
@@ -22,6 +28,7 @@ import type {
   ListedInstance,
   MovedFeed,
   PurgedLetters,
+  RepairResult,
   ReplayItemView,
   ReplayJobView,
   RetryGroups,
@@ -31,7 +38,7 @@ import type {
   UnsealRequest,
 } from "@sagascope/core/internal";
 import type { PauseInDoubt } from "@sagascope/core/internal/reasons";
-import type { ShownStatus } from "@sagascope/core/internal/status";
+import type { FilterStatus } from "@sagascope/core/internal/status";
 import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
 
 export interface InstanceAct {
@@ -103,8 +110,15 @@ export interface LetterAct {
   readonly dryRun: boolean;
   readonly force: boolean;
   readonly edit?: readonly EditStep[];
+  readonly answer?: Answer;
   readonly reason?: string;
   readonly timeoutMs: number;
+}
+
+/** A command that a worker has finished. */
+export interface Reported<Report> {
+  readonly commandId: string;
+  readonly report: Report;
 }
 
 /**
@@ -115,7 +129,7 @@ export interface OperatorClient {
   listInstances(filter: {
     readonly machineId?: string;
     readonly phase?: InstanceSummary["phase"];
-    readonly is?: ShownStatus;
+    readonly is?: FilterStatus;
     readonly limit: number;
   }): Promise<readonly ListedInstance[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
@@ -124,7 +138,9 @@ export interface OperatorClient {
   /** Refuses a version that is not registered. */
   requireVersion(machineId: string, version: string): Promise<void>;
   /** @throws {CommandFailedError} if no worker answered in time */
-  actOnInstance(act: InstanceAct): Promise<InstanceReport>;
+  actOnInstance(act: InstanceAct): Promise<Reported<InstanceReport>>;
+  /** How the work of a command has ended; undefined if the console is older than 0.5. */
+  findRepairResult(commandId: string, on: "instance" | "letter"): Promise<RepairResult | undefined>;
   listFeeds(project?: string): Promise<readonly FeedView[]>;
   listFeedHolders(): Promise<readonly FeedHolder[]>;
   moveFeed(act: FeedAct & { readonly to: FeedTarget }): Promise<MovedFeed>;
@@ -134,7 +150,7 @@ export interface OperatorClient {
   listSources(): Promise<readonly string[]>;
   findLetter(id: string): Promise<ShownLetter | undefined>;
   /** @throws {CommandFailedError} if no worker answered in time */
-  act(act: LetterAct): Promise<ReplayReport>;
+  act(act: LetterAct): Promise<Reported<ReplayReport>>;
   purge(purge: Omit<LetterPurge, "actor">): Promise<PurgedLetters>;
   /** @returns the ids that were archived or restored, or would be in a dry run */
   archive(request: {

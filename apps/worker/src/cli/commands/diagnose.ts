@@ -1,9 +1,15 @@
 import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
-import { type DisplayStatus, type Retry, shownStatusOf } from "@sagascope/core/internal/status";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import {
+  mostUrgentRemains,
+  type StatusFacts,
+  shownStatusOf,
+} from "@sagascope/core/internal/status";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
-import { tableText, timeText } from "../table-text.ts";
+import { suggestionText } from "../request-text.ts";
+import { shortened, tableText, timeText } from "../table-text.ts";
 
 export const diagnose = defineCommand({
   summary: "Show where a subject is in every machine, and the root cause if it is not moving.",
@@ -18,10 +24,12 @@ export const diagnose = defineCommand({
     }
     const { displayStatus } = found;
     const retries = found.instances.flatMap((one) => one.retries ?? []);
-    const status = displayStatus ? `${shownStatusOf({ displayStatus, retries })}: ` : "";
+    const status = displayStatus
+      ? `${shownStatusOf({ displayStatus, retries, remains: mostUrgentRemains(found.instances) })}: `
+      : "";
     invocation.output.result(
       found,
-      `${status}${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`,
+      `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found)}`,
     );
   },
 });
@@ -29,22 +37,37 @@ export const diagnose = defineCommand({
 /** An instance's display status, or its phase if an older console sent no status. */
 export function statusText({
   displayStatus,
-  retries,
   phase,
-}: {
-  readonly retries?: readonly Retry[] | undefined;
-  readonly displayStatus?: DisplayStatus | undefined;
-  readonly phase: string;
-}): string {
-  return displayStatus ? shownStatusOf({ displayStatus, retries }) : phase;
+  ...facts
+}: Partial<StatusFacts> & { readonly phase: string }): string {
+  return displayStatus ? shownStatusOf({ ...facts, displayStatus }) : phase;
 }
 
-/** Format a diagnosis, followed by a `dlq show` command for each dead letter that it names. */
+/** Format a diagnosis, followed by each cause's dead letter and the commands that would help. */
 export function diagnosisText({ summary, causes }: Diagnosis): string {
-  const commands = causes.flatMap(({ letterId }) =>
-    letterId === undefined ? [] : `dead letter: sagascope dlq show ${letterId}`,
-  );
+  // A console before 0.5 sends no actions.
+  const commands = causes.flatMap(({ letterId, actions = [] }) => [
+    ...(letterId === undefined ? [] : [`dead letter: sagascope dlq show ${letterId}`]),
+    ...actions.map((action, at) => `${at === 0 ? "next" : "or"}: ${suggestionText(action)}`),
+  ]);
   return [summary, ...commands].join("\n");
+}
+
+function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
+  if (inEffect.length === 0) return "";
+  const table = tableText(
+    ["STILL IN EFFECT", "STANDING", "KEY", "RESULT"],
+    inEffect.map(({ path, standing, answer, key = "-", result }) => [
+      path.map(({ step, item }) => (item === undefined ? step : `${step}[${item}]`)).join(" › "),
+      answer ?? standing,
+      key,
+      result === undefined ? "-" : shortened(stringifyTagged(result)),
+    ]),
+    "",
+    ["STILL IN EFFECT", "KEY"],
+  );
+  const more = inEffectCount - inEffect.length;
+  return `${table}${more > 0 ? `\nand ${more} more; 'sagascope instances show --json' prints all` : ""}\n\n`;
 }
 
 function positionsText({ instances }: SubjectReport): string {

@@ -34,7 +34,7 @@ export const dlqPutBack = defineCommand({
     };
     if (source === undefined) {
       const { ID: letterId } = argumentsOf(positionals, ["ID"]);
-      const report = await withClient(invocation, async (client) => {
+      const { report } = await withClient(invocation, async (client) => {
         const { project } = await getLetter(client, letterId);
         return client.act({ ...act, letterId, project });
       });
@@ -64,7 +64,7 @@ async function putBackAll(client: OperatorClient, source: string, act: PutBack):
     for (const { id: letterId, project } of act.dryRun ? letters.slice(0, 1) : letters) {
       if (done.has(letterId))
         throw new UsageError(`a worker still imports '${source}': restart it with 'paused: true'`);
-      throwUnlessDone(act.kind, await client.act({ ...act, letterId, project }));
+      throwUnlessDone(act.kind, (await client.act({ ...act, letterId, project })).report);
       done.add(letterId);
     }
     if (act.dryRun) return letters.length;

@@ -4,14 +4,15 @@ import { adviceOf, reasonTextsOf } from "@sagascope/core/internal/reasons";
 import type { LetterSummary } from "@sagascope/core/postgres";
 import { ROOT } from "../../installation.ts";
 import { plural } from "../../services/plural.ts";
-import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
-import { awaitReply } from "../await-outcome.ts";
+import { ACT_OPTIONS, ANSWER, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import { awaitReplay } from "../await-outcome.ts";
 import type { LetterAct, OperatorClient, ShownLetter } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { flag, parsed, rowLimit, text } from "../options.ts";
 import { reportText } from "../report-text.ts";
+import { shellWord } from "../request-text.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 1_000;
@@ -70,10 +71,11 @@ export const dlqReplay = defineCommand({
 
 export const dlqResolve = defineCommand({
   summary: "Mark a dead letter as resolved without replaying it.",
-  usage: "ID [--no-dry-run --yes --reason TEXT] [--wait 30s]",
+  usage: "ID [--answer no-effect|kept|undone] [--no-dry-run --yes --reason TEXT] [--wait 30s]",
   arguments: ["ID"],
-  options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS },
-  run: (invocation) => act(invocation, { kind: "resolve", force: false }),
+  options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS, answer: ANSWER },
+  run: (invocation) =>
+    act(invocation, { kind: "resolve", force: false, answer: invocation.options.answer }),
 });
 
 /** @throws {UsageError} if the dead letter does not exist */
@@ -86,14 +88,14 @@ export async function getLetter(client: OperatorClient, id: string): Promise<Sho
 /** Send the operator command to a worker and print the report. Throws if the command was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
-  { kind, force, edit }: Pick<LetterAct, "kind" | "force" | "edit">,
+  { kind, force, edit, answer }: Pick<LetterAct, "kind" | "force" | "edit" | "answer">,
 ): Promise<void> {
   const { options, args, output, signal } = invocation;
-  const request = { kind, letterId: args.ID, ...readConsent(options), force, edit };
+  const request = { kind, letterId: args.ID, ...readConsent(options), force, edit, answer };
   await withClient(invocation, async (client) => {
     const before = await getLetter(client, args.ID);
     const deadline = performance.now() + options.wait;
-    const report = await client.act({
+    const { commandId, report } = await client.act({
       ...request,
       project: before.project,
       timeoutMs: options.wait,
@@ -102,11 +104,12 @@ async function act(
       !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
     output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));
     throwUnlessDone(kind, report);
-    if (report.dryRun || report.outcome !== "requested") return;
+    if (report.dryRun || (report.outcome !== "requested" && report.cause === undefined)) return;
     // A forced replay reopens a resolved dead letter, which counts as an occurrence.
     const known = before.occurrences + (before.resolvedAt === null ? 0 : 1);
-    await awaitReply(
+    await awaitReplay(
       { client, deadline, signal },
+      commandId,
       args.ID,
       ({ occurrences }) => occurrences > known,
     );
@@ -201,6 +204,9 @@ function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] 
     ["note", `${advice.situation}: ${advice.action}`],
     ...(replay === null ? [] : [["note", replay] as const]),
     ...(command === undefined ? [] : [["next", `sagascope ${command}`] as const]),
+    ...(letter.reason === "unknown_outcome"
+      ? [["or", `sagascope dlq resolve ${letter.id} --answer no-effect|kept|undone`] as const]
+      : []),
   ];
 }
 
@@ -228,8 +234,4 @@ function compensationErrorNote({
       `the cause, attempts and errors are those of the compensation '${source}'. The step may still have taken effect`,
     ],
   ];
-}
-
-function shellWord(text: string): string {
-  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,7 +1,7 @@
 import type { InstanceAction } from "@sagascope/core";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { wholeNumberOf } from "../arguments.ts";
-import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import { ACT_OPTIONS, ANSWER, readConsent, throwUnlessDone } from "../ask-worker.ts";
 import { awaitAction } from "../await-outcome.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
@@ -36,16 +36,17 @@ export const instancesSend = defineCommand({
 
 export const instancesSkip = defineCommand({
   summary: "Skip the service call an instance is waiting for, and supply its result.",
-  usage: `KEY [--call ID] [--output JSON] ${CONSENT}`,
+  usage: `KEY [--call ID] [--output JSON] [--answer no-effect|kept|undone] ${CONSENT}`,
   arguments: ["KEY"],
   options: {
     ...OPTIONS,
     call: text("the call to skip, if several are pending"),
     output: parsed("the result to use, as JSON (default: null)", parseJsonOption),
+    answer: ANSWER,
   },
   run: async (invocation) => {
-    const { call, output } = invocation.options;
-    await act(invocation, { kind: "skip", call, output });
+    const { call, output, answer } = invocation.options;
+    await act(invocation, { kind: "skip", call, output, answer });
   },
 });
 
@@ -159,7 +160,7 @@ async function act(
     if (action.kind === "migrate" && action.version !== undefined)
       await client.requireVersion(machineId, action.version);
     const deadline = performance.now() + timeoutMs;
-    const report = await client.actOnInstance({
+    const { commandId, report } = await client.actOnInstance({
       project,
       machineId,
       subject,
@@ -169,7 +170,7 @@ async function act(
     });
     output.result(report, instanceReportText(report));
     throwUnlessDone(asked.kind, report);
-    await awaitAction({ client, deadline, signal }, report, action);
+    await awaitAction({ client, deadline, signal }, { commandId, report }, action);
   });
 }
 

@@ -1,9 +1,9 @@
 import type { ListedInstance, ShownInstance } from "@sagascope/core/internal";
 import {
   attemptText,
+  FILTER_STATUSES,
+  type FilterStatus,
   retriedName,
-  SHOWN_STATUSES,
-  type ShownStatus,
 } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -61,7 +61,7 @@ export const instancesList = defineCommand({
   options: {
     ...CLIENT_OPTIONS,
     machine: text("filter by machine"),
-    status: choice(SHOWN_STATUSES.join(", "), SHOWN_STATUSES),
+    status: choice(FILTER_STATUSES.join(", "), FILTER_STATUSES),
     phase: choice(`the stored phase: ${PHASES.join(", ")}`, PHASES),
     limit: rowLimit(LIST_LIMIT),
   },
@@ -97,6 +97,7 @@ function toSummary(instance: ListedInstance) {
     state,
     displayStatus: instance.displayStatus,
     retries: instance.retries,
+    remains: instance.remains,
     status,
     phase,
     revision,
@@ -109,7 +110,11 @@ function toSummary(instance: ListedInstance) {
 
 function toShown(
   instance: ShownInstance,
-  { displayStatus, retries }: Partial<Pick<ListedInstance, "displayStatus" | "retries">> = {},
+  {
+    displayStatus,
+    retries,
+    remains,
+  }: Partial<Pick<ListedInstance, "displayStatus" | "retries" | "remains">> = {},
 ) {
   return {
     machine: instance.machineId,
@@ -117,6 +122,7 @@ function toShown(
     state: stateOf(instance.states),
     displayStatus,
     retries,
+    remains,
     status: instance.status,
     revision: instance.revision,
     context: instance.context,
@@ -153,7 +159,7 @@ function versionText(version: string | undefined): string {
   return version ?? "-";
 }
 
-function listText(instances: readonly ListedInstance[], status: ShownStatus | undefined): string {
+function listText(instances: readonly ListedInstance[], status: FilterStatus | undefined): string {
   const hasRetries = instances.some(({ retries }) => retries);
   return tableText(
     [

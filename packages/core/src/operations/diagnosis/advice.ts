@@ -1,8 +1,8 @@
-import { type Position } from "./place.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import type { InstanceRequest, LetterRequest } from "../commands/command-request.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";
 import type { Explanation, ProblemOf } from "./explanation.ts";
+import type { Position } from "./place.ts";
 
 /** An operator's request without its `project`, `actor`, `reason` and `dryRun`. */
 export type SuggestedRequest =
@@ -66,7 +66,8 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
       // A step is wanted unless its saga, or one above it, has been rolled back.
       const family = [...links.flatMap((link) => (link.kind === "child" ? link.at : [])), at];
       const isWanted = family.every(
-        ({ ending, isCompensating }) => !isCompensating && (ending?.kind ?? "completed") === "completed",
+        ({ ending, isCompensating }) =>
+          !isCompensating && (ending?.kind ?? "completed") === "completed",
       );
       return unknownOutcomeActions(problem, isWanted);
     }
@@ -75,7 +76,9 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
     case "command-undelivered":
       return problem.letterId === undefined ? [] : [onLetter("replay", problem.letterId)];
     case "child-missing":
-      return [{ ...onInstance("skip", at, { kind: "skip", call: problem.ref }), needsResult: true }];
+      return [
+        { ...onInstance("skip", at, { kind: "skip", call: problem.ref }), needsResult: true },
+      ];
     case "retries":
       return problem.retries.some(({ nextAt, isExhausted }) => nextAt && !isExhausted)
         ? [onInstance("retry", at, { kind: "retry" })]
@@ -113,17 +116,17 @@ function compensationActions(
   problem: ProblemOf<"compensation-failed">,
 ): readonly SuggestedAction[] {
   const { letterId, isInDoubt, confirmation, child } = problem;
-  const resume = onInstance(
-    "resume",
-    at,
-    { kind: "resume", letterId },
-  );
+  const resume = onInstance("resume", at, { kind: "resume", letterId });
   if (confirmation !== undefined || child === "settled") return [resume];
   const skip = skipCompensation(at, undefined, isInDoubt);
   return child === "remains" ? [skip, resume] : [resume, skip];
 }
 
-function skipCompensation(at: Position, call: string | undefined, isInDoubt: boolean): SuggestedAction {
+function skipCompensation(
+  at: Position,
+  call: string | undefined,
+  isInDoubt: boolean,
+): SuggestedAction {
   const answers = ANSWERS.filter((answer) => isInDoubt || answer !== "no-effect");
   return { ...onInstance("skip", at, { kind: "skip", call }), answers };
 }

@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
+import { createRedactor } from "../../kernel/redaction/redactor.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { diagnose } from "./diagnose.ts";
+import { letterDetailsOf } from "./saga-facts.ts";
 import type { CallFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
 const publishing = (target: string, type: string) => ({ target, meta: { publish: { type } } });
@@ -114,6 +116,15 @@ function diagnosed(instances: InstanceFacts[], rest: Partial<SubjectFacts> = {},
   });
 }
 
+const failedStep = (event: string) => ({
+  name: "StepFailedError",
+  code: "STEP_FAILED",
+  message: `step '${event}' of machine 'payment' failed: no card`,
+  causes: [{ name: "Error", message: "no card" }],
+});
+const detailsOf = (errors: readonly object[]) =>
+  letterDetailsOf({ errors, title: "its title", workKey: "" }, undefined, createRedactor());
+
 const PAYING = at("order", "paying");
 const FAILED = at("payment", "capturing", { calls: [DEAD] });
 const WAITS = "order is waiting for payment.captured.";
@@ -180,30 +191,36 @@ describe("diagnose", () => {
   });
 
   it.each([
-    ["dead_letter_state", "dead_letter_state after.5", "it entered a dead-letter state on after.5"],
-    ["dead_letter_state", "503", "it entered a dead-letter state (503)"],
+    ["dead_letter_state", [], "it entered a dead-letter state on after.5"],
     [
-      "max_attempts",
-      "step 'after.5' of machine 'payment' failed: no card",
-      "its timer after.5 failed 4 times (no card)",
+      "dead_letter_state",
+      [{ name: "Error", message: "503" }],
+      "it entered a dead-letter state (503)",
     ],
-  ])("describes a chart's dead letter with reason %s and error %j", (reason, error, clause) => {
+    ["max_attempts", [failedStep("after.5")], "its timer after.5 failed 4 times (no card)"],
+  ])("describes a chart's dead letter with reason %s and errors %j", (reason, errors, clause) => {
     const instance = at("payment", "idle");
     const { revision } = instance;
-    const letter = { ...LETTER, source: "state", eventType: "after.5", reason, error, revision };
+    const letter = {
+      ...LETTER,
+      source: "state",
+      eventType: "after.5",
+      reason,
+      revision,
+      ...detailsOf(errors),
+    };
     expect(diagnosed([instance], { letters: [letter] }).diagnosis?.summary).toBe(
       `payment has stopped in idle: ${clause}.`,
     );
   });
 
   it("mentions the event and the machine of a failed step only once", () => {
-    const error = "step 'pay' of machine 'payment' failed: no card";
     const letter = {
       ...LETTER,
       source: "envelope",
       eventType: "pay",
       effectId: undefined,
-      error,
+      ...detailsOf([failedStep("pay")]),
     };
     expect(diagnosed([at("payment", "idle")], { letters: [letter] }).diagnosis?.summary).toBe(
       "payment has stopped in idle: processing pay failed 4 times (no card).",
@@ -357,7 +374,7 @@ describe("the diagnosis of a saga", () => {
   it("distinguishes a cancellation from a termination", () => {
     expect([saga("failed", CANCELLED)?.summary, saga("steps.charge", CANCELLED)?.summary]).toEqual([
       "payment was cancelled with compensation.",
-      "payment was terminated in steps.charge, without compensation.",
+      "payment was terminated at step charge, without compensation.",
     ]);
   });
 

@@ -1,9 +1,9 @@
-import { type Position, isAt } from "./place.ts";
 import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause } from "./letter-causes.ts";
 import { deliveryCause, type Inquiry, locate } from "./own-causes.ts";
+import { isAt, type Position } from "./place.ts";
 import { notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -64,7 +64,9 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   };
 }
 
-function effectsOf(instances: readonly InstanceFacts[]): Pick<Diagnosis, "inEffect" | "inEffectCount"> {
+function effectsOf(
+  instances: readonly InstanceFacts[],
+): Pick<Diagnosis, "inEffect" | "inEffectCount"> {
   return {
     inEffect: instances.flatMap(({ effects }) => effects?.listed ?? []),
     inEffectCount: instances.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
@@ -112,7 +114,9 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
   const stranded = found.find(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
   const hasProducer = live.some(({ hops }) => hops > 0);
   if (first.status !== "waiting" || hasProducer || stranded === undefined) return causes;
-  return [{ ...first, deadEnd: { links: stranded.links, at: stranded.at, problem: stranded.problem } }];
+  return [
+    { ...first, deadEnd: { links: stranded.links, at: stranded.at, problem: stranded.problem } },
+  ];
 }
 
 function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCause): FoundCause {

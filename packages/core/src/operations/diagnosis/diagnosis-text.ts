@@ -1,6 +1,5 @@
 // The wording of a diagnosis's `text` and `summary`. Nothing reads these sentences back.
 
-import { type StepPlace } from "./place.ts";
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { countOfItems, progressText } from "../../ports/item-groups.ts";
@@ -8,6 +7,7 @@ import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { awaitedLimits, retryClause } from "./call-waits.ts";
 import type { Ending, Explanation, Link, Problem, ProblemOf, Situation } from "./explanation.ts";
 import { compensationText, remainderText } from "./failure-text.ts";
+import type { StepPlace } from "./place.ts";
 
 type Worded = Explanation & { readonly status?: string };
 type ChildLink = Extract<Link, { readonly kind: "child" }>;
@@ -18,7 +18,8 @@ export function summaryOf(causes: readonly Worded[]): string {
   const [first = []] = chains;
   if (chains.length === 1) return first.join(" ");
   const shortest = Math.min(...chains.map(({ length }) => length));
-  const isShared = (index: number): boolean => chains.every((one) => one.at(index) === first.at(index));
+  const isShared = (index: number): boolean =>
+    chains.every((one) => one.at(index) === first.at(index));
   let [before, after] = [0, 0];
   while (before < shortest - 1 && isShared(before)) before += 1;
   while (before + after < shortest - 1 && isShared(-after - 1)) after += 1;
@@ -26,7 +27,9 @@ export function summaryOf(causes: readonly Worded[]): string {
   return [
     ...first.slice(0, before),
     `There are ${chains.length} ${isCertain ? "open problems" : "possible causes"}.`,
-    ...chains.map((one, index) => `(${index + 1}) ${one.slice(before, one.length - after).join(" ")}`),
+    ...chains.map(
+      (one, index) => `(${index + 1}) ${one.slice(before, one.length - after).join(" ")}`,
+    ),
     ...first.slice(first.length - after),
   ].join(" ");
 }
@@ -37,7 +40,11 @@ function sentencesOf(cause: Worded): readonly string[] {
     if (link.kind === "awaits-event") return waitsFor(nameAt(cause, index), link.at, link.event);
     return links[index - 1]?.kind === "child" ? [] : parentSentences(cause, link, index);
   });
-  return [...(deadEnd ? sentencesOf(deadEnd) : []), ...sentences, ...problemSentences(cause)].filter(Boolean);
+  return [
+    ...(deadEnd ? sentencesOf(deadEnd) : []),
+    ...sentences,
+    ...problemSentences(cause),
+  ].filter(Boolean);
 }
 
 function situationAt({ links, at }: Explanation, index: number): Situation {
@@ -55,7 +62,9 @@ function nameAt(cause: Explanation, index: number): string {
 function descendantsText(cause: Explanation, from: number): string {
   const end = cause.links.findIndex(({ kind }, index) => index > from && kind !== "child");
   const last = end < 0 ? cause.links.length : end;
-  const line = Array.from({ length: last - from }, (_, index) => situationAt(cause, from + index + 1));
+  const line = Array.from({ length: last - from }, (_, index) =>
+    situationAt(cause, from + index + 1),
+  );
   return `${line.map(({ machineId }) => machineId).join(" › ")} (${line.at(-1)?.subject})`;
 }
 
@@ -69,7 +78,10 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
   const name = nameAt(cause, index);
   const child = `its child saga ${descendantsText(cause, index)}`;
   if (at.ending !== undefined)
-    return [...endingSentences(name, at, at.ending), isLeftInChild(cause) ? "" : `It depends on ${child}.`];
+    return [
+      ...endingSentences(name, at, at.ending),
+      isLeftInChild(cause) ? "" : `It depends on ${child}.`,
+    ];
   if (isLeftInChild(cause)) return [`${name} is ${whereText(at)}.`];
   const lead = leadOf(name, at, cause.status, cause.links[index - 1]);
   const items = progress === undefined ? "" : `${progressText(progress)}, and `;
@@ -84,28 +96,46 @@ function problemSentences(cause: Worded): readonly string[] {
   if (isAside) return [`${name} has an open dead letter: ${clauseOf(problem)}.`];
   switch (problem.kind) {
     case "dead-end":
-      return [`${name} can no longer publish it: it ${at.ending ? endClause(at, at.ending, true) : `is ${whereText(at)}`}.`];
+      return [
+        `${name} can no longer publish it: it ${at.ending ? endClause(at, at.ending, true) : `is ${whereText(at)}`}.`,
+      ];
     case "stuck":
-      return [`${name} is stuck ${whereText(at)}: it has no call or timer, and its chart takes no event there. Rewind, migrate or terminate it.`];
+      return [
+        `${name} is stuck ${whereText(at)}: it has no call or timer, and its chart takes no event there. Rewind, migrate or terminate it.`,
+      ];
     case "unexplained":
-      return [`${name} is ${whereText(at)}, and the cause is unknown: it has no call or timer, and no event that it waits for can still arrive.`];
+      return [
+        `${name} is ${whereText(at)}, and the cause is unknown: it has no call or timer, and no event that it waits for can still arrive.`,
+      ];
     case "awaits-event":
       return [waitsFor(name, at, problem.event), producerSentence(problem)];
     case "awaits-timer":
       return [`${name} is waiting ${timerText(at, problem)}.`];
   }
-  if (at.ending !== undefined && problem.kind !== "dead-letter") return endedSentences(name, at, at.ending, problem);
+  if (at.ending !== undefined && problem.kind !== "dead-letter")
+    return endedSentences(name, at, at.ending, problem);
   const isProducer = last?.kind === "awaits-event";
   const lead =
-    problem.kind === "retries" && !isProducer ? `${name} is ${cause.status}` : leadOf(name, at, cause.status, last);
-  const items = problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
+    problem.kind === "retries" && !isProducer
+      ? `${name} is ${cause.status}`
+      : leadOf(name, at, cause.status, last);
+  const items =
+    problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
   return [`${lead}: ${items}${clauseOf(problem)}.`, cancellationNote(at)];
 }
 
-function leadOf(name: string, at: Situation, status: string | undefined, from: Link | undefined): string {
+function leadOf(
+  name: string,
+  at: Situation,
+  status: string | undefined,
+  from: Link | undefined,
+): string {
   const isBlocked = status === "blocked";
-  if (from?.kind === "awaits-event") return `${name} ${isBlocked ? "cannot publish it" : "has not published it yet"}`;
-  return at.isStarted ? `${name} ${isBlocked ? "has stopped" : "is"} ${whereText(at)}` : `${name} has not started`;
+  if (from?.kind === "awaits-event")
+    return `${name} ${isBlocked ? "cannot publish it" : "has not published it yet"}`;
+  return at.isStarted
+    ? `${name} ${isBlocked ? "has stopped" : "is"} ${whereText(at)}`
+    : `${name} has not started`;
 }
 
 /** `at step pay` for a saga, and `in paying` for any other machine. A chart without states has only its root. */
@@ -123,7 +153,10 @@ function waitsFor(name: string, { isStarted }: Situation, event: string): string
   return `${name} ${isStarted ? "is" : "has not started: it is"} waiting for ${event}.`;
 }
 
-function timerText(at: Situation, { step, timer, events, deadline }: ProblemOf<"awaits-timer">): string {
+function timerText(
+  at: Situation,
+  { step, timer, events, deadline }: ProblemOf<"awaits-timer">,
+): string {
   if (step === undefined) return `for its timer ${timer}`;
   return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${deadline ? `, until ${deadline}` : ""}`;
 }
@@ -143,7 +176,8 @@ function producerSentence({ producer, services }: ProblemOf<"awaits-event">): st
 function cancellationNote({ cancellation }: Situation): string {
   if (cancellation === undefined) return "";
   if (cancellation === "compensating") return "It is compensating because it was cancelled.";
-  if (cancellation === "pivot") return "Its cancellation was requested, and applies only if the pivot has no effect.";
+  if (cancellation === "pivot")
+    return "Its cancellation was requested, and applies only if the pivot has no effect.";
   const settled = cancellation === "request" ? "the request has" : "its calls have";
   return `Its cancellation was requested: compensation starts once ${settled} settled.`;
 }
@@ -153,16 +187,26 @@ function because(error: string | undefined): string {
 }
 
 /** How an instance ended, as a clause to follow its name: `failed at step charge (card answered 503)`. */
-function endClause(at: Situation, ending: Ending, isBrief = false, compensationError?: string): string {
+function endClause(
+  at: Situation,
+  ending: Ending,
+  isBrief = false,
+  compensationError?: string,
+): string {
   const { kind, failedAt, error, failedCompensation } = ending;
   const states = at.states.join(" and ") || "its root state";
   if (failedCompensation !== undefined) {
-    const first = kind === "cancelled" ? "was cancelled" : endClause(at, { ...ending, failedCompensation: undefined });
+    const first =
+      kind === "cancelled"
+        ? "was cancelled"
+        : endClause(at, { ...ending, failedCompensation: undefined });
     return `${first}, and the compensation of ${failedCompensation} failed${because(compensationError)}`;
   }
   switch (kind) {
     case "failed":
-      return failedAt.length === 0 ? "failed" : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
+      return failedAt.length === 0
+        ? "failed"
+        : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
     case "terminated":
       return `was terminated ${whereText(at)}${isBrief ? "" : ", without compensation"}`;
     case "cancelled":
@@ -184,27 +228,47 @@ function effectSentences(ending: Ending): readonly string[] {
   const { effects, tolerated = [] } = ending;
   return [
     effects && hasFailed(ending) ? compensationText(effects) : remainderText(effects),
-    ...tolerated.map(({ step, failed, total }) => `Step ${step} had no result for ${countOfItems(failed, total)}.`),
+    ...tolerated.map(
+      ({ step, failed, total }) => `Step ${step} had no result for ${countOfItems(failed, total)}.`,
+    ),
   ];
 }
 
-function endingSentences(name: string, at: Situation, ending: Ending, compensationError?: string): readonly string[] {
-  return [`${name} ${endClause(at, ending, false, compensationError)}.`, ...effectSentences(ending)];
+function endingSentences(
+  name: string,
+  at: Situation,
+  ending: Ending,
+  compensationError?: string,
+): readonly string[] {
+  return [
+    `${name} ${endClause(at, ending, false, compensationError)}.`,
+    ...effectSentences(ending),
+  ];
 }
 
-function endedSentences(name: string, at: Situation, ending: Ending, problem: Problem): readonly string[] {
+function endedSentences(
+  name: string,
+  at: Situation,
+  ending: Ending,
+  problem: Problem,
+): readonly string[] {
   if (problem.kind === "compensation-failed")
     return [...endingSentences(name, at, ending, problem.error), compensationAdvice(problem)];
-  if (problem.kind === "ended" || problem.kind === "step-failed") return endingSentences(name, at, ending);
+  if (problem.kind === "ended" || problem.kind === "step-failed")
+    return endingSentences(name, at, ending);
   if (hasFailed(ending) || problem.kind !== "unknown-outcome")
-    return [...endingSentences(name, at, ending), `It has an open dead letter: ${clauseOf(problem)}.`];
+    return [
+      ...endingSentences(name, at, ending),
+      `It has an open dead letter: ${clauseOf(problem)}.`,
+    ];
   const ended = ending.kind === "unsuccessful" ? `ended ${whereText(at)}` : endClause(at, ending);
   return [`${name} ${ended}, but ${clauseOf(problem)}.`, ...effectSentences(ending)];
 }
 
 function compensationAdvice({ confirmation, child }: ProblemOf<"compensation-failed">): string {
   if (confirmation !== undefined) return `Since then, ${confirmation}.`;
-  if (child === "remains") return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
+  if (child === "remains")
+    return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
   return `${child === "settled" ? "Its child saga has been settled since. " : ""}Resume it to finish compensating.`;
 }
 
@@ -214,11 +278,21 @@ function leftInChild(cause: Explanation): readonly string[] {
   const lead = `In its child saga ${descendantsText(cause, top)},`;
   const isStated = problem.error === situationAt(cause, top).ending?.error;
   if (problem.kind === "compensation-failed")
-    return [`${lead} the compensation of ${stepText(problem)} failed${because(problem.error)}.`, compensationAdvice(problem)];
-  if (problem.kind !== "unknown-outcome" || problem.step === undefined || problem.replayError !== undefined)
+    return [
+      `${lead} the compensation of ${stepText(problem)} failed${because(problem.error)}.`,
+      compensationAdvice(problem),
+    ];
+  if (
+    problem.kind !== "unknown-outcome" ||
+    problem.step === undefined ||
+    problem.replayError !== undefined
+  )
     return [`${lead} ${clauseOf(problem)}.`];
   const error = isStated ? "" : because(problem.error);
-  return [`${lead} step ${stepText(problem)} may have taken effect${error}.`, `${unknownOutcomeAdvice(problem)}.`];
+  return [
+    `${lead} step ${stepText(problem)} may have taken effect${error}.`,
+    `${unknownOutcomeAdvice(problem)}.`,
+  ];
 }
 
 function unknownOutcomeAdvice({ compensation }: ProblemOf<"unknown-outcome">): string {
@@ -244,7 +318,9 @@ function clauseOf(problem: Problem): string {
       return stoppedClause(problem) + pivotNote(problem);
     case "unknown-outcome": {
       const { src, report, replayError } = problem;
-      const what = report ?? `${callName(src, problem)} may have taken effect, and its compensation failed (${replayError})`;
+      const what =
+        report ??
+        `${callName(src, problem)} may have taken effect, and its compensation failed (${replayError})`;
       return `${what}. ${unknownOutcomeAdvice(problem)}`;
     }
     case "dead-letter":
@@ -261,13 +337,17 @@ function clauseOf(problem: Problem): string {
       return problem.retries.map(retryClause).join("; ");
     case "event-queued": {
       const { event = "an event", error, waitingTimer } = problem;
-      const timer = waitingTimer ? `; its timer ${waitingTimer} is due and waits for that event` : "";
+      const timer = waitingTimer
+        ? `; its timer ${waitingTimer} is due and waits for that event`
+        : "";
       return `${error === undefined ? `${event} is queued for it` : `processing ${event} failed (${error}) and is being retried`}${timer}`;
     }
     case "awaits-child":
     case "child-missing": {
       const waits = `it waits for its child saga ${problem.child.machineId} (${problem.child.subject})`;
-      return problem.kind === "awaits-child" ? waits : `${waits}, which no longer exists. Skip the call, or terminate the instance`;
+      return problem.kind === "awaits-child"
+        ? waits
+        : `${waits}, which no longer exists. Skip the call, or terminate the instance`;
     }
     case "sleeping":
       return `it sleeps until ${problem.until}`;
@@ -300,7 +380,8 @@ function callClause(problem: ProblemOf<"call">): string {
   const { error, limits, isCompensation } = problem;
   const name = callName(problem.src, problem);
   const waits = limits && `is waiting for ${awaitedLimits(limits)}`;
-  if (error === undefined) return `${isCompensation ? name : `the call to ${name}`} ${waits ?? "is in flight"}`;
+  if (error === undefined)
+    return `${isCompensation ? name : `the call to ${name}`} ${waits ?? "is in flight"}`;
   return `${name} failed (${error})${waits ? `, and its next attempt ${waits}` : " and is being retried"}`;
 }
 
@@ -308,8 +389,13 @@ function stoppedClause(problem: ProblemOf<"stopped">): string {
   const { call, request, attempts, error, isPaused, letterId, thrownAt = [] } = problem;
   const paused = isPaused ? ", which paused the saga" : "";
   if (call === undefined)
-    return error === undefined ? `it is paused, and sends ${request?.command} again only if it is resumed` : error + paused;
-  const name = [problem.item === undefined ? callName(call.src, problem) : itemName(problem), ...thrownAt.map(stepText)].join(" › ");
+    return error === undefined
+      ? `it is paused, and sends ${request?.command} again only if it is resumed`
+      : error + paused;
+  const name = [
+    problem.item === undefined ? callName(call.src, problem) : itemName(problem),
+    ...thrownAt.map(stepText),
+  ].join(" › ");
   return `${name} ${failed(attempts, error)}${paused}${letterId === undefined ? " and is not being retried" : ""}`;
 }
 
@@ -321,7 +407,8 @@ function itemName(place: StepPlace): string {
 function pivotNote({ pivot, isInDoubt, request }: ProblemOf<"stopped">): string {
   if (pivot === undefined) return "";
   if (pivot === "after") return ". The saga has passed its pivot, so it cannot compensate";
-  if (!isInDoubt) return ". This step is the pivot: resume the saga, or abandon the pivot if it had no effect";
+  if (!isInDoubt)
+    return ". This step is the pivot: resume the saga, or abandon the pivot if it had no effect";
   const confirm = request === undefined ? "skip the call" : "send its reply";
   return `. This step is the pivot, and this or an earlier attempt may have taken effect. Check its service, then resume the saga, ${confirm} if it took effect, or abandon the pivot only if no attempt did`;
 }

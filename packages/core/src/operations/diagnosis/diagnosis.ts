@@ -1,8 +1,8 @@
-import { type PathLevel } from "./place.ts";
 import { actionsOf, type SuggestedAction } from "./advice.ts";
 import { summaryOf } from "./diagnosis-text.ts";
 import type { Explanation } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
+import type { PathLevel } from "./place.ts";
 
 /**
  * The possible statuses of a diagnosed instance or subject. `blocked`: it needs an operator. `retrying`: work failed

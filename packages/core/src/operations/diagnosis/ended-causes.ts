@@ -1,14 +1,14 @@
-import { isAt } from "./place.ts";
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
-import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Situation } from "./explanation.ts";
 import { remainingEffectsOf } from "./in-effect.ts";
 import { letterCause, type OwnCause } from "./letter-causes.ts";
 import { type Inquiry, locate, throughChild } from "./own-causes.ts";
+import { isAt } from "./place.ts";
 import { childrenOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -16,7 +16,11 @@ import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.t
  * What an instance that has ended has left open, in itself and in its descendants, or else how it ended. A step whose
  * child has something open is no cause of its own, even if an earlier release wrote a dead letter for it.
  */
-export function endedCauses(facts: Inquiry, at: Situation, instance: InstanceFacts): readonly FoundCause[] {
+export function endedCauses(
+  facts: Inquiry,
+  at: Situation,
+  instance: InstanceFacts,
+): readonly FoundCause[] {
   const below = openInChildren(facts, at, instance);
   const step = instance.failure?.failedCompensation?.step;
   const isOwn =
@@ -35,11 +39,19 @@ export function endedCauses(facts: Inquiry, at: Situation, instance: InstanceFac
 }
 
 /** What the children that an active instance no longer waits for have left open, and its own unknown outcomes. */
-export function leftOpen(facts: Inquiry, at: Situation, instance: InstanceFacts): readonly FoundCause[] {
+export function leftOpen(
+  facts: Inquiry,
+  at: Situation,
+  instance: InstanceFacts,
+): readonly FoundCause[] {
   return unknownOutcomes(facts, at, instance, openInChildren(facts, at, instance));
 }
 
-function openInChildren(facts: Inquiry, at: Situation, parent: InstanceFacts): readonly FoundCause[] {
+function openInChildren(
+  facts: Inquiry,
+  at: Situation,
+  parent: InstanceFacts,
+): readonly FoundCause[] {
   return childrenOf(facts, parent)
     .filter(({ instance }) => !parent.calls.some(({ child }) => child && isAt(instance)(child)))
     .flatMap(({ instance, ...place }) =>
@@ -77,7 +89,16 @@ function unknownOutcome(instance: InstanceFacts, letter: LetterFacts): OwnCause 
   return {
     status: error === undefined ? "running" : "retrying",
     root: cause.root,
-    problem: { kind: "call", src: step, step, item, isCompensation: true, key, error, letterId: letter.id },
+    problem: {
+      kind: "call",
+      src: step,
+      step,
+      item,
+      isCompensation: true,
+      key,
+      error,
+      letterId: letter.id,
+    },
   };
 }
 
@@ -86,10 +107,15 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
   const letter = facts.letters.filter(isAt(instance)).findLast(({ source }) => source === "state");
   const saga = sagaModelOf(chart);
   const declared = saga && findStep(saga, step);
-  const remaining = ledger.filter((one) => one.step === step && !one.isSuperseded && remainsInEffect(one));
+  const remaining = ledger.filter(
+    (one) => one.step === step && !one.isSuperseded && remainsInEffect(one),
+  );
   const only = remaining.length === 1 ? remaining[0] : undefined;
   // A child that the failed compensation of a `forEach` did not reach can still be undone.
-  const isStuck = remaining.some(({ compensation, child }) => compensation?.error && (child?.ledger.some(remainsInEffect) ?? true));
+  const isStuck = remaining.some(
+    ({ compensation, child }) =>
+      compensation?.error && (child?.ledger.some(remainsInEffect) ?? true),
+  );
   const child = declared?.child === undefined ? undefined : isStuck ? "remains" : "settled";
   return {
     status: "blocked",
@@ -111,7 +137,8 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
 
 function ending(at: Situation, instance: InstanceFacts): OwnCause {
   const root = `instance ${at.machineId}`;
-  if (instance.failure === undefined) return { status: "finished", root, problem: { kind: "ended" } };
+  if (instance.failure === undefined)
+    return { status: "finished", root, problem: { kind: "ended" } };
   const { failedAt: [own, ...thrownAt] = [], error } = at.ending ?? {};
   return {
     status: "finished",
@@ -123,7 +150,9 @@ function ending(at: Situation, instance: InstanceFacts): OwnCause {
 
 /** A restart, if it cannot repeat an effect, or else the answers that it lacks. */
 function restartActions(instance: InstanceFacts): readonly SuggestedAction[] {
-  const risks = remainingEffectsOf(instance, instance.ledger ?? []).filter(({ answer }) => answer === undefined);
+  const risks = remainingEffectsOf(instance, instance.ledger ?? []).filter(
+    ({ answer }) => answer === undefined,
+  );
   if (risks.length === 0) return [onInstance("restart", instance, { kind: "restart" })];
   return risks.flatMap(({ declared, letterId }) =>
     declared === "resolved" && letterId !== undefined ? answerLetter(letterId) : [],

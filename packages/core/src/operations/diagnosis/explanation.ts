@@ -1,9 +1,9 @@
 // The facts of a diagnosis, which each interface words for itself. Errors are masked. Steps have their declared names.
 
-import { type Position, type StepPlace, type PathLevel } from "./place.ts";
 import type { Retry } from "../../kernel/display-status.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
+import type { PathLevel, Position, StepPlace } from "./place.ts";
 import type { LimitFacts, ToleratedStep } from "./subject-facts.ts";
 
 /** How an instance has ended. */

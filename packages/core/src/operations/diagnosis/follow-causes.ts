@@ -1,10 +1,10 @@
-import { type Position } from "./place.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
 import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
 import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
 import { type Inquiry, locate, ownCauses } from "./own-causes.ts";
+import type { Position } from "./place.ts";
 import { sagaWaitCause } from "./saga-waits.ts";
 import { notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts";
@@ -102,12 +102,24 @@ function isStuck({ chart, states, timers }: InstanceFacts): boolean {
   return timers.length === 0 && awaitedEvents(chart, states).length === 0;
 }
 
-function examineRoute(facts: SubjectFacts, visit: Visit, at: Situation, route: RouteFacts): Examined {
+function examineRoute(
+  facts: SubjectFacts,
+  visit: Visit,
+  at: Situation,
+  route: RouteFacts,
+): Examined {
   const event = route.type;
   if (wasMissed(facts, visit, route))
-    return { causes: [causeOf(visit, at, "unknown", awaitsEvent(at, event, "missed"))], producers: [] };
+    return {
+      causes: [causeOf(visit, at, "unknown", awaitsEvent(at, event, "missed"))],
+      producers: [],
+    };
   const links: readonly Link[] = [...visit.links, { kind: "awaits-event", at, event }];
-  const producers = producersOf(facts, visit, route).map((one) => ({ ...one, wanted: event, links }));
+  const producers = producersOf(facts, visit, route).map((one) => ({
+    ...one,
+    wanted: event,
+    links,
+  }));
   const services = facts.observers
     .filter(({ topic, types }) => topic === route.topic && types.includes(event))
     .map(({ name }) => name);
@@ -178,12 +190,20 @@ function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: Rou
 function deadEnd(visit: Visit, at: Situation): FollowedCause {
   const { failedAt: [own, ...thrownAt] = [], error } = at.ending ?? {};
   const problem = { kind: "dead-end", step: own?.step, item: own?.item, error, thrownAt } as const;
-  const cause = { ...causeOf(visit, at, "blocked", problem), root: `end ${at.machineId} ${at.subject}` };
+  const cause = {
+    ...causeOf(visit, at, "blocked", problem),
+    root: `end ${at.machineId} ${at.subject}`,
+  };
   const isAborted = ["cancelled", "failed"].includes(visit.instance?.phase ?? "");
   return isAborted ? cause : { ...cause, isDeadEnd: true };
 }
 
-function causeOf(visit: Visit, at: Situation, status: DiagnosisStatus, problem: Problem): FollowedCause {
+function causeOf(
+  visit: Visit,
+  at: Situation,
+  status: DiagnosisStatus,
+  problem: Problem,
+): FollowedCause {
   const event = problem.kind === "awaits-event" ? ` ${problem.event}` : "";
   const root = `${problem.kind} ${at.machineId} ${at.subject}${event}`;
   return reached(visit, locate(at, { status, problem, root }));

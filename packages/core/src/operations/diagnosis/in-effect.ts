@@ -1,7 +1,12 @@
-import { type Position, type PathLevel } from "./place.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import { leavesOf, remainsInEffect, type Standing, standingOf } from "../../ports/ledger-standing.ts";
+import {
+  leavesOf,
+  remainsInEffect,
+  type Standing,
+  standingOf,
+} from "../../ports/ledger-standing.ts";
+import type { PathLevel, Position } from "./place.ts";
 
 /** A step of a saga, or of one of its descendants, that is or may be in effect. */
 export interface RemainingEffect extends Position {

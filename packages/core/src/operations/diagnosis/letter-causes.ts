@@ -1,8 +1,8 @@
 import { isOutcomeReport } from "../../dead-letters/saga-errors.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
-import { remainsInEffect } from "../../ports/ledger-standing.ts";
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Problem, ProblemOf } from "./explanation.ts";
 import { placeOfCall } from "./situation.ts";
@@ -14,7 +14,9 @@ export type OwnCause = Pick<FoundCause, "status" | "root" | "problem" | "actions
 /** An open dead letter as a cause. */
 export function letterCause(letter: LetterFacts, instance: InstanceFacts | undefined): OwnCause {
   const problem =
-    letter.reason === "unknown_outcome" ? unknownOutcome(letter, instance) : plain(letter, instance);
+    letter.reason === "unknown_outcome"
+      ? unknownOutcome(letter, instance)
+      : plain(letter, instance);
   return { status: "blocked", root: `letter ${letter.id}`, problem };
 }
 
@@ -65,7 +67,8 @@ function replayOf(
   if (child && child.phase !== "completed" && child.ledger.some(remainsInEffect)) return "none";
   if (compensation !== undefined && compensation.error === undefined) return "repeats";
   const saga = sagaModelOf(instance.chart);
-  const isCovered = error === undefined || (saga && findStep(saga, entry.step))?.compensation?.isOnFailure;
+  const isCovered =
+    error === undefined || (saga && findStep(saga, entry.step))?.compensation?.isOnFailure;
   const isUnfinished = instance.status === "active" || hasFailedToCompensate(instance);
   return isCovered && isUnfinished && !isSuperseded ? "owed" : "available";
 }

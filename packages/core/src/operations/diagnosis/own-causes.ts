@@ -1,4 +1,3 @@
-import { type Position, type StepPlace, isAt } from "./place.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry } from "../../kernel/display-status.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
@@ -9,8 +8,15 @@ import type { FoundCause } from "./diagnosis.ts";
 import type { Link, ProblemOf, RetryInProgress, Situation } from "./explanation.ts";
 import { remainingEffectsOf } from "./in-effect.ts";
 import { letterCause, type OwnCause } from "./letter-causes.ts";
+import { isAt, type Position, type StepPlace } from "./place.ts";
 import { originOf, placeOfCall } from "./situation.ts";
-import type { CallFacts, DeliveryFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
+import type {
+  CallFacts,
+  DeliveryFacts,
+  InstanceFacts,
+  LetterFacts,
+  SubjectFacts,
+} from "./subject-facts.ts";
 
 /** The facts of a subject, and the means to follow a cause into a child saga. */
 export interface Inquiry extends SubjectFacts {
@@ -50,11 +56,19 @@ export function ownCauses(
   const isOver = instance !== undefined && instance.status !== "active";
   const causes = [
     ...blocking.map((letter) => locate(at, letterCause(letter, instance))),
-    ...(isOver || instance === undefined ? [] : withRetries(at, instance, callCauses(facts, at, instance))),
-    ...(isOver ? [] : facts.deliveries.filter(isAt(at))).map((one) => locate(at, deliveryCause(one))),
+    ...(isOver || instance === undefined
+      ? []
+      : withRetries(at, instance, callCauses(facts, at, instance))),
+    ...(isOver ? [] : facts.deliveries.filter(isAt(at))).map((one) =>
+      locate(at, deliveryCause(one)),
+    ),
   ];
   const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
-  const noWorker = locate(at, { status: "blocked", problem: { kind: "no-worker" }, root: "worker" });
+  const noWorker = locate(at, {
+    status: "blocked",
+    problem: { kind: "no-worker" },
+    root: "worker",
+  });
   if (!hasWorker) return causes.map((cause) => (cause.status === "blocked" ? cause : noWorker));
   if (instance?.heldBecause === undefined) return causes;
   const problem = { kind: "held", because: instance.heldBecause } as const;
@@ -89,7 +103,9 @@ function callCauses(facts: Inquiry, at: Situation, instance: InstanceFacts): Fou
   const causes = calls
     .filter((call) => call !== group)
     .flatMap((call) =>
-      call.child ? childCauses(facts, at, instance, call, call.child) : locate(at, callCause(facts, instance, call)),
+      call.child
+        ? childCauses(facts, at, instance, call, call.child)
+        : locate(at, callCause(facts, instance, call)),
     );
   if (group?.items === undefined) return causes;
   const progress = group.items;
@@ -98,7 +114,10 @@ function callCauses(facts: Inquiry, at: Situation, instance: InstanceFacts): Fou
     return [locate(at, { status: "running", problem, root: `call ${group.id}` })];
   }
   return causes
-    .filter(({ status }, index) => status === "blocked" || causes.findIndex((other) => other.status === status) === index)
+    .filter(
+      ({ status }, index) =>
+        status === "blocked" || causes.findIndex((other) => other.status === status) === index,
+    )
     .map((cause) => {
       const [link, ...below] = cause.links;
       return link?.kind === "child"
@@ -158,7 +177,11 @@ function childCauses(
     locate(
       at,
       isRead && found.length === 0 && !facts.isPartial
-        ? { status: "blocked", root, problem: { kind: "child-missing", ...place, child, ref: call.ref } }
+        ? {
+            status: "blocked",
+            root,
+            problem: { kind: "child-missing", ...place, child, ref: call.ref },
+          }
         : { status: "waiting", root, problem: { kind: "awaits-child", ...place, child } },
     ),
   ];
@@ -174,8 +197,11 @@ function pausedAtChild(
   const cause = callCause(facts, parent, call);
   if (child === undefined) return cause;
   const { failedAt: thrownAt, error = cause.problem.error } = originOf(facts, child);
-  const actions = remainingEffectsOf(child, child.ledger ?? []).flatMap(({ declared, standing, letterId }) =>
-    standing === "unanswered" && declared === "resolved" && letterId ? answerLetter(letterId) : [],
+  const actions = remainingEffectsOf(child, child.ledger ?? []).flatMap(
+    ({ declared, standing, letterId }) =>
+      standing === "unanswered" && declared === "resolved" && letterId
+        ? answerLetter(letterId)
+        : [],
   );
   return { ...cause, problem: { ...cause.problem, error, thrownAt }, actions };
 }

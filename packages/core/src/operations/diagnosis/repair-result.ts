@@ -90,11 +90,14 @@ export function judgeRepair(repair: Repair, line: readonly RepairedInstance[]): 
     ...ancestors.map((one) => statusOfAncestor(one, repair)),
   ];
   // The ancestors of a paused instance wait for it for ever.
-  const isPaused = line.some((one, at) => statuses[at] === "failed" && one.displayStatus === "stuck");
+  const isPaused = line.some(
+    (one, at) => statuses[at] === "failed" && one.displayStatus === "stuck",
+  );
   if (!isPaused && statuses.includes("running")) return { status: "running" };
   if (statuses.includes("failed")) return { status: "failed" };
   // A saga that completes or passes its pivot has kept its effects. Any other machine may handle a cancellation by completing.
-  if (repair.kind !== "compensate" || !own.isSaga || !goesForward(own)) return { status: "succeeded" };
+  if (repair.kind !== "compensate" || !own.isSaga || !goesForward(own))
+    return { status: "succeeded" };
   const what = own.phase === "completed" ? "completed" : "passed its pivot";
   return { status: "failed", detail: `the saga ${what} before the cancellation could take effect` };
 }
@@ -113,12 +116,15 @@ function statusOfOwn(instance: RepairedInstance, repair: Repair): RepairStatus {
   if (hasStopped(instance)) return isResuming ? "running" : "failed";
   // A resume is not responsible for the unknown outcome of an earlier step.
   // An abandoned pivot keeps its unknown outcome, which the operator has accepted.
-  if (displayStatus === "outcome_unknown" && kind === "compensate" && !isPivotAbandoned) return "failed";
+  if (displayStatus === "outcome_unknown" && kind === "compensate" && !isPivotAbandoned)
+    return "failed";
   if (awaitsReplyIn !== undefined) {
     if (states.includes(awaitsReplyIn)) return "running";
     return goesForward(instance) ? "succeeded" : "failed";
   }
-  return phase === "compensating" || isCancelling || revision === resumedAt ? "running" : "succeeded";
+  return phase === "compensating" || isCancelling || revision === resumedAt
+    ? "running"
+    : "succeeded";
 }
 
 function statusOfAncestor(instance: RepairedInstance, { kind, hasStepped }: Repair): RepairStatus {
@@ -147,8 +153,12 @@ export interface RequestedLetter {
 export function judgeReply(letter: RequestedLetter | undefined): RepairResult {
   if (letter === undefined) return { status: "failed", detail: "the dead letter was deleted" };
   const { resolution, hasFailedAgain, error } = letter;
-  if (MANUAL_RESOLUTIONS.includes(resolution ?? "")) return { status: "failed", detail: "an operator resolved the dead letter first" };
+  if (MANUAL_RESOLUTIONS.includes(resolution ?? ""))
+    return { status: "failed", detail: "an operator resolved the dead letter first" };
   if (resolution !== null) return { status: "succeeded" };
   if (hasFailedAgain) return { status: "failed", error, detail: error };
-  return { status: "running", detail: "its command was published, and the service has not replied" };
+  return {
+    status: "running",
+    detail: "its command was published, and the service has not replied",
+  };
 }

@@ -49,11 +49,20 @@ export function failureFactsOf(
 }
 
 /** The facts that follow from a dead letter's stored errors and work key. */
+export type LetterDetails = Pick<
+  LetterFacts,
+  "error" | "errorName" | "thrown" | "ref" | "hasNoCompensation" | "childMachineId" | "isInDoubt"
+>;
+
 export function letterDetailsOf(
-  { errors, title, workKey }: { readonly errors: unknown; readonly title: string; readonly workKey: string },
+  {
+    errors,
+    title,
+    workKey,
+  }: { readonly errors: unknown; readonly title: string; readonly workKey: string },
   chart: Chart | undefined,
   redactor: Redactor,
-): Pick<LetterFacts, "error" | "errorName" | "thrown" | "ref" | "hasNoCompensation" | "childMachineId" | "isInDoubt"> {
+): LetterDetails {
   const last = lastOf(errors);
   return {
     error: lastErrorText(errors, redactor) ?? title,
@@ -83,7 +92,11 @@ function lastOf(errors: unknown): StoredError | undefined {
  *
  * @param context - values under its secret keys are masked in the message too
  */
-export function lastErrorText(errors: unknown, redactor: Redactor, context?: unknown): string | undefined {
+export function lastErrorText(
+  errors: unknown,
+  redactor: Redactor,
+  context?: unknown,
+): string | undefined {
   const last = lastOf(errors);
   return last && errorChainText(last, (text) => redactor.redactErrorText(text, context));
 }
@@ -91,6 +104,7 @@ export function lastErrorText(errors: unknown, redactor: Redactor, context?: unk
 /** Like {@link lastErrorText}, but for a failed transition only what the chart's code threw, without event and machine. */
 export function thrownText(errors: unknown, redactor: Redactor): string | undefined {
   const last = lastOf(errors);
-  const [thrown, ...causes] = last?.code === "STEP_FAILED" && Array.isArray(last.causes) ? last.causes : [];
+  const [thrown, ...causes] =
+    last?.code === "STEP_FAILED" && Array.isArray(last.causes) ? last.causes : [];
   return lastErrorText(thrown ? [{ ...thrown, causes }] : errors, redactor);
 }

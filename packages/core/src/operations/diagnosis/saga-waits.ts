@@ -1,10 +1,10 @@
-import { isAt } from "./place.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import type { OwnCause } from "./letter-causes.ts";
 import { pivotOf } from "./own-causes.ts";
+import { isAt } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** The saga request for which the instance is awaiting a reply, if any. */
@@ -113,5 +113,9 @@ function requestCause(
     (one) => one.subject === subject && one.type === command,
   )?.relay;
   const deadline = timerDueAt?.toISOString();
-  return { status: "waiting", problem: { kind: "awaits-reply", ...awaited, deadline, relay }, root };
+  return {
+    status: "waiting",
+    problem: { kind: "awaits-reply", ...awaited, deadline, relay },
+    root,
+  };
 }

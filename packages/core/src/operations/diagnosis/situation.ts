@@ -1,12 +1,12 @@
-import { type Position, type StepPlace, type PathLevel, isAt } from "./place.ts";
 import type { Chart } from "../../charts/chart.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
+import { requestsOf } from "../../sagas/chart-requests.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate, isTerminated } from "../../sagas/saga-state.ts";
 import { ownerOfCall } from "../ledger/ledger-of.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import { requestsOf } from "../../sagas/chart-requests.ts";
 import type { Ending, Situation } from "./explanation.ts";
+import { isAt, type PathLevel, type Position, type StepPlace } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** The step or item that a saga's call performs or compensates; empty for any other machine. */
@@ -35,7 +35,10 @@ export function childrenOf(facts: SubjectFacts, parent: InstanceFacts): readonly
 }
 
 /** Where an instance is that does not exist, or of which nothing is known. */
-export function notStarted({ machineId, subject }: Position, states: readonly string[] = []): Situation {
+export function notStarted(
+  { machineId, subject }: Position,
+  states: readonly string[] = [],
+): Situation {
   return { machineId, subject, isStarted: false, states };
 }
 
@@ -70,7 +73,14 @@ function cancellationOf(instance: InstanceFacts): Situation["cancellation"] {
 function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
   const { failure, cancellation, tolerated } = instance;
   const known = failure ?? cancellation;
-  const { step: _step, error: _error, failedCompensation, isCancelled: _is, repeatable: _steps, ...effects } = known ?? {};
+  const {
+    step: _step,
+    error: _error,
+    failedCompensation,
+    isCancelled: _is,
+    repeatable: _steps,
+    ...effects
+  } = known ?? {};
   return {
     kind: endingKindOf(instance),
     ...originOf(facts, instance),
@@ -83,7 +93,8 @@ function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
 function endingKindOf(instance: InstanceFacts): Ending["kind"] {
   const { chart, status, phase, failure } = instance;
   const isSaga = sagaModelOf(chart) !== undefined;
-  if (failure !== undefined) return failure.isCancelled && failure.step === undefined ? "cancelled" : "failed";
+  if (failure !== undefined)
+    return failure.isCancelled && failure.step === undefined ? "cancelled" : "failed";
   if (isTerminated(instance, isSaga)) return "terminated";
   if (status === "cancelled") return "cancelled";
   if (isSaga && hasFailedToCompensate(instance)) return "failed";
@@ -102,7 +113,8 @@ export function originOf(
   const isCurrent = (child: Position): boolean =>
     !ledger?.some(({ key, isSuperseded }) => isSuperseded && key === child.subject);
   const failed = childrenOf(facts, instance).find(
-    (one) => one.step === step && one.instance.failure?.step !== undefined && isCurrent(one.instance),
+    (one) =>
+      one.step === step && one.instance.failure?.step !== undefined && isCurrent(one.instance),
   );
   const own: PathLevel = { machineId, subject, step, item: failed?.item };
   if (failed === undefined) return { failedAt: [own], error };

@@ -1,4 +1,3 @@
-import { type Position } from "./place.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry } from "../../kernel/display-status.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
@@ -6,6 +5,7 @@ import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { RemainingEffect } from "./in-effect.ts";
+import type { Position } from "./place.ts";
 
 /** An instance, with the work that is stored for it. Error texts are masked. */
 export interface InstanceFacts extends Position {
@@ -51,7 +51,9 @@ export interface InstanceFacts extends Position {
   /** Set for a saga that has failed or was cancelled, or whose family has a dead letter. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** What remains in effect of the `ledger` of one of the subject's own instances. A long list is cut. */
-  readonly effects?: { readonly listed: readonly RemainingEffect[]; readonly count: number } | undefined;
+  readonly effects?:
+    | { readonly listed: readonly RemainingEffect[]; readonly count: number }
+    | undefined;
 }
 
 /** A `forEach` that succeeded although items did not. */

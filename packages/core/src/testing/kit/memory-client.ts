@@ -94,7 +94,9 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
 
   const descendantsOf = (key: InstanceKey): readonly InstanceKey[] => {
     const calls = db.effects.rows().filter(isOf(key));
-    const children = calls.flatMap(({ progress = "null" }) => awaitedChildOf(JSON.parse(progress)) ?? []);
+    const children = calls.flatMap(
+      ({ progress = "null" }) => awaitedChildOf(JSON.parse(progress)) ?? [],
+    );
     const distinct = new Map(children.map((child) => [child.subject, child]));
     return [...distinct.values()].flatMap((child) => [child, ...descendantsOf(child)]);
   };

@@ -71,7 +71,11 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                           </button>
                         </Td>
                         <Td>
-                          <StatusBadge status={row.displayStatus} retries={row.retries} />
+                          <StatusBadge
+                            status={row.displayStatus}
+                            retries={row.retries}
+                            remains={row.remains}
+                          />
                         </Td>
                         <Td className="mono">{row.states.join(", ")}</Td>
                         <Td>{row.version}</Td>

@@ -49,7 +49,7 @@ export function InstanceTitle(props: {
       <Chip mono>
         {machineId} v{version}
       </Chip>
-      <StatusBadge status={displayStatus} retries={instance.retries} />
+      <StatusBadge status={displayStatus} retries={instance.retries} remains={instance.remains} />
       <StatusCaveat instance={instance} />
     </PageTitle>
   );

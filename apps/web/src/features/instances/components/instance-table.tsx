@@ -117,7 +117,7 @@ function InstanceCell(props: {
     case "is":
       return (
         <Td>
-          <StatusBadge status={row.displayStatus} retries={row.retries} />
+          <StatusBadge status={row.displayStatus} retries={row.retries} remains={row.remains} />
         </Td>
       );
     case "state":

@@ -64,7 +64,7 @@ function Head({ instance }: { readonly instance: Instance }) {
           {machineId} v{version}, started <Time at={startedAt} />
         </span>
       </div>
-      <StatusBadge status={displayStatus} retries={instance.retries} />
+      <StatusBadge status={displayStatus} retries={instance.retries} remains={instance.remains} />
     </div>
   );
 }

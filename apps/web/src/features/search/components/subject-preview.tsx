@@ -1,3 +1,4 @@
+import { mostUrgentRemains } from "@sagascope/core/internal/status";
 import { useQuery } from "@tanstack/react-query";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -18,6 +19,7 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
               <StatusBadge
                 status={displayStatus}
                 retries={instances.flatMap(({ retries = [] }) => retries)}
+                remains={mostUrgentRemains(instances)}
               />
             )}
           </div>

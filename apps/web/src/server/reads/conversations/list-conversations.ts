@@ -1,5 +1,11 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
-import { type DisplayStatus, mostUrgentStatus, type Retry } from "@sagascope/core/internal/status";
+import type { Remains } from "@sagascope/core/internal/status";
+import {
+  type DisplayStatus,
+  mostUrgentRemains,
+  mostUrgentStatus,
+  type Retry,
+} from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { rowSelect } from "../instances/describe-instances.ts";
@@ -10,6 +16,7 @@ export interface ConversationRow {
   /** The most urgent status among the conversation's instances. */
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
+  readonly remains?: Remains | undefined;
   readonly machines: readonly string[];
   readonly envelopes: number;
   readonly openLetters: number;
@@ -69,6 +76,7 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
       subject: first.subject,
       displayStatus: mostUrgentStatus(own) ?? first.displayStatus,
       retries: own.find(({ retries }) => retries)?.retries,
+      remains: mostUrgentRemains(own),
       machines: [...new Set(own.map(({ machineId }) => machineId))],
       envelopes: countOf(envelopes, correlationId),
       openLetters: countOf(letters, correlationId),

@@ -1,5 +1,5 @@
 import { PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
-import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
@@ -31,6 +31,7 @@ export interface InstanceRow {
   readonly revision: number;
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[];
+  readonly remains?: Remains | undefined;
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;

@@ -1,5 +1,5 @@
 import { STORED_AS } from "@sagascope/core/internal";
-import { SHOWN_STATUSES } from "@sagascope/core/internal/status";
+import { FILTER_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
 import { instantSchema } from "../instant-schema.ts";
@@ -35,7 +35,7 @@ export const instanceFilterSchema = z.object({
   /** A state that the instance is in, or ended in. With a machine, a state includes the states inside it. */
   state: z.string().max(1_000).optional(),
   /** Filter by display status. The `phase` and `status` filters match the stored columns instead. */
-  is: z.enum(SHOWN_STATUSES).optional(),
+  is: z.enum(FILTER_STATUSES).optional(),
   phase: z.enum(PHASES).optional(),
   status: z.enum(STATUSES).optional(),
   /** How long ago the instance started. */

@@ -18,7 +18,7 @@ import {
 } from "./instance-filter.ts";
 import type { InstanceSource } from "./matching-instances.ts";
 import { fieldKeys } from "./searchable-fields.ts";
-import { readStatusSql } from "./status-sql.ts";
+import { readInDoubtSql, readStatusSql } from "./status-sql.ts";
 
 /**
  * Above this many matches, a condition counts as common rather than rare. Matches of a common condition are found
@@ -60,7 +60,7 @@ export async function chooseSource(
   // alone.
   const condition =
     filter.is && filter.is !== "completed" && filter.is !== "retrying"
-      ? Prisma.sql`${others} AND ${await readStatusSql(prisma)} = ${filter.is}`
+      ? Prisma.sql`${others} AND ${await hasStatus(prisma, filter.is)}`
       : others;
   const source = { place, states, condition };
   if (filter.attention) {
@@ -90,6 +90,12 @@ export async function chooseSource(
   return { ...source, by: place ? "place" : "order" };
 }
 
+async function hasStatus(prisma: PrismaClient, is: InstanceFilter["is"]): Promise<Prisma.Sql> {
+  if (is === "in_doubt")
+    return Prisma.sql`i.phase = 'completed' AND ${await readInDoubtSql(prisma)}`;
+  return Prisma.sql`${await readStatusSql(prisma)} = ${is}`;
+}
+
 /** Whether row `i` has one of these keys. `IS TRUE` makes PostgreSQL hash them; as a join, it may compare every pair. */
 export function isAmong(keys: Prisma.Sql): Prisma.Sql {
   return Prisma.sql`((i.machine_id, i.subject) IN (${keys})) IS TRUE`;
@@ -115,7 +121,7 @@ async function candidateKeys(
   { is }: InstanceFilter,
 ): Promise<Prisma.Sql | undefined> {
   if (is === "overdue") return OVERDUE_INSTANCES;
-  if (is === "outcome_unknown") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
+  if (is === "outcome_unknown" || is === "in_doubt") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
   if (is === "stuck")
     return Prisma.sql`SELECT i.machine_id, i.subject ${await fromStuckInstances(prisma)}`;
   return undefined;

@@ -1,12 +1,24 @@
-import { displayStatusSql, readChartTraits } from "@sagascope/core/internal";
+import { displayStatusSql, isInDoubtSql, readChartTraits } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 
 const MARK = "<traits>";
-const PARTS = displayStatusSql(`${MARK}::jsonb`).split(MARK);
 
 /** `displayStatusSql` for a Prisma query: the status of a row `i` of `sagascope.instance`. */
-export async function readStatusSql(prisma: PrismaClient): Promise<Prisma.Sql> {
+export function readStatusSql(prisma: PrismaClient): Promise<Prisma.Sql> {
+  return withTraits(prisma, displayStatusSql);
+}
+
+/** `isInDoubtSql` for a Prisma query. */
+export function readInDoubtSql(prisma: PrismaClient): Promise<Prisma.Sql> {
+  return withTraits(prisma, isInDoubtSql);
+}
+
+async function withTraits(
+  prisma: PrismaClient,
+  sqlOf: (traits: string) => string,
+): Promise<Prisma.Sql> {
+  const parts = sqlOf(`${MARK}::jsonb`).split(MARK);
   const traits = await readChartTraits(fromPrisma(prisma));
-  return Prisma.sql(PARTS, ...PARTS.slice(1).map(() => traits));
+  return Prisma.sql(parts, ...parts.slice(1).map(() => traits));
 }

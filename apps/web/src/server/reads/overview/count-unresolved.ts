@@ -1,4 +1,4 @@
-import { UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
+import { UNKNOWN_OUTCOME_KEYS, UNKNOWN_OUTCOME_OWNERS } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
 import { readStatusSql } from "../instances/status-sql.ts";
@@ -15,11 +15,12 @@ export async function countUnresolved(prisma: PrismaClient): Promise<Unresolved>
   const status = await readStatusSql(prisma);
   const [counts = { outcomeUnknown: 0, unknownInOtherStatus: 0, failed: 0 }] =
     await prisma.$queryRaw<Unresolved[]>`
-    SELECT u.with_status AS "outcomeUnknown", u.total - u.with_status AS "unknownInOtherStatus",
+    SELECT (SELECT count(*)::int FROM (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) AS k ${INSTANCE_OF_KEY}
+            WHERE ${status} = 'outcome_unknown') AS "outcomeUnknown",
+           (SELECT count(*)::int FROM (${Prisma.raw(UNKNOWN_OUTCOME_OWNERS)}) AS k ${INSTANCE_OF_KEY}
+            WHERE ${status} <> 'outcome_unknown') AS "unknownInOtherStatus",
            (SELECT count(*)::int FROM sagascope.instance i
             WHERE i.chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
-              AND i.status IN ('active', 'done') AND i.phase = 'failed' AND ${status} = 'failed') AS failed
-    FROM (SELECT count(*)::int AS total, count(*) FILTER (WHERE ${status} = 'outcome_unknown')::int AS with_status
-          FROM (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) AS k ${INSTANCE_OF_KEY}) AS u`;
+              AND i.status IN ('active', 'done') AND i.phase = 'failed' AND ${status} = 'failed') AS failed`;
   return counts;
 }

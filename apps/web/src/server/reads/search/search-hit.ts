@@ -1,4 +1,4 @@
-import type { DisplayStatus, Retry } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
 import type { SearchKind } from "./parse-query.ts";
 
 export interface SearchHit {
@@ -14,6 +14,7 @@ export interface SearchHit {
   /** Set for a subject or an instance. */
   readonly displayStatus?: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
+  readonly remains?: Remains | undefined;
   /** An instance's phase or `PhaseDetail`. */
   readonly phase?: string;
   /** Why a subject or an instance needs attention. */

@@ -1,4 +1,9 @@
-import { attemptText, mostUrgentStatus, retriedName } from "@sagascope/core/internal/status";
+import {
+  attemptText,
+  mostUrgentRemains,
+  mostUrgentStatus,
+  retriedName,
+} from "@sagascope/core/internal/status";
 import { formatAge } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -30,6 +35,7 @@ export function subjectHit({
     at: first?.startedAt,
     displayStatus: mostUrgentStatus(instances),
     retries: instances.find(({ retries }) => retries)?.retries,
+    remains: mostUrgentRemains(instances),
     phase: first?.phaseDetail ?? first?.phase,
     attention: openLetters > 0 ? "letters" : first?.attention?.kind,
   };
@@ -46,6 +52,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     at: row.startedAt,
     displayStatus: row.displayStatus,
     retries: row.retries,
+    remains: row.remains,
     phase: row.phaseDetail ?? row.phase,
     attention: row.openLetters > 0 ? "letters" : row.attention?.kind,
   }));

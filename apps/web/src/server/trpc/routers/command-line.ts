@@ -1,4 +1,5 @@
 import {
+  ANSWERS,
   findShownInstance,
   findShownLetter,
   forgetFeed,
@@ -11,7 +12,7 @@ import {
   requireVersion,
   searchLetters,
 } from "@sagascope/core/internal";
-import { SHOWN_STATUSES } from "@sagascope/core/internal/status";
+import { FILTER_STATUSES } from "@sagascope/core/internal/status";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { PHASES } from "../../reads/instances/instance-filter.ts";
@@ -34,7 +35,7 @@ export const commandLineRouter = router({
     .input(
       z.object({
         machineId: filterText.optional(),
-        is: z.enum(SHOWN_STATUSES).optional(),
+        is: z.enum(FILTER_STATUSES).optional(),
         phase: z.enum(PHASES).optional(),
         limit: z.int().min(1).max(ROWS_MAX),
       }),
@@ -56,6 +57,9 @@ export const commandLineRouter = router({
   requireVersion: readProcedure()
     .input(z.object({ machineId: name, version: filterText }))
     .query(({ ctx, input }) => requireVersion(fromPg(ctx.pool), input.machineId, input.version)),
+
+  /** The answers that a resolution or a skip accepts. An older console ignores an answer, and lacks this procedure. */
+  answers: readProcedure().query(() => ANSWERS),
 
   /** A page of dead letters, oldest first. */
   letters: readProcedure()

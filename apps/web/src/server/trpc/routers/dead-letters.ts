@@ -20,7 +20,7 @@ import { listFacets } from "../../reads/dead-letters/list-facets.ts";
 import { listLetterHistory } from "../../reads/dead-letters/list-letter-history.ts";
 import { listLetters } from "../../reads/dead-letters/list-letters.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
-import { filterText, id, optionalReason, reason } from "../input-schemas.ts";
+import { filterText, id, optionalAnswer, optionalReason, reason } from "../input-schemas.ts";
 
 const PAGE_MAX = 100;
 const GROUPS_MAX = 1_000;
@@ -235,17 +235,18 @@ export const deadLettersRouter = router({
    * and close the dead letter.
    */
   dryRunResolve: protectedProcedure("resolve")
-    .input(idInput)
-    .mutation(({ ctx, input }) =>
-      runLetterCommand(ctx, ctx.actor, { kind: "resolve", dryRun: true, letterId: input.id }),
+    .input(idInput.extend({ answer: optionalAnswer }))
+    .mutation(({ ctx, input: { id: letterId, answer } }) =>
+      runLetterCommand(ctx, ctx.actor, { kind: "resolve", dryRun: true, letterId, answer }),
     ),
 
   /** Close a dead letter without a replay, because it was handled another way. */
   resolve: protectedProcedure("resolve")
-    .input(idInput.extend({ reason }))
+    .input(idInput.extend({ reason, answer: optionalAnswer }))
     .mutation(({ ctx, input }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "resolve",
+        answer: input.answer,
         dryRun: false,
         letterId: input.id,
         reason: input.reason,

@@ -3,7 +3,7 @@ import { EVENT_BYTES_MAX } from "../../ingest/check-envelopes.ts";
 import { getInstanceCommand, runInstanceCommand } from "../../operations/instance-command.ts";
 import { startInstance } from "../../operations/start-instance.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
-import { id, name, optionalReason, reason } from "../input-schemas.ts";
+import { id, name, optionalAnswer, optionalReason, reason } from "../input-schemas.ts";
 
 const STEPS_MAX = 1_000;
 
@@ -27,7 +27,7 @@ const orderInput = z.object({
  * client.
  */
 export const operationsRouter = router({
-  /** A command's status and result. */
+  /** A command's status and report, and how its work has ended. */
   command: readProcedure()
     .input(z.object({ id }))
     .query(({ ctx, input }) => getInstanceCommand(ctx.pool, input.id)),
@@ -77,11 +77,17 @@ export const operationsRouter = router({
 
   /** Complete the pending call with a given output, without calling the service. */
   skip: protectedProcedure("operate")
-    .input(orderInput.extend({ call: name.optional(), output: z.unknown().optional() }))
-    .mutation(({ ctx, input: { call, output, ifRevision, ...order } }) =>
+    .input(
+      orderInput.extend({
+        call: name.optional(),
+        output: z.unknown().optional(),
+        answer: optionalAnswer,
+      }),
+    )
+    .mutation(({ ctx, input: { call, output, answer, ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, {
         ...order,
-        action: { kind: "skip", call, output: output as never, ifRevision },
+        action: { kind: "skip", call, output: output as never, answer, ifRevision },
       }),
     ),
 

@@ -1,10 +1,20 @@
-import type { DisplayStatus, FilterStatus, Remains, Retry } from "../../../kernel/display-status.ts";
+import type {
+  DisplayStatus,
+  FilterStatus,
+  Remains,
+  Retry,
+} from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
-import { displayStatusSql, isInDoubtSql, STORED_AS, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
+import {
+  displayStatusSql,
+  isInDoubtSql,
+  STORED_AS,
+  UNKNOWN_OUTCOME_KEYS,
+} from "./display-status-sql.ts";
 import { remainsSql, type WithStoredRemains, withRemains } from "./read-remains.ts";
 
 const COLUMNS = `
@@ -67,19 +77,22 @@ export async function listInstances(
     readonly limit: number;
   },
 ): Promise<readonly ListedInstance[]> {
-  const [text, is] = filter.is === "retrying" ? [LIST_RETRYING] : filter.is === "in_doubt" ? [LIST_IN_DOUBT, "completed" as const] : [LIST_INSTANCES, filter.is];
-  const rows = await sql.query<Omit<ListedInstance, "retries" | "remains"> & WithStoredRetries & WithStoredRemains>(
-    "list instances",
-    text,
-    [
-      filter.machineId ?? null,
-      filter.phase ?? null,
-      filter.limit,
-      is ?? null,
-      is ? STORED_AS[is].phases : [],
-      await readChartTraits(sql),
-    ],
-  );
+  const [text, is] =
+    filter.is === "retrying"
+      ? [LIST_RETRYING]
+      : filter.is === "in_doubt"
+        ? [LIST_IN_DOUBT, "completed" as const]
+        : [LIST_INSTANCES, filter.is];
+  const rows = await sql.query<
+    Omit<ListedInstance, "retries" | "remains"> & WithStoredRetries & WithStoredRemains
+  >("list instances", text, [
+    filter.machineId ?? null,
+    filter.phase ?? null,
+    filter.limit,
+    is ?? null,
+    is ? STORED_AS[is].phases : [],
+    await readChartTraits(sql),
+  ]);
   return withRemains(sql, await maskRetries(sql, rows));
 }
 

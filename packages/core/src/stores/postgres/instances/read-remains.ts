@@ -60,6 +60,7 @@ async function hasAcceptedEffect(sql: Sql, row: WithStoredRemains): Promise<bool
   if (row.displayStatus !== "compensated" && row.displayStatus !== "cancelled") return false;
   const { ledger = [] } = (await readLedger(sql, row)) ?? {};
   return leavesOf(ledger).some(
-    ({ entry }) => remainsInEffect(entry) && (entry.answer === "kept" || entry.declared === "undone"),
+    ({ entry }) =>
+      remainsInEffect(entry) && (entry.answer === "kept" || entry.declared === "undone"),
   );
 }

@@ -34,7 +34,10 @@ export async function withDisplayStatus<
     ],
   );
   const statuses = new Map(
-    (await withRemains(sql, await maskRetries(sql, found))).map(({ n, ...status }) => [n - 1, status]),
+    (await withRemains(sql, await maskRetries(sql, found))).map(({ n, ...status }) => [
+      n - 1,
+      status,
+    ]),
   );
   return rows.flatMap((row, at) => {
     const status = statuses.get(at);

@@ -1,5 +1,5 @@
-import { judgeRepairs } from "../subjects/judge-repairs.ts";
 import type { Sql } from "../sql.ts";
+import { judgeRepairs } from "../subjects/judge-repairs.ts";
 import { type Judged, judgeRestarts, RECENT_SECONDS } from "./judge-restarts.ts";
 import { judgeRetries } from "./judge-retries.ts";
 

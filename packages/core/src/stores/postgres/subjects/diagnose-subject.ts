@@ -1,4 +1,8 @@
-import { type DisplayStatus, type Remains, mostUrgentStatus } from "../../../kernel/display-status.ts";
+import {
+  type DisplayStatus,
+  mostUrgentStatus,
+  type Remains,
+} from "../../../kernel/display-status.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";

@@ -1,8 +1,14 @@
-import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
-import { judgeRepair, type RepairedInstance, type RepairVerdict, repairOf, scopeOf } from "../../../operations/diagnosis/repair-result.ts";
-import type { CommandReport } from "../../../operations/instances/instance-report.ts";
 import { isSaga } from "../../../client/instance-outcome.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
+import {
+  judgeRepair,
+  type RepairedInstance,
+  type RepairVerdict,
+  repairOf,
+  scopeOf,
+} from "../../../operations/diagnosis/repair-result.ts";
+import type { CommandReport } from "../../../operations/instances/instance-report.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { readChartTraits } from "../instances/chart-traits.ts";
 import { displayStatusSql } from "../instances/display-status-sql.ts";
@@ -14,7 +20,8 @@ const READ_COMMANDS = `
          (extract(epoch FROM clock_timestamp() - finished_at) * 1000)::float8 AS "ageMs"
   FROM sagascope.operator_command WHERE id = ANY ($1::text[]) AND result IS NOT NULL`;
 
-const FAMILY = "(SELECT i.machine_id, i.subject UNION ALL SELECT machine_id, subject FROM descendants) member";
+const FAMILY =
+  "(SELECT i.machine_id, i.subject UNION ALL SELECT machine_id, subject FROM descendants) member";
 
 /**
  * Reads, for each command $1, the instance $2/$3 and its ancestors. A follow-up command is stored in the commit that calls
@@ -73,7 +80,10 @@ export interface JudgedRepair extends RepairVerdict, Pick<CommandRow, "id" | "ag
 }
 
 /** Judge the work that these processed commands have started, with the family of each. */
-export async function judgeRepairs(sql: Sql, commandIds: readonly string[]): Promise<readonly JudgedRepair[]> {
+export async function judgeRepairs(
+  sql: Sql,
+  commandIds: readonly string[],
+): Promise<readonly JudgedRepair[]> {
   const rows = await sql.query<CommandRow>("read repairs", READ_COMMANDS, [commandIds]);
   const commands = rows.map((row) => ({ ...row, scope: scopeOf(row.target, row.report) }));
   const members = await sql.query<MemberRow>("read repaired families", READ_LINES, [
@@ -89,10 +99,19 @@ export async function judgeRepairs(sql: Sql, commandIds: readonly string[]): Pro
       ({ snapshot, status, hasMoved, hasNewLetter, ...member }, level): RepairedInstance => ({
         ...member,
         isSaga: snapshot !== null && isSaga(snapshot),
-        isCancelling: status === "active" && snapshot !== null && isSaga(snapshot) && hasAcceptedCancellation(snapshot),
+        isCancelling:
+          status === "active" &&
+          snapshot !== null &&
+          isSaga(snapshot) &&
+          hasAcceptedCancellation(snapshot),
         above: level > Math.max(top, 0) ? { hasMoved, hasNewLetter } : undefined,
       }),
     );
-    return { id, ageMs, root: own.at(-1), ...judgeRepair(repairOf(kind, report, parameters), line) };
+    return {
+      id,
+      ageMs,
+      root: own.at(-1),
+      ...judgeRepair(repairOf(kind, report, parameters), line),
+    };
   });
 }

@@ -43,7 +43,11 @@ const READ_LINES = `
 
 /** The descendants of a subject's instances that its diagnosis needs, at any depth. */
 export async function readChildren(sql: Sql, subject: string): Promise<readonly ChildFacts[]> {
-  const rows = await sql.query<{ readonly line: readonly ChildFacts[] }>("read children", READ_LINES, [subject]);
+  const rows = await sql.query<{ readonly line: readonly ChildFacts[] }>(
+    "read children",
+    READ_LINES,
+    [subject],
+  );
   const links = rows.flatMap(({ line }) => line);
   return [...new Map(links.map((link) => [link.child.subject, link])).values()];
 }

@@ -1,5 +1,10 @@
 import type { Position } from "../../../operations/diagnosis/place.ts";
-import { judgeReply, type RepairResult, scopeOf } from "../../../operations/diagnosis/repair-result.ts";
+import {
+  judgeReply,
+  type RepairResult,
+  type RequestedLetter,
+  scopeOf,
+} from "../../../operations/diagnosis/repair-result.ts";
 import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { isSuccess } from "../../../operations/jobs/count-job.ts";
 import type { CommandView } from "../operations/find-command.ts";
@@ -9,24 +14,24 @@ import type { Sql } from "../sql.ts";
 import { diagnoseSubject } from "./diagnose-subject.ts";
 import { judgeRepairs } from "./judge-repairs.ts";
 
-/**
- * A forced replay reopens a resolved dead letter in the transaction that finishes its command, which is not a further
- * failure.
- */
 const READ_LETTER = `
   SELECT CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution, l.errors, l.machine_id AS "machineId",
-         l.last_seen_at > c.finished_at AND l.xmin <> c.xmin AS "hasFailedAgain"
-  FROM sagascope.dead_letter l, sagascope.operator_command c WHERE l.id = $1 AND c.id = $2`;
+         (SELECT count(*)::int FROM sagascope.dead_letter_occurrence o, sagascope.operator_command c
+          WHERE o.letter_id = l.id AND c.id = $2 AND o.at > c.finished_at) AS "occurrencesSince"
+  FROM sagascope.dead_letter l WHERE l.id = $1`;
 
 interface LetterRow {
   readonly resolution: string | null;
   readonly errors: unknown;
   readonly machineId: string | null;
-  readonly hasFailedAgain: boolean;
+  readonly occurrencesSince: number;
 }
 
 /** How the work of an operator's command has ended, in the whole family; undefined for a dry run. */
-export async function readRepairResult(sql: Sql, command: CommandView): Promise<RepairResult | undefined> {
+export async function readRepairResult(
+  sql: Sql,
+  command: CommandView,
+): Promise<RepairResult | undefined> {
   const { id, kind, status, target, dryRun, result: report } = command;
   if (dryRun) return undefined;
   if (status === "waiting" || status === "running") return { status: "running" };
@@ -42,25 +47,44 @@ export async function readRepairResult(sql: Sql, command: CommandView): Promise<
   if (kind === "restart" || kind === "retry") {
     const [{ outcome } = { outcome: "lost" }] = (await JUDGES[kind]?.(sql, [id])) ?? [];
     if (outcome === undefined) return { status: "running" };
-    if (outcome === "ignored" || isSuccess(command, { status, outcome })) return { status: "succeeded" };
+    if (outcome === "ignored" || isSuccess(command, { status, outcome }))
+      return { status: "succeeded" };
     return { status: "failed", ...(await explain(sql, instance)) };
   }
   const [judged] = await judgeRepairs(sql, [id]);
   if (judged === undefined || judged.status === "succeeded") return { status: "succeeded" };
   if (judged.detail !== undefined) return { status: judged.status, detail: judged.detail };
   const { error, detail } = await explain(sql, judged.root);
-  return judged.status === "failed" ? { status: "failed", error, detail } : { status: "running", detail };
+  return judged.status === "failed"
+    ? { status: "failed", error, detail }
+    : { status: "running", detail };
 }
 
-async function readLetter(sql: Sql, { id, target: { letterId } }: CommandView) {
-  if (letterId === undefined) return undefined;
-  const [row] = await sql.query<LetterRow>("read replayed dead letter", READ_LETTER, [letterId, id]);
+async function readLetter(
+  sql: Sql,
+  { id, result: report }: CommandView,
+): Promise<RequestedLetter | undefined> {
+  if (report === null || !("letterId" in report)) return undefined;
+  const { letterId, checks } = report;
+  const [row] = await sql.query<LetterRow>("read replayed dead letter", READ_LETTER, [
+    letterId,
+    id,
+  ]);
   if (row === undefined) return undefined;
   const redactor = (await readDisplayRedaction(sql)).of(row.machineId ?? undefined);
-  return { ...row, error: lastErrorText(row.errors, redactor) };
+  // A forced replay reopens a resolved dead letter, which counts as an occurrence.
+  const isReopened = checks.some(({ code, forcible }) => code === "dead_letter" && forcible);
+  return {
+    resolution: row.resolution,
+    hasFailedAgain: row.occurrencesSince > Number(isReopened),
+    error: lastErrorText(row.errors, redactor),
+  };
 }
 
-async function explain(sql: Sql, at: Position | undefined): Promise<Pick<RepairResult, "error" | "detail">> {
+async function explain(
+  sql: Sql,
+  at: Position | undefined,
+): Promise<Pick<RepairResult, "error" | "detail">> {
   if (at === undefined) return {};
   const { instances } = await diagnoseSubject(sql, at.subject, { isPartial: true });
   const { diagnosis } = instances.find(({ machineId }) => machineId === at.machineId) ?? {};

@@ -1,5 +1,8 @@
 import type { JsonValue } from "../../../kernel/json.ts";
-import { type RemainingEffect, remainingEffectsOf } from "../../../operations/diagnosis/in-effect.ts";
+import {
+  type RemainingEffect,
+  remainingEffectsOf,
+} from "../../../operations/diagnosis/in-effect.ts";
 import { failureFactsOf } from "../../../operations/diagnosis/saga-facts.ts";
 import type { InstanceFacts, SubjectFacts } from "../../../operations/diagnosis/subject-facts.ts";
 import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
@@ -83,14 +86,19 @@ async function readEffects(
   const rows = await sql.query<{ readonly output: JsonValue; readonly snapshot: unknown }>(
     "read results in effect",
     READ_RESULTS,
-    (["machineId", "subject", "key"] as const).map((field) => effects.map((effect) => effect[field] ?? null)),
+    (["machineId", "subject", "key"] as const).map((field) =>
+      effects.map((effect) => effect[field] ?? null),
+    ),
   );
   const listed = effects.map((effect, at): RemainingEffect => {
     const { machineId, subject, step, item, isSuperseded } = effect;
-    const { snapshot } = rows[effects.findIndex((one) => one.machineId === machineId && one.subject === subject)] ?? {};
+    const { snapshot } =
+      rows[effects.findIndex((one) => one.machineId === machineId && one.subject === subject)] ??
+      {};
     const { result: ofStep } = progressOf({ name: step }, { status: "", states: [], snapshot });
     const ofItem = item !== undefined && Array.isArray(ofStep) ? ofStep[item] : undefined;
-    const result = rows[at]?.output ?? (isSuperseded ? undefined : item === undefined ? ofStep : ofItem);
+    const result =
+      rows[at]?.output ?? (isSuperseded ? undefined : item === undefined ? ofStep : ofItem);
     if (result === undefined || result === null) return effect;
     return { ...effect, result: redaction.of(machineId).redact(result).value as JsonValue };
   });

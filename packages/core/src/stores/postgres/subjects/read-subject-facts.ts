@@ -1,7 +1,12 @@
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
-import { lastErrorText, letterDetailsOf, thrownText } from "../../../operations/diagnosis/saga-facts.ts";
+import {
+  type LetterDetails,
+  lastErrorText,
+  letterDetailsOf,
+  thrownText,
+} from "../../../operations/diagnosis/saga-facts.ts";
 import { declaredWakeTime } from "../../../operations/diagnosis/saga-waits.ts";
 import type {
   CallFacts,
@@ -59,7 +64,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       readonly deaths: number;
     })[];
   })[];
-  readonly letters: readonly (WithErrors<LetterFacts> & {
+  readonly letters: readonly (WithErrors<Omit<LetterFacts, keyof LetterDetails>> & {
     readonly title: string;
     readonly workKey: string;
   })[];
@@ -90,7 +95,11 @@ export async function readSubjectFacts(
   };
   const letters = row.letters.map(({ errors, title, workKey, ...letter }) => ({
     ...letter,
-    ...letterDetailsOf({ errors, title, workKey }, chartOf(letter), redaction.of(letter.machineId ?? undefined)),
+    ...letterDetailsOf(
+      { errors, title, workKey },
+      chartOf(letter),
+      redaction.of(letter.machineId ?? undefined),
+    ),
     machineId: letter.machineId ?? undefined,
     effectId: letter.effectId ?? undefined,
     revision: letter.revision ?? undefined,
