@@ -314,6 +314,7 @@ export {
   listVersionsInUse,
   listVersionsToCompensate,
 } from "./stores/postgres/projects/list-versions-in-use.ts";
+export { readDeclaredNames } from "./stores/postgres/projects/read-declared-names.ts";
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
 export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";

@@ -5,7 +5,7 @@ import { seal, sealedKeyId } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { machineIdOf } from "../projects/define-project.ts";
 import type { ProjectDefinition } from "../projects/project.ts";
-import { redactionRulesOf } from "../projects/redaction-rules.ts";
+import { namesOfMachines, redactionRulesOf } from "../projects/redaction-rules.ts";
 import type { LetterCapture } from "./capture.ts";
 import { causeOf } from "./cause.ts";
 
@@ -19,9 +19,13 @@ export function createLetterCapture(
   project: Pick<ProjectDefinition, "machines" | "redaction" | "cause">,
   keys: SealKeyRing | undefined,
 ): LetterCapture {
-  const common = redactorOf(project.redaction);
+  const names = namesOfMachines(project.machines);
+  const common = redactorOf(project.redaction, names);
   const own = new Map(
-    redactionRulesOf(project).map(({ machineId, settings }) => [machineId, redactorOf(settings)]),
+    redactionRulesOf(project).map(({ machineId, settings }) => [
+      machineId,
+      redactorOf(settings, names),
+    ]),
   );
   const redactorFor = (machineId: string | undefined) => own.get(machineId) ?? common;
   return {

@@ -1,13 +1,15 @@
 import { chainRedactors } from "../kernel/redaction/chain-redactors.ts";
+import type { DeclaredNames, NameSource } from "../kernel/redaction/declared-names.ts";
 import {
   findRedactionSettingsProblem,
   type RedactionSettings,
   redactorOf,
 } from "../kernel/redaction/redaction-settings.ts";
 import type { Redactor } from "../kernel/redaction/redactor.ts";
-import { machineIdOf } from "./define-project.ts";
+import { declaredNamesOf } from "../sagas/declared-names.ts";
+import { machineIdOf } from "./machine-names.ts";
 import { machineRedactionOf } from "./machine-settings.ts";
-import type { ProjectDefinition } from "./project.ts";
+import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 
 /** A machine's redaction settings, or the project's if `machineId` is undefined. */
 export interface RedactionRule {
@@ -40,13 +42,29 @@ export function redactionRulesOf(project: Rules): readonly RedactionRule[] {
   return [{ machineId: undefined, settings: project.redaction ?? {} }, ...machines];
 }
 
+/** The names that these machines and their previous versions declare. */
+export function namesOfMachines(machines: readonly MachineDefinition[]): NameSource {
+  const read = ({ chart, previous = [] }: MachineDefinition): readonly DeclaredNames[] => [
+    declaredNamesOf(chart),
+    ...previous.flatMap(read),
+  ];
+  let names: readonly DeclaredNames[] | undefined;
+  return () => {
+    names ??= machines.flatMap(read);
+    return names;
+  };
+}
+
 /** Create redactors from stored rules. Settings that this version does not recognize are replaced by the defaults. */
-export function createDisplayRedaction(rules: readonly StoredRule[]): DisplayRedaction {
+export function createDisplayRedaction(
+  rules: readonly StoredRule[],
+  names?: NameSource,
+): DisplayRedaction {
   const made = new Map<string, Redactor>();
   const redactorFor = (settings: unknown) => {
     const usable = findRedactionSettingsProblem(settings) ? {} : (settings as RedactionSettings);
     const key = JSON.stringify(usable);
-    const redactor = made.get(key) ?? redactorOf(usable);
+    const redactor = made.get(key) ?? redactorOf(usable, names);
     made.set(key, redactor);
     return redactor;
   };
@@ -55,7 +73,7 @@ export function createDisplayRedaction(rules: readonly StoredRule[]): DisplayRed
     const redactor = redactorFor(settings);
     if (machineId !== undefined) own.set(machineId, redactor);
   }
-  const [first = redactorOf(), ...others] = made.values();
+  const [first = redactorOf({}, names), ...others] = made.values();
   const shared = chainRedactors(first, ...others);
   return {
     of: (machineId) => (machineId === undefined ? undefined : own.get(machineId)) ?? shared,

@@ -4,6 +4,7 @@ import type { Redactor } from "../kernel/redaction/redactor.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { machineRedactionOf } from "./machine-settings.ts";
 import type { ProjectDefinition } from "./project.ts";
+import { namesOfMachines } from "./redaction-rules.ts";
 
 const FIELDS_MAX = 16;
 const PATH = /^(?=.{1,200}$)[^.\p{Cc}]+(?:\.[^.\p{Cc}]+)*$/u;
@@ -33,7 +34,7 @@ export function requireSearchable({ machines, redaction }: ProjectDefinition): v
     if (!Array.isArray(searchable) || searchable.length > FIELDS_MAX) {
       throw refuse(`must be a list of at most ${FIELDS_MAX} context paths`);
     }
-    const redactor = redactorOf(machineRedactionOf(machine, redaction));
+    const redactor = redactorOf(machineRedactionOf(machine, redaction), namesOfMachines(machines));
     for (const [at, field] of searchable.entries()) {
       if (typeof field !== "string" || !PATH.test(field) || field.startsWith("/")) {
         throw refuse(`'${String(field)}' must be a dotted path such as 'invoice.number'`);

@@ -61,13 +61,15 @@ export function labelsOf(chart: Chart | undefined): Labels {
       }),
     isGeneratedField: (path) =>
       /^compensated(\[|$)/.test(path) ||
-      model.steps.some(({ name }) =>
-        [`attempt_${name}`, resendCounterOf(name, false), resendCounterOf(name, true)].some(
-          (counter) =>
-            ["", "_delay_ms", "_final", "_since"].some((suffix) => path === `${counter}${suffix}`),
-        ),
-      ),
+      model.steps.some(({ name }) => counterFieldsOf(name).includes(path)),
   };
+}
+
+/** The context fields in which a saga may track a step's attempts. */
+export function counterFieldsOf(step: string): readonly string[] {
+  return [`attempt_${step}`, resendCounterOf(step, false), resendCounterOf(step, true)].flatMap(
+    (counter) => ["", "_delay_ms", "_final", "_since"].map((suffix) => `${counter}${suffix}`),
+  );
 }
 
 /** The context field that counts how often the command of a request, or of its compensation, was sent again. */

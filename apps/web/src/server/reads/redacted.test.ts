@@ -12,7 +12,10 @@ function databaseWith(answers: readonly (readonly object[] | Error)[]) {
     if (answer instanceof Error) throw answer;
     return answer;
   };
-  const prisma = { redactionRule: { findMany } } as unknown as PrismaClient;
+  const prisma = {
+    redactionRule: { findMany },
+    $queryRawUnsafe: async () => [],
+  } as unknown as PrismaClient;
   return { prisma, asked: () => asked };
 }
 

@@ -3,7 +3,9 @@ import {
   createDisplayRedaction,
   type DisplayRedaction,
   maskKeptErrors,
+  readDeclaredNames,
 } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./settings/list-redaction-rules.ts";
 
@@ -22,8 +24,8 @@ const inFlightReads = new WeakMap<PrismaClient, Promise<DisplayRedaction>>();
 export function readRedaction(prisma: PrismaClient): Promise<DisplayRedaction> {
   const joined = inFlightReads.get(prisma);
   if (joined !== undefined) return joined;
-  const reading = listRedactionRules(prisma)
-    .then(createDisplayRedaction)
+  const reading = Promise.all([listRedactionRules(prisma), readDeclaredNames(fromPrisma(prisma))])
+    .then(([rules, names]) => createDisplayRedaction(rules, () => names))
     .finally(() => inFlightReads.delete(prisma));
   inFlightReads.set(prisma, reading);
   return reading;

@@ -13,15 +13,16 @@ const LENGTH_BY_COUNTRY: ReadonlyMap<string, number> = new Map(
   ]),
 );
 
-const START = /(?<![A-Za-z0-9])[A-Za-z]{2}\d{2}/g;
+/** UUIDs are matched first so that they can be skipped: the last groups of about one in 8,500 form a valid IBAN. */
+const START_OR_UUID = /[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|(?<![a-z0-9])([a-z]{2})\d{2}/gi;
 const ALPHANUMERIC = /^[A-Za-z0-9]$/;
 
 /** Mask IBANs with a valid checksum (ISO 13616), including those written in groups. */
 export function maskIbans(text: string): string {
   let out = "";
   let copied = 0;
-  for (const { 0: head, index } of text.matchAll(START)) {
-    const end = index < copied ? undefined : ibanEnd(text, index, head.slice(0, 2).toUpperCase());
+  for (const { 1: country = "", index } of text.matchAll(START_OR_UUID)) {
+    const end = index < copied ? undefined : ibanEnd(text, index, country.toUpperCase());
     if (end === undefined) continue;
     out += text.slice(copied, index) + MASK;
     copied = end;

@@ -1,4 +1,5 @@
 import { memoizeByName } from "../memoize-by-name.ts";
+import type { Holder } from "./declared-names.ts";
 import { MASK } from "./mask.ts";
 import { namesOfProperty } from "./named-values.ts";
 import { wordsOf } from "./secret-keys.ts";
@@ -22,25 +23,25 @@ export const isErrorKey: (key: string) => boolean = memoizeByName((key) =>
  */
 export function collectSecrets(
   context: unknown,
-  isSecretKey: (key: string, value?: unknown) => boolean,
+  isSecretKey: (key: string, value?: unknown, holder?: Holder) => boolean,
 ): ReadonlySet<string> {
   const secrets = new Set<string>();
   const seen = new Set<object>();
-  const queue: { readonly part: unknown; readonly secret: boolean }[] = [
+  const queue: { readonly part: unknown; readonly secret: boolean; readonly key?: string }[] = [
     { part: context, secret: false },
   ];
   for (let at = 0; at < queue.length && at < PARTS_MAX; at += 1) {
-    const { part, secret } = queue[at] ?? {};
+    const { part, secret, key: heldAt } = queue[at] ?? {};
     if (typeof part === "object" && part !== null) {
       if (seen.has(part)) continue;
       seen.add(part);
       const entries = entriesOf(part);
       for (const [key, child] of entries) {
-        const names = [key, ...namesOfProperty(key, entries)];
-        queue.push({
-          part: child,
-          secret: secret === true || names.some((name) => isSecretKey(name, child)),
-        });
+        const isSecret =
+          secret === true ||
+          isSecretKey(key, child, { key: heldAt, entries }) ||
+          namesOfProperty(key, entries).some((name) => isSecretKey(name, child));
+        queue.push({ part: child, secret: isSecret, key });
       }
     } else if (secret && (typeof part === "string" || typeof part === "number")) {
       if (String(part).length >= SECRET_LENGTH_MIN) secrets.add(String(part));

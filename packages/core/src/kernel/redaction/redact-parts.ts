@@ -2,6 +2,7 @@ import type { JsonObject, JsonValue } from "../json.ts";
 import { escapePointerName } from "../json-pointer.ts";
 import { taggedDigits } from "../json-text.ts";
 import { isBytes, isDate, isError, isMap, isSet } from "../realm.ts";
+import type { Holder } from "./declared-names.ts";
 import { UnredactableError } from "./errors.ts";
 import { isErrorKey } from "./known-secrets.ts";
 import { MASK } from "./mask.ts";
@@ -28,7 +29,7 @@ export interface Redacted {
 
 /** The masking rules for {@link redactParts}. */
 export interface PartRules {
-  readonly isSecretKey: (key: string, value?: unknown) => boolean;
+  readonly isSecretKey: (key: string, value?: unknown, holder?: Holder) => boolean;
   /** Whether a name next to a value counts as its key, as in header lists. */
   readonly readsNamedValues?: boolean;
   readonly maskText: (text: string, field?: string) => string;
@@ -172,13 +173,14 @@ function redactProperties(
 ): JsonObject {
   const copy = new Map<string, JsonValue>();
   const nameFor = createKeyDeduplicator(copy);
+  const holder: Holder = { key: walk.keys.at(-1), entries };
   for (const [key, part] of entries) {
     const name = nameFor(walk.rules.maskText(key));
     const isNamedSecret =
       walk.rules.readsNamedValues &&
       namesOfProperty(key, entries).some((label) => walk.rules.isSecretKey(label, part));
     const value = at(walk, name, () =>
-      isNamedSecret ? maskPart(part, walk) : redactProperty(key, name, part, walk),
+      isNamedSecret ? maskPart(part, walk) : redactProperty(key, name, part, holder, walk),
     );
     if (value !== undefined) copy.set(name, value);
   }
@@ -189,10 +191,11 @@ function redactProperty(
   key: string,
   name: string,
   part: unknown,
+  holder: Holder,
   walk: Walk,
 ): JsonValue | undefined {
   if (part === undefined || typeof part === "function") return undefined;
-  if (walk.rules.isSecretKey(key, part)) return maskPart(part, walk);
+  if (walk.rules.isSecretKey(key, part, holder)) return maskPart(part, walk);
   if (name !== key) recordMaskedPath(walk);
   return redactPart(part, isErrorKey(key) ? { isInError: true, ...walk } : walk);
 }

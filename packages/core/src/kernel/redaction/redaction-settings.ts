@@ -1,5 +1,6 @@
+import type { NameSource } from "./declared-names.ts";
 import { substringRedactor } from "./redact-compat.ts";
-import { createRedactor, type RedactionRules, type Redactor } from "./redactor.ts";
+import { createMachineRedactor, type RedactionRules, type Redactor } from "./redactor.ts";
 
 /** How a project's or a machine's data is redacted. */
 export interface RedactionSettings extends RedactionRules {
@@ -11,10 +12,13 @@ export interface RedactionSettings extends RedactionRules {
   readonly mode?: "words" | "substrings";
 }
 
-export function redactorOf({ mode = "words", ...rules }: RedactionSettings = {}): Redactor {
+export function redactorOf(
+  { mode = "words", ...rules }: RedactionSettings = {},
+  names: NameSource = () => [],
+): Redactor {
   return mode === "substrings"
     ? substringRedactor(rules.keys, rules.extraKeys)
-    : createRedactor(rules);
+    : createMachineRedactor(rules, names);
 }
 
 const TEXT_LISTS = ["keys", "extraKeys", "allowedKeys"] as const;

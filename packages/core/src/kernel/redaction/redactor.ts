@@ -1,4 +1,5 @@
 import { isCardNumber } from "./card-numbers.ts";
+import { createNameTests, type Holder, type NameSource } from "./declared-names.ts";
 import { isFlagOrCount, isIdentifierName } from "./harmless-values.ts";
 import { collectSecrets, maskKnownSecrets } from "./known-secrets.ts";
 import type { Redacted } from "./redact-parts.ts";
@@ -39,15 +40,22 @@ export interface Redactor {
 
 /** Create a redactor. By default it masks credentials, payment data and personal identifiers. */
 export function createRedactor(rules: RedactionRules = {}): Redactor {
+  return createMachineRedactor(rules, () => []);
+}
+
+/** Like {@link createRedactor}, for the data of machines whose declared names are known. */
+export function createMachineRedactor(rules: RedactionRules, names: NameSource): Redactor {
   const { values = true, emails = false } = rules;
+  const { isLabel, isDeclared } = createNameTests(names);
   const isSecretName = createKeyTest(rules);
   // Tests for key names that the project configured. Under those, even a boolean or count is masked, because it may be
   // sensitive.
   const isOwnName = createKeyTest({ ...rules, keys: rules.keys ?? [] });
-  const isSecretKey = (key: string, value?: unknown) =>
-    isSecretName(key) && (isOwnName(key) || !isFlagOrCount(key, value));
+  const isSecretKey = (key: string, value?: unknown, holder?: Holder) =>
+    isSecretName(key) &&
+    (isOwnName(key) || !(isFlagOrCount(key, value) || (holder && isLabel(key, value, holder))));
   const mask = (text: string, pairs: SecretTextRules["pairs"], field?: string) =>
-    values ? maskSecretText(text, { emails, isSecretKey, pairs, field }) : text;
+    values ? maskSecretText(text, { emails, isSecretKey, isDeclared, pairs, field }) : text;
 
   return {
     redact(value) {

@@ -77,6 +77,11 @@ export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => bool
   });
 }
 
+/** Whether a name is one of the default secret names, with no other word: `card` and `api_keys`, but not `chargeCard`. */
+export function isSecretWord(name: string): boolean {
+  return [joined(name), singular(joined(name))].some((one) => DEFAULT_SECRET_KEYS.includes(one));
+}
+
 function startsName(words: readonly string[], names: ReadonlySet<string>): boolean {
   let name = "";
   for (const word of words.slice(0, WORDS_IN_A_NAME_MAX)) {

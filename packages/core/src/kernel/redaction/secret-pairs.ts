@@ -19,6 +19,9 @@ const WHOLE_HEADER = /(?:authorization|^cookie|^set-cookie)$/i;
 const HEADER_NAME = /^(?:x-[\w-]+|api-key)$|password$/i;
 /** Keys whose real values always contain a digit or an `@`. A plain word after such a key is prose, not a secret. */
 const NEVER_A_WORD = /^(?:card|e?mail|phone|iban|cv[vc]|ssn)$/i;
+/** A word or a status code. After the name of a step, machine or service, it begins the explanation of an error. */
+const SENTENCE_START =
+  /^(?:[A-Z]?[a-z]{1,15}|[A-Z]{2,15}|(?:[A-Z][a-z]+){0,4}Error|[1-5]\d\d)[.:]?$/;
 
 const OPENING_QUOTE = /(?:[bu]|Some\()?(\\{0,15}["'`]|&quot;|%22)/y;
 const BARE = /(?:(?:bearer|basic|digest|token)\s{1,8})?[^\s"',;&{}()[\]][^\s"',;&]*/iy;
@@ -100,6 +103,8 @@ function unquotedSpan(
 
 function isHarmless(head: string, { key, sign, isProse }: Pair, rules: SecretTextRules): boolean {
   const [word = ""] = head.split(/[\s,;&<})\]]/, 1);
+  const isExplained = isProse && SENTENCE_START.test(word) && rules.isDeclared?.(key);
+  if (isExplained && !rules.isSecretKey(key, true)) return true;
   if (/^(?:true|false)$/i.test(word)) return !rules.isSecretKey(key, true);
   if (/^\d{1,12}$/.test(word) && rules.isSecretKey(key))
     return !rules.isSecretKey(key, Number(word));
@@ -164,6 +169,8 @@ export interface SecretTextRules {
   readonly emails: boolean;
   /** Decides whether the value in `key=value` is masked. */
   readonly isSecretKey: (key: string, value?: unknown) => boolean;
+  /** Whether a name is that of a step, machine or service. */
+  readonly isDeclared?: (name: string) => boolean;
   /** The field that holds the text, if any. */
   readonly field?: string | undefined;
   /**

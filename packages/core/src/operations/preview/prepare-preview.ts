@@ -5,7 +5,11 @@ import type { LazyMachineCatalog } from "../../planner/machines/machine-catalog.
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { chartVersionOf } from "../../projects/chart-version.ts";
 import type { Project } from "../../projects/define-project.ts";
-import { createDisplayRedaction, redactionRulesOf } from "../../projects/redaction-rules.ts";
+import {
+  createDisplayRedaction,
+  namesOfMachines,
+  redactionRulesOf,
+} from "../../projects/redaction-rules.ts";
 import type { PreviewSource, StoredVersion } from "./preview-source.ts";
 
 /** An undeployed project, compiled as its workers would compile it, and the database to preview it against. */
@@ -34,7 +38,10 @@ export async function preparePreview(project: Project, source: PreviewSource): P
     return { ...version, id: stored?.id ?? -1 - index };
   });
   const env = createPlanEnvironment({ project, charts, keys: undefined }, source.charts);
-  const declared = createDisplayRedaction(redactionRulesOf(project));
+  const declared = createDisplayRedaction(
+    redactionRulesOf(project),
+    namesOfMachines(project.machines),
+  );
   const redactor = chainRedactors(declared.shared, (await source.readRedaction()).shared);
   return { project, source, env, versions, startedAt, redactor };
 }

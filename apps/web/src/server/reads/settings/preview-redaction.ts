@@ -1,6 +1,7 @@
 import { createRedactor, type Redactor } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { createDisplayRedaction } from "@sagascope/core/internal";
+import { createDisplayRedaction, readDeclaredNames } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./list-redaction-rules.ts";
 
@@ -47,14 +48,15 @@ export async function createPreviewRedactors(
     };
   }
   const stored = await listRedactionRules(prisma);
+  const names = await readDeclaredNames(fromPrisma(prisma));
   const keyOnlyRules = stored.map(({ machineId, settings }) => ({
     machineId,
     settings: { ...settings, values: false },
   }));
   const machineId = rules.kind === "machine" ? rules.machineId : undefined;
   return {
-    whole: createDisplayRedaction(stored).of(machineId),
-    byKey: createDisplayRedaction(keyOnlyRules).of(machineId),
+    whole: createDisplayRedaction(stored, () => names).of(machineId),
+    byKey: createDisplayRedaction(keyOnlyRules, () => names).of(machineId),
   };
 }
 

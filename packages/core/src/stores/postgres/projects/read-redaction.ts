@@ -4,6 +4,7 @@ import {
   type StoredRule,
 } from "../../../projects/redaction-rules.ts";
 import type { Sql } from "../sql.ts";
+import { readDeclaredNames } from "./read-declared-names.ts";
 
 const READ_RULES = `
   SELECT nullif(machine_id, '') AS "machineId", settings FROM sagascope.redaction_rule
@@ -18,5 +19,6 @@ export async function readDisplayRedaction(sql: Sql): Promise<DisplayRedaction> 
   const rules = rows.map(
     ({ machineId, settings }): StoredRule => ({ machineId: machineId ?? undefined, settings }),
   );
-  return createDisplayRedaction(rules);
+  const names = await readDeclaredNames(sql);
+  return createDisplayRedaction(rules, () => names);
 }

@@ -3,6 +3,7 @@ import { SagascopeError } from "../../../kernel/errors.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { createDisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { fieldEntriesOf } from "../../../projects/searchable-fields.ts";
+import { readDeclaredNames } from "../projects/read-declared-names.ts";
 import type { Sql } from "../sql.ts";
 
 /** A searchable field with the redaction settings of its machine. */
@@ -42,7 +43,11 @@ export async function writeFieldValues(
 ): Promise<void> {
   const [first] = fields;
   if (first === undefined || subjects.length === 0) return;
-  const redactor = createDisplayRedaction([{ machineId, settings: first.redaction }]).of(machineId);
+  const names = await readDeclaredNames(sql);
+  const redactor = createDisplayRedaction(
+    [{ machineId, settings: first.redaction }],
+    () => names,
+  ).of(machineId);
   const distinct = [...new Set(subjects)];
   const instances = await sql.query<{ subject: string; snapshot: { context?: unknown } | null }>(
     "read snapshots to index",
