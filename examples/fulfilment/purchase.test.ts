@@ -6,7 +6,12 @@ import project from "./sagascope.config.ts";
 import { seededRandom } from "./seeded-random.ts";
 import { worldFetch } from "./testing/world-fetch.ts";
 import { drawOrder } from "./traffic/draw-order.ts";
-import { ISSUER_DOWN_CARD, LOST_ANSWER_CARD, UNSERVED_POSTCODE } from "./world/special-values.ts";
+import {
+  CLOSED_MANIFEST_POSTCODE,
+  ISSUER_DOWN_CARD,
+  LOST_ANSWER_CARD,
+  UNSERVED_POSTCODE,
+} from "./world/special-values.ts";
 import { createWorld } from "./world/world.ts";
 
 const ORDER = drawOrder(seededRandom("a good order"));
@@ -44,8 +49,16 @@ describe("the purchase saga", () => {
     await expect(result()).rejects.toThrow("is not served");
     expect(calls("carrier/shipments")).toMatchObject([{ requests: 1 }]);
     expect(calls("card/refunds")).toMatchObject([{ carriedOut: 1 }]);
+    expect(calls("carrier/manifest-removals")).toMatchObject([{ carriedOut: 1 }]);
     expect(calls("warehouse/releases")).toHaveLength(ORDER.lines.length);
     expect(await engine.openLetters()).toEqual([]);
+  });
+
+  it("stops with one dead letter if its child cannot be undone", async () => {
+    const address = { ...ORDER.address, postcode: CLOSED_MANIFEST_POSTCODE };
+    const { engine, calls } = await buy({ address });
+    expect(await engine.openLetters()).toMatchObject([{ machineId: "paperwork" }]);
+    expect(calls("card/refunds")).toEqual([]);
   });
 
   it("reports a charge whose answers were lost as an unknown outcome", async () => {

@@ -9,7 +9,14 @@ const eventOf = ({ type, event }: (typeof project.routes)[number]) =>
 
 describe("the shop project", () => {
   it("compiles every chart with its logic", () => {
-    expect([...MACHINES.keys()]).toEqual(["fulfil", "order", "payment", "purchase", "warehouse"]);
+    expect([...MACHINES.keys()]).toEqual([
+      "fulfil",
+      "order",
+      "paperwork",
+      "payment",
+      "purchase",
+      "warehouse",
+    ]);
   });
 
   it("passes 'sagascope verify' with only the expected warnings", () => {

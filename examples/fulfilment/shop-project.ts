@@ -1,6 +1,7 @@
 import { type Broker, defineProject, type Project, type Route, toBroker } from "@sagascope/core";
 import { fulfil } from "./machines/fulfil.ts";
 import { order } from "./machines/order.ts";
+import { paperwork } from "./machines/paperwork.ts";
 import { payment } from "./machines/payment.ts";
 import { purchase } from "./machines/purchase.ts";
 import { warehouse } from "./machines/warehouse.ts";
@@ -70,7 +71,7 @@ export function shopOn(broker: Broker | undefined): Project {
         properties: { reason: { type: "string", description: "as the card service puts it" } },
       },
     },
-    machines: [fulfil, order, payment, purchase, warehouse],
+    machines: [fulfil, order, paperwork, payment, purchase, warehouse],
     ...(broker === undefined
       ? {}
       : {

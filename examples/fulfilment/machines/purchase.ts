@@ -4,6 +4,7 @@ import { captureCard, refundCard, screenCard } from "../services/card.ts";
 import { bookShipment, cancelShipment, quoteShipment } from "../services/carrier.ts";
 import { sendMail } from "../services/mail.ts";
 import { releaseStock, reserveStock } from "../services/warehouse.ts";
+import { paperwork } from "./paperwork.ts";
 
 type Review = { type: "shop.purchase.approve"; by: string } | { type: "shop.purchase.reject" };
 
@@ -11,9 +12,9 @@ type Review = { type: "shop.purchase.approve"; by: string } | { type: "shop.purc
 const retry = new RetryPolicy({ maxAttempts: 5, baseMs: 5_000, maxMs: 40_000, jitter: "none" });
 const RETRIED = { retry, compensateRetry: retry };
 
-/** A saga of eight steps that takes an order from the fraud check to the carrier. */
+/** A saga of nine steps that takes an order from the fraud check to the carrier. */
 export const purchase = sagaBuilder<OrderDetails, Review>("purchase", {
-  version: "1",
+  version: "2",
   startEvent: "shop.purchase.start",
   unrecognizedErrors: "unknown",
 })
@@ -46,6 +47,10 @@ export const purchase = sagaBuilder<OrderDetails, Review>("purchase", {
     ...RETRIED,
     invoke: (call) => sendMail(call, { to: call.context.input.email, template: "invoice" }),
     compensate: (call) => sendMail(call, { to: call.context.input.email, template: "credit-note" }),
+  })
+  .step("papers", {
+    invoke: paperwork,
+    input: ({ context }) => ({ address: context.input.address }),
   })
   // Gives the customer a moment to cancel before the parcel is booked.
   .sleep("grace", { durationMs: 3_000 })

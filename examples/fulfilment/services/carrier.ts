@@ -8,6 +8,22 @@ export async function printLabel(call: OutsideCall, destination: Destination) {
   return { labelId: textIn(acceptedBody(reply), "labelId") };
 }
 
+export async function addToManifest(
+  call: OutsideCall,
+  destination: Destination,
+): Promise<{ entryId: string }> {
+  const reply = await callWorld("carrier/manifest-entries", call, destination);
+  return { entryId: textIn(acceptedBody(reply), "entryId") };
+}
+
+/** Throws if the manifest of the destination is closed. */
+export async function removeFromManifest(
+  call: OutsideCall,
+  destination: Destination,
+): Promise<void> {
+  acceptedBody(await callWorld("carrier/manifest-removals", call, destination));
+}
+
 /** Book a parcel's collection. Throws if the carrier does not serve the address. */
 export async function bookShipment(call: OutsideCall, destination: Destination) {
   const reply = await callWorld("carrier/shipments", call, destination);

@@ -1,6 +1,7 @@
 import type { Random } from "../seeded-random.ts";
 import type { Company, Conditions } from "./conditions.ts";
 import {
+  CLOSED_MANIFEST_POSTCODE,
   DECLINED_CARD,
   ISSUER_DOWN_CARD,
   ISSUER_DOWN_MS,
@@ -42,6 +43,8 @@ export const OPERATIONS: ReadonlyMap<string, Operation> = new Map<string, Operat
   ["warehouse/releases", { company: "warehouse", carryOut: done("releaseId", "B") }],
   ["warehouse/parcels", { company: "warehouse", carryOut: takeGoods("parcelId", "P") }],
   ["carrier/labels", { company: "carrier", carryOut: done("labelId", "L") }],
+  ["carrier/manifest-entries", { company: "carrier", carryOut: done("entryId", "E") }],
+  ["carrier/manifest-removals", { company: "carrier", carryOut: removeFromManifest }],
   ["carrier/shipments", { company: "carrier", carryOut: ship }],
   ["carrier/quotes", { company: "carrier", carryOut: done("tariff", "T") }],
   ["carrier/cancellations", { company: "carrier", carryOut: done("cancellationId", "X") }],
@@ -80,9 +83,16 @@ function takeGoods(idField: string, prefix: string): Operation["carryOut"] {
 }
 
 function ship({ body, random }: Request): Answer {
-  return fieldOf(body.address, "postcode") === UNSERVED_POSTCODE
-    ? refuse(422, `postcode '${UNSERVED_POSTCODE}' is not served`)
+  const postcode = fieldOf(body.address, "postcode");
+  return postcode === UNSERVED_POSTCODE || postcode === CLOSED_MANIFEST_POSTCODE
+    ? refuse(422, `postcode '${postcode}' is not served`)
     : accept("shipmentId", "S", random);
+}
+
+function removeFromManifest({ body, random }: Request): Answer {
+  return fieldOf(body.address, "postcode") === CLOSED_MANIFEST_POSTCODE
+    ? refuse(409, "the manifest is closed")
+    : accept("removalId", "V", random);
 }
 
 function done(idField: string, prefix: string): Operation["carryOut"] {

@@ -22,3 +22,6 @@ export const SOLD_OUT_SKU = "lamp-aurora";
 
 /** The carrier does not deliver to this postcode. */
 export const UNSERVED_POSTCODE = "99999";
+
+/** The carrier does not deliver to this postcode either, and never removes a parcel from its manifest. */
+export const CLOSED_MANIFEST_POSTCODE = "99998";
