@@ -148,7 +148,7 @@ describe("a forEach step", () => {
     expect(await stateOf(engine)).toMatchObject({ state: "compensationFailed" });
     expect(bank.paid()).toEqual(["c"]);
     expect((await engine.openLetters()).map(({ errors }) => errors.at(-1)?.message)).toEqual([
-      "1 of 4 items failed: compensate_pay[2]: account closed",
+      "1 of 4 items failed: undo pay[2]: account closed",
     ]);
 
     bank.beforeReverse = failFor([]);

@@ -426,7 +426,7 @@ describe("step options", () => {
     );
     await bench.client.start("order", "o-1");
     await expect(bench.client.result("order", "o-1")).rejects.toThrow(
-      "the compensation of step 'a' failed: service 'compensate_a' did not answer within 1000 ms",
+      "the compensation of step 'a' failed: service 'undo a' did not answer within 1000 ms",
     );
   });
 });

@@ -48,11 +48,20 @@ const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
   [/dead letter (\S+) is open for ('[^']*')/, "$2 is dead letter $1"],
 ];
 
+/** The generated names that earlier releases used for a saga's calls and states. Any error may quote several. */
+const GENERATED_NAMES: readonly (readonly [current: RegExp, former: string])[] = [
+  [/service '((?:undo )?[^'\s]+) for each item'/g, "service 'forEach_$1'"],
+  [/(service '(?:forEach_)?)undo /g, "$1compensate_"],
+  [/(failed: |; )undo (?=\S+\[\d+\]: )/g, "$1compensate_"],
+  [/(ended in )'compensation failed'/g, "$1'compensationFailed'"],
+];
+
 /**
  * Translate an error message to the wording of earlier releases. Causes are computed from the result, so that rewording
  * an error does not split its group.
  */
 export function formerWording(message: string): string {
-  const reworded = REWORDED.find(([current]) => current.test(message));
-  return reworded ? message.replace(...reworded) : message;
+  const named = GENERATED_NAMES.reduce((text, names) => text.replace(...names), message);
+  const reworded = REWORDED.find(([current]) => current.test(named));
+  return reworded ? named.replace(...reworded) : named;
 }

@@ -12,6 +12,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { limitKeyOf } from "../projects/service-limits.ts";
+import { callLabel } from "../sagas/saga-labels.ts";
 import { stepOfCompensation } from "../sagas/saga-names.ts";
 import { findLimit } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";
@@ -99,7 +100,7 @@ async function invokeService(
  */
 function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): EffectOutcome {
   if (ok) return { kind: "answered", output: { ok, status } };
-  const message = `service '${src}' returned a fetch Response with status ${status}; throw if it is not ok, and otherwise return its data`;
+  const message = `service '${callLabel(src)}' returned a fetch Response with status ${status}; throw if it is not ok, and otherwise return its data`;
   return { kind: "failed", error: new NotDurableError(message) };
 }
 

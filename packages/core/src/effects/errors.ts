@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { callLabel } from "../sagas/saga-labels.ts";
 
 /** A service call timed out, so its outcome is unknown. */
 export class CallTimeoutError extends SagascopeError {
@@ -6,7 +7,7 @@ export class CallTimeoutError extends SagascopeError {
   readonly fault = "message";
 
   constructor(service: string, timeoutMs: number) {
-    super(`service '${service}' did not answer within ${timeoutMs} ms`);
+    super(`service '${callLabel(service)}' did not answer within ${timeoutMs} ms`);
   }
 }
 
@@ -27,7 +28,7 @@ export class CallKillsWorkerError extends SagascopeError {
 
   constructor(service: string, deaths: number) {
     super(
-      `service '${service}' crashed its worker: ${deaths} workers died while calling it, the last ones in isolation`,
+      `service '${callLabel(service)}' crashed its worker: ${deaths} workers died while calling it, the last ones in isolation`,
     );
   }
 }
@@ -60,7 +61,7 @@ export class ProgressNotSavedError extends SagascopeError {
   readonly outcomeUnknown = true;
 
   constructor(service: string, reason: string) {
-    super(`the progress of service '${service}' was not saved: ${reason}`);
+    super(`the progress of service '${callLabel(service)}' was not saved: ${reason}`);
   }
 }
 
@@ -73,7 +74,7 @@ export class CallNotMadeError extends SagascopeError {
 
   constructor(service: string) {
     super(
-      `service '${service}' was not called, because the saga was cancelled while the call waited for a limit or a retry`,
+      `service '${callLabel(service)}' was not called, because the saga was cancelled while the call waited for a limit or a retry`,
     );
   }
 }

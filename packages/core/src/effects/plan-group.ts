@@ -23,6 +23,7 @@ import {
   type StepCommit,
   settleOnly,
 } from "../ports/step-commit.ts";
+import { callLabel } from "../sagas/saga-labels.ts";
 import { failuresMaxOf, type ItemOutcome, type Tolerance } from "../sagas/tolerance.ts";
 
 /** Maximum failed items named in their group's error. */
@@ -202,7 +203,7 @@ export function outcomeOfGroup(
   }
   const named = failed
     .slice(0, NAMED_MAX)
-    .map(({ index, errors }) => `${itemRef(ref, index)}: ${errors.at(-1)?.message}`);
+    .map(({ index, errors }) => `${itemRef(callLabel(ref), index)}: ${errors.at(-1)?.message}`);
   const message =
     failed.length === 0
       ? `stopped after ${countOfItems(done.length, total)}`

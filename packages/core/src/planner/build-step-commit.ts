@@ -16,6 +16,7 @@ import type {
   StepCommit,
 } from "../ports/step-commit.ts";
 import { outboundTopicOf } from "../projects/define-project.ts";
+import { quotedStates } from "../sagas/saga-labels.ts";
 import { DEPTH_EXTENSION, depthAfterTimer } from "./causation-depth.ts";
 import type { LetterPosition } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
@@ -267,7 +268,7 @@ function leftoverLetters(
 ): StepCommit["deadLetters"] {
   const events = status === "active" ? [] : deferredEventsOf(snapshot);
   if (events.length === 0) return [];
-  const why = `the instance ended in '${states.join("', '")}'`;
+  const why = `the instance ended in ${quotedStates(states, runtime.saga)}`;
   return unusedEventLetters(env, runtime, position, events, why);
 }
 

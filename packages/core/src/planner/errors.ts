@@ -1,6 +1,7 @@
 import type { ChildReport } from "../dead-letters/letter.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
+import { callLabel } from "../sagas/saga-labels.ts";
 import type { EffectOutcome } from "./work/work.ts";
 
 /**
@@ -37,7 +38,7 @@ export class UnstorableResultError extends SagascopeError {
   /** @param problem - the path of the part that cannot be stored, and why */
   constructor(service: string, problem: string) {
     super(
-      `service '${service}' succeeded, but its result cannot be stored (${problem}); supply the result by skipping the call, and make the service return plain data`,
+      `service '${callLabel(service)}' succeeded, but its result cannot be stored (${problem}); supply the result by skipping the call, and make the service return plain data`,
     );
   }
 }

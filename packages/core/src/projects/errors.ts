@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { callLabel } from "../sagas/saga-labels.ts";
 
 /** A project's definition is invalid. `field` is the path of the invalid setting. */
 export class InvalidProjectError extends SagascopeError {
@@ -21,7 +22,7 @@ export class LimitKeyError extends SagascopeError {
 
   constructor(service: string, problem: string, options?: ErrorOptions) {
     super(
-      `service '${service}' was not called, because its perKey.key function ${problem}`,
+      `service '${callLabel(service)}' was not called, because its perKey.key function ${problem}`,
       options,
     );
   }

@@ -77,6 +77,17 @@ export function resendCounterOf(step: string, isCompensation: boolean): string {
   return `attempt_${commandField(step, isCompensation)}`;
 }
 
+/** `undo pay` for the id or service of a compensation. A name that the builder did not generate is returned unchanged. */
+export function callLabel(name: string): string {
+  return serviceOfGroup(name) === undefined ? undoLabel(name) : groupLabel(name);
+}
+
+/** Active states for a message, in quotes, and for a saga by the names of its steps. */
+export function quotedStates(states: readonly string[], saga: SagaModel | undefined): string {
+  const names = saga ? states.map((path) => stateLabel(saga, path)) : states;
+  return `'${[...new Set(names)].join("', '")}'`;
+}
+
 /** `undo pay for each item` for the service of a `forEach` group. Any other service keeps its name. */
 export function groupLabel(src: string): string {
   const service = serviceOfGroup(src);
