@@ -125,6 +125,9 @@ test.describe("the instance and comparison pages", () => {
     await instance.openStatechart("fulfil", "order-704");
     await expect(instance.state("failed")).toHaveAttribute("data-mark", "compensated");
     await compare.openInstances("fulfil/order-703", "fulfil/order-704");
+    await expect(compare.partingNote).toHaveText("their paths diverge at ship");
+    await expect(page.getByRole("row", { name: /^ship/ })).toContainText(/Done.*Failed/);
+    await instance.view("Statechart").click();
     await expect(compare.partingNote).toContainText("their paths diverge after steps.ship");
     const [went, undone] = [compare.side("order-703"), compare.side("order-704")];
     await expect(went.locator("[data-state=completed]")).toHaveAttribute("data-difference", "only");

@@ -25,7 +25,7 @@ import { StatesCard } from "./components/states-card.tsx";
 import { VersionsCard } from "./components/versions-card.tsx";
 import { findingKey, pathMarksOf } from "./path-marks.ts";
 import { heatMarksOf, type Machine, showsEnded, stateRowsOf } from "./state-rows.ts";
-import { fullestState, stepHeatOf, stepRowsOf } from "./step-rows.ts";
+import { fullestState, stepHeatOf, stepRowsOf, withStops } from "./step-rows.ts";
 import { useVerification } from "./use-verification.ts";
 
 const COUNTS_MS = 2_000;
@@ -34,7 +34,7 @@ const DURATIONS_MS = 10_000;
 const HEAT_LEGEND =
   "Blue: instances in flight; the stronger the tint, the more. Grey: ended instances. Red: open dead letters. An occupied state shows the longest wait since an instance's last transition, an empty one the median of past stays.";
 const STEPS_LEGEND =
-  "Blue: sagas at the step or undoing it. Red: their open dead letters. A return arrow marks a step with a compensation.";
+  "Blue: sagas at the step or undoing it. Red: failed compensations and open dead letters. A return arrow marks a step with a compensation.";
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 
@@ -172,9 +172,10 @@ function Figures(props: {
   const saga = sagaModelOf(chart.chart);
   // A failure path is a path through the statechart.
   const showsSteps = saga !== undefined && !drawn && url.get("view") !== "statechart";
+  const sagaRows = withStops(rows, machine.stops);
   const openStep = (name: string) => {
     const step = saga && findStep(saga, name);
-    if (step) open(fullestState(step, rows));
+    if (step) open(fullestState(step, sagaRows));
   };
   const hidden = rows.filter(({ isDrawn, active }) => !isDrawn && active > 0);
   const counted =
@@ -214,7 +215,7 @@ function Figures(props: {
         {showsSteps ? (
           <SagaDiagram
             steps={saga.steps}
-            marks={stepHeatOf(saga, rows, isLowerBound)}
+            marks={stepHeatOf(saga, sagaRows, isLowerBound)}
             onSelect={openStep}
             className="py-3"
           />
@@ -245,7 +246,7 @@ function Figures(props: {
           machine={machine}
           version={version}
           noun={showsSteps ? "Step" : "State"}
-          rows={showsSteps ? stepRowsOf(saga, rows) : rows}
+          rows={showsSteps ? stepRowsOf(saga, sagaRows) : rows}
           sampled={durations.data?.instances}
           hasFailed={durations.isError}
         />

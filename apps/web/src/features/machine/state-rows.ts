@@ -11,6 +11,8 @@ export interface StateRow {
   readonly path: string;
   /** Replaces the path in a saga's table of steps. */
   readonly label?: string | undefined;
+  /** Set if the row counts only those sagas in an ending that stopped at one step. */
+  readonly stop?: Machine["stops"][number];
   /** Whether the state is in the drawn chart. False for a state that only other versions have. */
   readonly isDrawn: boolean;
   readonly isFinal: boolean;

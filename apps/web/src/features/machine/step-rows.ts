@@ -1,26 +1,54 @@
-import type { ModelStep, SagaModel } from "@sagascope/core/internal/sagas";
+import { type ModelStep, SAGA_STATES, type SagaModel } from "@sagascope/core/internal/sagas";
 import type { StepMark, StepMarks } from "@/components/saga/step-marks.ts";
 import { kindStyle } from "@/components/saga/step-styles.ts";
 import { formatCount, formatKnownCount } from "@/lib/format-number.ts";
 import type { Machine, StateRow } from "./state-rows.ts";
 
-/** The rows of a step, its backoff and its compensation, named after the step. */
+const STOP_LABELS = {
+  failedCompensation: "undo failed",
+  unknownOutcome: "outcome unknown",
+} as const;
+
+/** Split the rows of a saga's endings, so that failed compensations and unknown outcomes have rows at their steps. */
+export function withStops(rows: readonly StateRow[], stops: Machine["stops"]): readonly StateRow[] {
+  return rows.flatMap((row) => {
+    const own = stops.filter(({ path }) => path === row.path);
+    const rest = (field: "ended" | "letters"): number =>
+      Math.max(0, row[field] - own.reduce((total, stop) => total + stop[field], 0));
+    const label = row.path === SAGA_STATES.compensationFailed ? "undo failed" : undefined;
+    return [
+      { ...row, label, ended: rest("ended"), letters: rest("letters") },
+      ...own.map((stop) => ({
+        ...row,
+        stop,
+        label: `${stop.step}, ${STOP_LABELS[stop.kind]}`,
+        ended: stop.ended,
+        letters: stop.letters,
+      })),
+    ];
+  });
+}
+
+/** The rows of a step, its backoff, its compensation and its stops, named after the step. */
 function rowsOfStep(step: ModelStep, rows: readonly StateRow[]): readonly StateRow[] {
   const labels = [
     [step.state, step.name],
     [step.retryState, `${step.name}, between attempts`],
     [step.compensation?.state, `${step.name}, undoing`],
   ];
-  return labels.flatMap(([path, label]) =>
+  const ofStates = labels.flatMap(([path, label]) =>
     rows.filter((row) => row.path === path).map((row) => ({ ...row, label })),
   );
+  return [...ofStates, ...rows.filter(({ stop }) => stop?.step === step.name)];
 }
 
 /** A saga's table: its steps, its start and endings, and the states of other versions. Unused extra rows are omitted. */
 export function stepRowsOf({ steps }: SagaModel, rows: readonly StateRow[]): readonly StateRow[] {
   const isUsed = ({ active, ended, letters }: StateRow): boolean => active + ended + letters > 0;
-  const isOutsideSteps = ({ path, isDrawn, isContainer }: StateRow): boolean =>
-    !isDrawn || (!isContainer && !path.includes("."));
+  const isOutsideSteps = ({ path, isDrawn, isContainer, stop }: StateRow): boolean =>
+    stop
+      ? !steps.some(({ name }) => name === stop.step)
+      : !isDrawn || (!isContainer && !path.includes("."));
   return [
     ...steps.flatMap((step) =>
       rowsOfStep(step, rows).filter((row, at) => at === 0 || isUsed(row) || row.duration),
@@ -29,9 +57,12 @@ export function stepRowsOf({ steps }: SagaModel, rows: readonly StateRow[]): rea
   ];
 }
 
-/** The state of a step that holds the most sagas. */
+/** The state of a step that holds the most sagas in flight, or else the most that need an operator. */
 export function fullestState(step: ModelStep, rows: readonly StateRow[]): string {
-  const [row] = rowsOfStep(step, rows).toSorted((one, other) => other.active - one.active);
+  const [row] = rowsOfStep(step, rows).toSorted(
+    (one, other) =>
+      other.active - one.active || other.ended + other.letters - one.ended - one.letters,
+  );
   return row?.path ?? step.state;
 }
 
@@ -46,11 +77,18 @@ export function stepHeatOf(
       const sum = (field: "active" | "letters"): number =>
         rowsOfStep(step, rows).reduce((total, row) => total + row[field], 0);
       const [active, letters] = [sum("active"), sum("letters")];
+      const failed = rowsOfStep(step, rows).find(({ stop }) => stop?.kind === "failedCompensation");
       const label = formatKnownCount(letters, atLeast.letters);
       const words = `open dead letters: ${label}`;
       const mark: StepMark = {
         ...kindStyle(step),
         tone: "plain",
+        ...(failed && {
+          label: `${formatCount(failed.ended)} not undone`,
+          tone: "red",
+          compensationTone: "red",
+          isProminent: true,
+        }),
         ...(active > 0 && {
           label: `${formatCount(active)} here`,
           tone: "blue",

@@ -11,8 +11,13 @@ import type { ComparedInstance } from "../compare-slots.ts";
 type Side = Pick<ComparedInstance, "instance" | "revision">;
 
 /** A diff of the two contexts, with the first instance's values as removed lines and the second's as added lines. */
-export function ContextCard(props: { readonly first: Side; readonly second: Side }) {
-  const { first, second } = props;
+export function ContextCard(props: {
+  readonly first: Side;
+  readonly second: Side;
+  /** Whether to leave out the differences in a field. */
+  readonly omits?: (path: string) => boolean;
+}) {
+  const { first, second, omits } = props;
   const trpc = useTRPC();
   const momentOf = ({ instance: { machineId, subject }, revision }: Side) => ({
     machineId,
@@ -44,8 +49,9 @@ export function ContextCard(props: { readonly first: Side; readonly second: Side
       />
       <ScrollArea className="min-h-0 flex-1 overflow-y-auto p-3.5">
         <QueryView query={query} what="their contexts" consequence="It may differ." rows={4}>
-          {({ changes, more }) =>
-            changes.length === 0 ? (
+          {({ changes: all, more }) => {
+            const changes = all.filter(({ path }) => !omits?.(path));
+            return changes.length === 0 ? (
               <EmptyState title="The contexts are equal." className="min-h-20">
                 Masked values count as equal.
               </EmptyState>
@@ -58,8 +64,8 @@ export function ContextCard(props: { readonly first: Side; readonly second: Side
                   </p>
                 )}
               </>
-            )
-          }
+            );
+          }}
         </QueryView>
       </ScrollArea>
     </Card>

@@ -1,4 +1,7 @@
+import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { type ReactNode, useMemo } from "react";
+import { ChartView } from "@/components/chart-view.tsx";
+import { ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -13,6 +16,7 @@ import { findDivergence } from "../compare-steps.ts";
 import { type InstanceWithHistory, useInstanceWithHistory } from "../use-instance-with-history.ts";
 import { ContextCard } from "./context-card.tsx";
 import { type InstanceHistoryAt, InstanceSides } from "./instance-sides.tsx";
+import { SagaPair } from "./saga-pair.tsx";
 import { StepTable } from "./step-table.tsx";
 
 interface PairProps {
@@ -49,12 +53,61 @@ export function InstancePair({ first, second, renderInstance }: PairProps) {
   );
 }
 
-function Pair(props: {
+interface LoadedPair extends Pick<PairProps, "renderInstance"> {
   readonly one: InstanceWithHistory;
   readonly other: InstanceWithHistory;
-  readonly renderInstance: PairProps["renderInstance"];
-}) {
-  const { one, other, renderInstance } = props;
+}
+
+/** Two sagas are compared by their declared steps, unless the statechart is asked for. */
+function Pair(props: LoadedPair) {
+  const { one, other } = props;
+  const url = useUrlParams();
+  const view = url.get("view") === "statechart" ? "statechart" : "steps";
+  const swap = () =>
+    url.set({ a: formatInstanceName(other.instance), b: formatInstanceName(one.instance) }, "push");
+  const actions = (
+    <>
+      <Button onClick={swap}>Swap sides</Button>
+      <ButtonLink href={paths.compare({ a: formatInstanceName(one.instance) })}>
+        Choose another
+      </ButtonLink>
+    </>
+  );
+  const sagaActions = (
+    <>
+      <ViewSwitch
+        value={view}
+        onChange={(to) => url.set({ view: to === "steps" ? undefined : to, at: undefined }, "push")}
+      />
+      {actions}
+    </>
+  );
+  return (
+    <ChartView query={one.chartAt(undefined)}>
+      {(left) => (
+        <ChartView query={other.chartAt(undefined)}>
+          {(right) => {
+            if (!sagaModelOf(left.chart) || !sagaModelOf(right.chart))
+              return <RevisionPair {...props} actions={actions} />;
+            if (view === "statechart") return <RevisionPair {...props} actions={sagaActions} />;
+            const labels = [labelsOf(left.chart), labelsOf(right.chart)];
+            return (
+              <SagaPair
+                one={one.instance}
+                other={other.instance}
+                isGeneratedField={(path) => labels.some((each) => each.isGeneratedField(path))}
+                actions={sagaActions}
+              />
+            );
+          }}
+        </ChartView>
+      )}
+    </ChartView>
+  );
+}
+
+function RevisionPair(props: LoadedPair & { readonly actions: ReactNode }) {
+  const { one, other, renderInstance, actions } = props;
   const url = useUrlParams();
   const length = Math.max(one.steps.length, other.steps.length);
   const isCut = one.more || other.more;
@@ -82,8 +135,6 @@ function Pair(props: {
     revision: at === undefined ? undefined : (story.steps[at] ?? story.steps.at(-1))?.revision,
   });
   const [left, right] = [asOf(one), asOf(other)];
-  const swap = () =>
-    url.set({ a: formatInstanceName(other.instance), b: formatInstanceName(one.instance) }, "push");
   return (
     <>
       <PageTitle
@@ -101,10 +152,7 @@ function Pair(props: {
                 First divergence
               </Button>
             )}
-            <Button onClick={swap}>Swap sides</Button>
-            <ButtonLink href={paths.compare({ a: formatInstanceName(one.instance) })}>
-              Choose another
-            </ButtonLink>
+            {actions}
           </>
         }
       />

@@ -77,7 +77,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                             remains={row.remains}
                           />
                         </Td>
-                        <Td className="mono">{row.states.join(", ")}</Td>
+                        <Td className="mono">{row.stateLabels.join(", ")}</Td>
                         <Td>{row.version}</Td>
                         <Td end className="text-ink-2">
                           <Time at={row.startedAt} />

@@ -43,7 +43,7 @@ export function StatesCard(props: {
               const { path, isDrawn, longestWaitMs, duration } = row;
               const filter = { machine: machine.machineId, version, state: path };
               return (
-                <Tr key={path}>
+                <Tr key={`${path} ${row.label}`}>
                   <Td>
                     <Link href={paths.instances(filter)} className="mono hover:underline">
                       {row.label ?? path}

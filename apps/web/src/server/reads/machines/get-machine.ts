@@ -1,5 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 import { PHASES } from "../instances/instance-filter.ts";
+import { listStepStops, type StepStop } from "./list-step-stops.ts";
 import { withParents } from "./state-paths.ts";
 
 /** The most finished instances counted per version, status and phase. Active instances are counted without a limit. */
@@ -32,6 +33,8 @@ export interface MachineView {
     /** The longest time since the last step, among the active instances that are currently in this state. */
     readonly longestWaitMs: number | undefined;
   })[];
+  /** For a saga, the part of its endings' counts that belongs to a step. */
+  readonly stops: readonly StepStop[];
   /**
    * The number of open dead letters whose instance does not exist. These are not counted under any state or version.
    */
@@ -63,10 +66,11 @@ export async function getMachine(
   if (machine === null) return null;
   const idsOf = (name: string | undefined) =>
     charts.filter((chart) => name === undefined || chart.version === name).map(({ id }) => id);
-  const [active, ended, letters] = await Promise.all([
+  const [active, ended, letters, stops] = await Promise.all([
     groupActive(prisma, machineId),
     groupEnded(prisma, idsOf(undefined)),
     groupLetters(prisma, machineId),
+    listStepStops(prisma, machineId, idsOf(version)),
   ]);
   const counts = (isMeant: (group: Group) => boolean): MachineCounts => ({
     active: sum(active.filter(isMeant)),
@@ -96,6 +100,7 @@ export async function getMachine(
       ...counts((group) => pathsOf.get(group)?.has(path) ?? false),
       longestWaitMs: longestWait(active.filter((group) => pathsOf.get(group)?.has(path))),
     })),
+    stops,
     lettersWithoutInstance: sum(letters.filter(({ chartId }) => chartId === null)),
     isLowerBound: { ended: ended.some(({ isCut }) => isCut), letters: sum(letters) >= LETTERS_MAX },
   };

@@ -1,0 +1,32 @@
+import { sagaBuilder } from "@sagascope/core";
+import { parseChart } from "@sagascope/core/charts";
+import { type SagaModel, sagaModelOf } from "@sagascope/core/internal/sagas";
+import { expect, it } from "vitest";
+import type { StateRow } from "./state-rows.ts";
+import { fullestState, stepHeatOf, stepRowsOf, withStops } from "./step-rows.ts";
+
+const { chart } = sagaBuilder("order")
+  .step("charge", { invoke: "charge", compensate: "refund" })
+  .step("ship", { invoke: "ship" })
+  .machine();
+const saga = sagaModelOf(parseChart(chart)) as SagaModel;
+const row = (path: string, ended = 0, letters = 0) =>
+  ({ path, isDrawn: true, active: 0, ended, letters }) as StateRow;
+
+it("counts failed compensations at their step, instead of at the saga's ending", () => {
+  const path = "compensationFailed";
+  const rows = withStops(
+    [row("steps.charge"), row("steps.ship"), row(path, 3, 2)],
+    [{ step: "charge", kind: "failedCompensation", path, ended: 3, letters: 2 }],
+  );
+  expect(stepRowsOf(saga, rows).map(({ label, letters }) => [label, letters])).toEqual([
+    ["charge", 0],
+    ["charge, undo failed", 2],
+    ["ship", 0],
+  ]);
+  expect(stepHeatOf(saga, rows, { ended: false, letters: false }).get("charge")).toMatchObject({
+    label: "3 not undone",
+    counter: { label: "2" },
+  });
+  expect(saga.steps.map((step) => fullestState(step, rows))).toEqual([path, "steps.ship"]);
+});
