@@ -30,6 +30,9 @@ test("an operator follows the Overview page to the sagas that failed during an o
     .getByRole("listitem")
     .filter({ hasText: `ship failed in ${ORDERS.length} fulfil sagas` });
   await expect(need).toContainText("carrier answered 503", { timeout: 60_000 });
+  await expect(
+    page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: /^Failures\s*\d+/ }),
+  ).toBeVisible();
   await world.change({ carrier: { down: false } });
   await need.getByRole("link", { name: "Open group" }).click();
 

@@ -35,4 +35,5 @@ export {
   hasRolledBack,
   isStepState,
   isTerminated,
+  withoutListeners,
 } from "./saga-state.ts";

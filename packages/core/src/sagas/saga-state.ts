@@ -1,5 +1,6 @@
 // What an instance's stored state says about its saga. None of this needs the saga's code. Browser-safe.
 
+import { type StatusFacts, shownStatusOf } from "../kernel/display-status.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { SAGA_STATES } from "./saga-names.ts";
 
@@ -63,3 +64,17 @@ export function activeStageOf(value: unknown): string | undefined {
 
 /** A regular expression, for SQL too, for the state of a paused request. */
 export const PAUSED_REQUEST_STATE = `^${SAGA_STATES.steps}[.][^.]+[.]paused$`;
+
+/**
+ * The instances that decide a subject's status. Once a saga of the subject has been undone, other machines that merely
+ * wait for events do not make the subject active. A saga that is still running does.
+ */
+export function withoutListeners<One extends StatusFacts & Pick<InstanceState, "states">>(
+  instances: readonly One[],
+): readonly One[] {
+  const isUndone = (one: One): boolean =>
+    hasRolledBack(one) && ["compensated", "cancelled"].includes(one.displayStatus);
+  const isListening = (one: One): boolean =>
+    shownStatusOf(one) === "active" && !one.states.some(isStepState);
+  return instances.some(isUndone) ? instances.filter((one) => !isListening(one)) : instances;
+}

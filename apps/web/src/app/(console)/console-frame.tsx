@@ -34,7 +34,8 @@ export function ConsoleFrame(props: {
   const { data: counts, error } = useLiveQuery(
     trpc.shell.counts.queryOptions(),
     { anyInstance: true, deadLetters: true, workers: true },
-    { intervalMs: REFRESH_MS },
+    // No notification follows the grouping of a failure.
+    { intervalMs: REFRESH_MS, pollWhile: ({ failures }) => failures?.isGrouping },
   );
   const approvalsPending = usePendingApprovals();
   const banners = bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined);

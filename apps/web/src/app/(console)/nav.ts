@@ -25,6 +25,9 @@ export function navSections(
     {
       label: "Failures",
       needsMachines: true,
+      count: counts.failures?.count || undefined,
+      countMeaning: "sagas failed in the last 24 hours",
+      tone: counts.failures?.hasRisen ? "bad" : undefined,
       pages: [
         { href: paths.failedSagas(), label: "Step failures", glyph: "st-failed", key: "f" },
         { href: paths.retrying(), label: "Retrying", glyph: "replay" },

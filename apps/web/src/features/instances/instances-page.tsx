@@ -43,14 +43,16 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
   const trpc = useTRPC();
   const url = useUrlParams();
   const filter = filterOf(url);
+  const children = url.get("children") === "show" ? "show" : "hide";
+  const listed = { ...filter, children } as const;
   const order = orderOf(url);
   const columns = columnsOf(url.get("cols"));
   const cursor = readCursor(url.get("after"));
-  const [checked, choose] = useCheckedInstances(JSON.stringify([filter, order, cursor]));
+  const [checked, choose] = useCheckedInstances(JSON.stringify([listed, order, cursor]));
   const watched = { anyInstance: true, deadLetters: true };
   const query = useLiveQuery(
     trpc.instances.list.queryOptions(
-      { filter, order, cursor, limit: PAGE_ROWS },
+      { filter: listed, order, cursor, limit: PAGE_ROWS },
       { placeholderData: (old) => old },
     ),
     watched,
@@ -66,7 +68,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
   const shownNames = new Set(rows.map(nameOf));
   const shownTicks = checked.filter((tick) => shownNames.has(nameOf(tick)));
   const facets = useLiveQuery(
-    trpc.instances.facets.queryOptions({ filter }, { placeholderData: (old) => old }),
+    trpc.instances.facets.queryOptions({ filter: listed }, { placeholderData: (old) => old }),
     watched,
     { intervalMs: FACETS_REFRESH_MS },
   );
@@ -94,7 +96,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               columns={columns}
               onChange={(chosen) => url.set({ cols: writeColumns(chosen) })}
             />
-            <ExportMenu hrefOf={(format) => paths.exportInstances({ format, order, ...filter })} />
+            <ExportMenu hrefOf={(format) => paths.exportInstances({ format, order, ...listed })} />
           </>
         }
       />

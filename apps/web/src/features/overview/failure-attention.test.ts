@@ -13,7 +13,11 @@ const group = (step: string, more = {}) => ({
 
 it("lists every large group of failures once, whether or not its rate has risen", () => {
   const largeFailures = [..."abcde"].map((step) => group(step, { count: 90 }));
-  const overview = { largeFailures, risenFailures: largeFailures.slice(4) } as unknown as Overview;
+  const overview = {
+    largeFailures,
+    risenFailures: largeFailures.slice(4),
+    at: new Date(0),
+  } as unknown as Overview;
   expect(failureAttentionItems(overview).map(({ what }) => what)).toEqual(
     [..."eabcd"].map((step) => `${step} failed in 90 payout sagas`),
   );

@@ -2,7 +2,7 @@ import { attemptText } from "@sagascope/core/internal/status";
 import { describeFailureGroup, describeRetryGroup } from "@/lib/failure-words.ts";
 import { formatAge } from "@/lib/format-duration.ts";
 import { paths } from "@/lib/paths.ts";
-import type { AttentionItem } from "./attention-item.ts";
+import { type AttentionItem, weightOf } from "./attention-item.ts";
 import type { Overview } from "./overview.ts";
 
 /** A group of retries that is below all of these usually recovers before anyone could act. */
@@ -12,6 +12,7 @@ const RETRYING_MIN = { count: 5, attempt: 3, waitMs: 60_000 };
 export function failureAttentionItems({
   risenFailures = [],
   largeFailures = [],
+  at,
 }: Overview): AttentionItem[] {
   const others = largeFailures.filter(
     ({ fingerprint }) => !risenFailures.some((one) => one.fingerprint === fingerprint),
@@ -25,6 +26,7 @@ export function failureAttentionItems({
     what: describeFailureGroup(group),
     detail: `in the last ${span}: ${group.title}`,
     since: group.lastAt,
+    weight: weightOf(group.count, at, group),
     action: { label: "Open group", href: paths.failedSagas({ machine: group.machineId, ended }) },
   }));
 }

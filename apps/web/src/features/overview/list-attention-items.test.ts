@@ -168,6 +168,29 @@ describe("listAttentionItems", () => {
     ]);
   });
 
+  it("ranks a current outage above chronic failures, and those above single and old dead letters", () => {
+    const ago = (hours: number) => new Date(AT.getTime() - hours * 3_600_000);
+    const failed = (step: string, count: number, hours: number) =>
+      ({ fingerprint: step, step, count, firstAt: ago(hours), lastAt: AT }) as never;
+    const items = listAttentionItems(
+      overview({
+        causes: [
+          { ...cause(""), fingerprint: "old", letters: 30, firstAt: ago(99), lastAt: ago(98) },
+          { ...cause(""), fingerprint: "single", firstAt: AT, lastAt: AT },
+        ],
+        largeFailures: [failed("chronic", 2_000, 168), failed("outage", 200, 0.2)],
+        workersAlive: 0,
+      }),
+    );
+    expect(items.map(({ key }) => key)).toEqual([
+      "workers",
+      "failure outage",
+      "failure chronic",
+      "single",
+      "old",
+    ]);
+  });
+
   it("describes overdue instances", () => {
     const late = { machineId: "order", count: 1, byMs: 60_000 };
     expect(read({ overdueByMachine: [late] })).toEqual([

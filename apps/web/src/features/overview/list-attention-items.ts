@@ -3,7 +3,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { stateStyle } from "@/ui/state-table.ts";
-import type { AttentionItem } from "./attention-item.ts";
+import { type AttentionItem, weightOf } from "./attention-item.ts";
 import { failureAttentionItems, retryAttentionItems } from "./failure-attention.ts";
 import { heldInstancesPhrase } from "./held-phrase.ts";
 import { inputAttentionItems } from "./input-attention.ts";
@@ -16,7 +16,7 @@ const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is reported, bec
 /** The reasons for an event that its instance no longer needed. No instance waits for such a dead letter. */
 const UNUSED_REASONS: readonly string[] = ["unused_event", "instance_done", "too_late"];
 
-/** Problems that need an operator, most severe first: every failure precedes every warning. */
+/** Problems that need an operator, most severe first: every failure precedes every warning, and groups rank by weight. */
 export function listAttentionItems(overview: Overview): AttentionItem[] {
   const backlog = backlogItems(overview);
   const causes = causeItems(overview);
@@ -26,18 +26,24 @@ export function listAttentionItems(overview: Overview): AttentionItem[] {
     ...heldItems(overview),
     ...backlog,
     ...unknownOutcomeItems(overview),
-    ...causes.filter(isFailure),
-    ...failureAttentionItems(overview),
-    ...stuckItems(overview),
+    ...[
+      ...causes.filter(isFailure),
+      ...failureAttentionItems(overview),
+      ...stuckItems(overview),
+    ].sort(heaviestFirst),
     ...moreStuckItems(overview),
     ...lateAttentionItems(overview, backlog.length > 0),
-    ...causes.filter((cause) => !isFailure(cause)),
+    ...causes.filter((cause) => !isFailure(cause)).sort(heaviestFirst),
     ...moreCausesItems(overview),
     ...retryAttentionItems(overview),
     ...overdueItems(overview),
     ...alertAttentionItems(overview),
     ...approvalItems(overview),
   ].sort((one, other) => Number(isFailure(other)) - Number(isFailure(one)));
+}
+
+function heaviestFirst(one: AttentionItem, other: AttentionItem): number {
+  return (other.weight ?? 0) - (one.weight ?? 0);
 }
 
 function isFailure({ state, isWarning }: AttentionItem): boolean {
@@ -127,7 +133,7 @@ function unknownOutcomeItems({ unresolved }: Overview): AttentionItem[] {
   ];
 }
 
-function causeItems({ causes }: Overview): AttentionItem[] {
+function causeItems({ causes, at }: Overview): AttentionItem[] {
   return causes.map((cause) => ({
     key: cause.fingerprint,
     state: "dead",
@@ -137,6 +143,7 @@ function causeItems({ causes }: Overview): AttentionItem[] {
       ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "dead letter")} in the last two hours`
       : `in ${cause.consumer}: ${formatPlural(cause.letters, "dead letter")}`,
     since: cause.lastAt,
+    weight: Math.max(weightOf(cause.letters, at, cause), isGrowing(cause) ? cause.lately : 0),
     action: { label: "Open cause", href: paths.deadLetters({ cause: cause.fingerprint }) },
   }));
 }
@@ -162,13 +169,14 @@ function isGrowing({ letters, lately }: Overview["causes"][number]): boolean {
   return lately >= GROWING_MIN && lately * 4 > letters;
 }
 
-function stuckItems({ stuckGroups }: Overview): AttentionItem[] {
+function stuckItems({ stuckGroups, at }: Overview): AttentionItem[] {
   return stuckGroups.slice(0, STUCK_GROUPS_MAX).map((group) => ({
     key: `${group.chartId} ${group.states.join()} ${group.gaveUp}`,
     state: "stuck",
     what: `${formatPlural(group.count, "instance")} of ${group.machineId}`,
     detail: `${group.count === 1 ? "is" : "are"} stuck in ${group.stateLabels.join(", ")}: ${whyStuck(group)}`,
     since: group.oldestAt,
+    weight: weightOf(group.count, at, { firstAt: group.oldestAt }),
     action: {
       label: "List",
       href: paths.instances({ is: "stuck", machine: group.machineId }),

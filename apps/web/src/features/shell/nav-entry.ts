@@ -18,6 +18,8 @@ export interface NavSection {
   /** Whether the section is hidden in a project that has only dead-letter sources. */
   readonly needsMachines?: boolean;
   readonly count?: number;
+  /** What the count is of, if the label does not say. */
+  readonly countMeaning?: string;
   /** `bad` shows a count above zero in red, meaning that the section needs attention. */
   readonly tone?: "bad";
 }

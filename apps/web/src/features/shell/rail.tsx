@@ -67,11 +67,11 @@ function NavLink(props: {
   readonly onClick: (() => void) | undefined;
 }) {
   const { current, onClick } = props;
-  const { label, pages, count, tone } = props.section;
+  const { label, pages, count, countMeaning, tone } = props.section;
   return (
     <Link
       href={pages[0].href}
-      title={pages.map((page) => page.label).join(", ")}
+      title={`${pages.map((page) => page.label).join(", ")}${count && countMeaning ? `: ${count} ${countMeaning}` : ""}`}
       onClick={onClick}
       aria-current={current ? "page" : undefined}
       className={cx(

@@ -1,3 +1,4 @@
+import { withoutListeners } from "@sagascope/core/internal/sagas";
 import { mostUrgentStatus } from "@sagascope/core/internal/status";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
@@ -24,7 +25,9 @@ export function ConversationTitle(props: {
   // Show a status only if all participating instances are loaded, since an instance that is not loaded could have a
   // more urgent status.
   const status =
-    participantCount === participants.length ? mostUrgentStatus(participants) : undefined;
+    participantCount === participants.length
+      ? mostUrgentStatus(withoutListeners(participants))
+      : undefined;
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];
   const owner = consumers.length === 1 ? consumers[0] : formatPlural(consumers.length, "consumer");
   const subject = conversation.subject ?? participants[0]?.subject;

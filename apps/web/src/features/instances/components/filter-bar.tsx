@@ -1,8 +1,9 @@
 import { SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { selectsChildren } from "@/lib/child-filter.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import { Select } from "@/ui/field.tsx";
+import { Checkbox, Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { FilterSelect } from "@/ui/filter-select.tsx";
 import { STATUS_STYLES } from "@/ui/status-badge.tsx";
@@ -142,6 +143,13 @@ export function FilterBar(props: {
         <option value="newest">Newest first</option>
         <option value="oldest">Oldest first</option>
       </Select>
+      {!selectsChildren(filter) && (
+        <Checkbox
+          label="Child sagas"
+          checked={url.get("children") === "show"}
+          onChange={(event) => change({ children: event.target.checked ? "show" : undefined })}
+        />
+      )}
       <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
       {(filter.failure || filter.retrying) && (
         <Button

@@ -62,7 +62,7 @@ function OutcomesCard({ overview: { charts }, range }: Props) {
         "ending",
       )}
       hint="A saga counts each time it ends: again after it is restarted or resumed, or undone by its parent. The list shows it once."
-      href={paths.instances({ ended: range })}
+      href={paths.instances({ ended: range, children: "show" })}
       legend={series}
     >
       <TimeChart

@@ -31,7 +31,7 @@ export function TotalsCard({
         label="In flight"
         value={formatCount(inFlight.count)}
         detail={`${formatCount(inFlight.started)} started in ${span}`}
-        href={paths.instances({ status: "active" })}
+        href={paths.instances({ status: "active", children: "show" })}
         trend={trendOf("active", inFlight.trend)}
       />
       <Stat
@@ -48,7 +48,7 @@ export function TotalsCard({
         label="Completed"
         value={formatCount(completed.count)}
         detail={`in ${span}`}
-        href={paths.instances({ is: "completed", ended: range })}
+        href={paths.instances({ is: "completed", ended: range, children: "show" })}
         trend={trendOf("visited", completed.trend)}
       />
       <Stat
@@ -60,7 +60,7 @@ export function TotalsCard({
             ? `none ended in ${span}`
             : `in ${span}, ${formatPercent(share)} of ended`
         }
-        href={paths.instances({ is: "compensated", ended: range })}
+        href={paths.instances({ is: "compensated", ended: range, children: "show" })}
         trend={trendOf("compensated", compensated.trend)}
       />
       <UnknownOutcomes unresolved={overview.unresolved} />

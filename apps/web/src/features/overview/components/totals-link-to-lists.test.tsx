@@ -66,12 +66,12 @@ describe("the overview's totals", () => {
           <MachinesCard overview={overview} range={range} />
         </>,
       );
-      expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
-      expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
+      expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}&children=show`);
+      expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}&children=show`);
       expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
       expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
       expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
-      expect(hrefOf(/^12 endings$/)).toBe(`/instances?ended=${range}`);
+      expect(hrefOf(/^12 endings$/)).toBe(`/instances?ended=${range}&children=show`);
       expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
     },
   );

@@ -1,4 +1,5 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
+import { withoutListeners } from "@sagascope/core/internal/sagas";
 import type { Remains } from "@sagascope/core/internal/status";
 import {
   type DisplayStatus,
@@ -74,7 +75,7 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
     return {
       correlationId,
       subject: first.subject,
-      displayStatus: mostUrgentStatus(own) ?? first.displayStatus,
+      displayStatus: mostUrgentStatus(withoutListeners(own)) ?? first.displayStatus,
       retries: own.find(({ retries }) => retries)?.retries,
       remains: mostUrgentRemains(own),
       machines: [...new Set(own.map(({ machineId }) => machineId))],

@@ -62,6 +62,8 @@ export const instanceFilterSchema = z.object({
   failure: z.string().max(200).optional(),
   /** The fingerprint of a group of retrying instances. */
   retrying: z.string().max(200).optional(),
+  /** `hide` lists each family by its root, unless the other filters ask for particular instances. Default: `show`. */
+  children: z.enum(["show", "hide"]).optional(),
 });
 
 export type InstanceFilter = z.infer<typeof instanceFilterSchema>;
@@ -89,9 +91,11 @@ export function previewKeys(id: string): Prisma.Sql {
     JOIN sagascope.letter_selection_item m ON m.selection_no = s.no WHERE s.id = ${id} AND s.machine_id IS NOT NULL`;
 }
 
-/** A query for `machine_id` and `subject` of the sagas in a group of failures. */
-export function failureKeys(fingerprint: string): Prisma.Sql {
-  return Prisma.sql`SELECT machine_id, subject FROM sagascope.saga_failure WHERE fingerprint = ${fingerprint}`;
+/** A query for `machine_id` and `subject` of the sagas in a group of failures. `ended` applies to the time of the failure, which a repair does not change. */
+export function failureKeys(fingerprint: string, ended: InstanceFilter["ended"]): Prisma.Sql {
+  const since = new Date(ended ? bucketsOf(ended, new Date()).sinceMs : 0);
+  return Prisma.sql`SELECT machine_id, subject FROM sagascope.saga_failure
+    WHERE fingerprint = ${fingerprint} AND failed_at >= ${since}::timestamptz`;
 }
 
 /** Whether a filter has conditions other than machine, version, status, phase and attention. */
@@ -124,11 +128,11 @@ export function conditionOf(
     age && ageCondition(age),
     from && Prisma.sql`i.started_at >= ${new Date(from)}::timestamptz`,
     before && Prisma.sql`i.started_at < ${new Date(before)}::timestamptz`,
-    ended && endedCondition(ended),
+    ended && !failure && endedCondition(ended),
     states && Prisma.sql`i.states && ${[...states]}::text[]`,
     value && fieldCondition(field, value),
     preview && Prisma.sql`(i.machine_id, i.subject) IN (${previewKeys(preview)})`,
-    failure && Prisma.sql`(i.machine_id, i.subject) IN (${failureKeys(failure)})`,
+    failure && Prisma.sql`(i.machine_id, i.subject) IN (${failureKeys(failure, ended)})`,
     patterns && subjectCondition(patterns),
   ].filter((part) => part instanceof Prisma.Sql);
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");

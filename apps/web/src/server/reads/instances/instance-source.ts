@@ -17,6 +17,7 @@ import {
   previewKeys,
 } from "./instance-filter.ts";
 import type { InstanceSource } from "./matching-instances.ts";
+import { readRootCondition } from "./root-condition.ts";
 import { fieldKeys } from "./searchable-fields.ts";
 import { readInDoubtSql, readStatusSql } from "./status-sql.ts";
 
@@ -53,7 +54,11 @@ export async function chooseSource(
   const place = placeOf(filter, charts);
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const retrying = await retryingKeys(prisma, filter);
-  const plain = conditionOf(filter, patterns, states);
+  const isRoot = await readRootCondition(prisma, filter, charts);
+  const plain = Prisma.join(
+    [conditionOf(filter, patterns, states), ...(isRoot ? [isRoot] : [])],
+    " AND ",
+  );
   const hasOtherKeys = filter.attention || filter.preview;
   const others = retrying && hasOtherKeys ? Prisma.sql`${plain} AND ${isAmong(retrying)}` : plain;
   // `completed` needs no extra condition: the columns of `Place` determine it, so it can be counted from the index
@@ -71,7 +76,7 @@ export async function chooseSource(
   const candidates = await candidateKeys(prisma, filter);
   if (candidates) return { ...source, by: "field", fieldKeys: candidates };
   for (const keys of [
-    filter.failure && failureKeys(filter.failure),
+    filter.failure && failureKeys(filter.failure, filter.ended),
     filter.value && fieldKeys(filter.field, filter.value),
   ]) {
     if (!keys) continue;
@@ -81,7 +86,11 @@ export async function chooseSource(
   if (patterns && (await countUpTo(prisma, ofSubjects(patterns))) <= RARE_MAX) {
     return { ...source, by: "subject" };
   }
-  if (filter.ended && (await countUpTo(prisma, endedSince(filter.ended))) <= RARE_MAX) {
+  if (
+    filter.ended &&
+    !filter.failure &&
+    (await countUpTo(prisma, endedSince(filter.ended))) <= RARE_MAX
+  ) {
     return { ...source, by: "ended" };
   }
   if (states && (await countUpTo(prisma, endedIn(states))) <= RARE_MAX) {

@@ -1,4 +1,5 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { CALM_STATUSES } from "../../../lib/child-filter.ts";
 import { type AttentionKind, KEYS_MAX } from "../attention/attention-keys.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { readLabels } from "../charts/chart-labels.ts";
@@ -13,6 +14,7 @@ import { type ChartName, type InstanceFilter, PHASES, STATUSES } from "./instanc
 import { chooseSource, listChartNames } from "./instance-source.ts";
 import type { InstanceSource } from "./matching-instances.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
+import { readRootCondition } from "./root-condition.ts";
 import { readStatusSql } from "./status-sql.ts";
 
 const EACH_MAX = 10_000; // the most instances counted per version, status and phase; an exact count above this is not worth its cost
@@ -27,6 +29,24 @@ export async function listFacets(
   filter: InstanceFilter,
 ): Promise<InstanceFacets> {
   const charts = await listChartNames(prisma);
+  const all = await countFacets(prisma, { ...filter, children: undefined }, charts);
+  if (!(await readRootCondition(prisma, { ...filter, is: undefined }, charts))) return all;
+  // Choosing a machine or an urgent status lists children too, so only the other statuses are counted without them.
+  const roots = statusGroupFacets(await countStatusGroups(prisma, filter, charts), charts, filter);
+  const isCalm = ({ value }: Facet): boolean => CALM_STATUSES.includes(value);
+  const urgent = all.displayStatuses.filter((facet) => !isCalm(facet));
+  return {
+    ...all,
+    displayStatuses: [...roots.displayStatuses.filter(isCalm), ...urgent],
+    statuses: roots.statuses,
+  };
+}
+
+async function countFacets(
+  prisma: PrismaClient,
+  filter: InstanceFilter,
+  charts: readonly ChartName[],
+): Promise<InstanceFacets> {
   const [statusGroups, attention, states, retrying, stateLabels] = await Promise.all([
     countStatusGroups(prisma, filter, charts),
     Promise.all(ATTENTIONS.map((kind) => countAttention(prisma, kind, filter, charts))),

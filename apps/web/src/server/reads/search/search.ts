@@ -1,6 +1,7 @@
 import type { PrismaClient } from "@sagascope/database";
 import { listSearchableFields } from "../instances/searchable-fields.ts";
 import { findByField } from "./find-by-field.ts";
+import { findByKey } from "./find-by-key.ts";
 import { findConversations } from "./find-conversations.ts";
 import { findEnvelopes } from "./find-envelopes.ts";
 import { findFailures, findRetries } from "./find-failures.ts";
@@ -55,7 +56,10 @@ export async function search(prisma: PrismaClient, typed: string): Promise<Searc
   };
   const searches: Record<SearchKind, () => Promise<SearchHit[]>> = {
     subject: async () => (await subjects).map(subjectHit),
-    instance: async () => (await subjects).flatMap(instanceHits),
+    instance: async () => [
+      ...(await findByKey(prisma, text)),
+      ...(await subjects).flatMap(instanceHits),
+    ],
     conversation: () => byId(findConversations),
     failure: async () => [
       ...(await findRetries(prisma, text)),

@@ -1,3 +1,4 @@
+import { withoutListeners } from "@sagascope/core/internal/sagas";
 import {
   attemptText,
   mostUrgentRemains,
@@ -33,7 +34,7 @@ export function subjectHit({
     href: paths.subject(subject),
     exact,
     at: first?.startedAt,
-    displayStatus: mostUrgentStatus(instances),
+    displayStatus: mostUrgentStatus(withoutListeners(instances)),
     retries: instances.find(({ retries }) => retries)?.retries,
     remains: mostUrgentRemains(instances),
     phase: first?.phaseDetail ?? first?.phase,

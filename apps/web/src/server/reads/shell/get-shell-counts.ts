@@ -1,7 +1,8 @@
-import { countOpenLetters } from "@sagascope/core/internal";
+import { countOpenLetters, listFailureRises } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
+import { bucketsOf } from "../overview/overview-range.ts";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
 import { hasOnlySources } from "./has-only-sources.ts";
 
@@ -11,11 +12,26 @@ const PROJECTS = `
 /** The projects of feeds. A separate fragment, because a machine-limited role may not read the feed table. */
 const OF_FEEDS = "UNION SELECT project FROM sagascope.feed";
 
+/** Uses `saga_failure_time_idx`. A failure counts once it is grouped, which tells a saga's from others, and a root's from its children's. */
+const COUNT_FAILURES = `
+  SELECT count(fingerprint)::int AS count, count(*) > count(fingerprint) AS "isGrouping"
+  FROM sagascope.saga_failure WHERE failed_at >= $1`;
+
+/** The sagas that failed in the last 24 hours. */
+interface RecentFailures {
+  readonly count: number;
+  /** Whether further failures wait to be grouped. */
+  readonly isGrouping: boolean;
+  /** Whether the failure rate of a group has risen. */
+  readonly hasRisen: boolean;
+}
+
 /** The data for the navigation shell around every page. */
 export interface ShellCounts {
   readonly projects: readonly string[];
   readonly instancesActive: number;
   readonly lettersOpen: number;
+  readonly failures: RecentFailures;
   readonly workersAlive: number;
   readonly hasOnlySources: boolean;
 }
@@ -31,17 +47,27 @@ export async function getShellCounts(
   isLimitedRole: boolean,
 ): Promise<ShellCounts> {
   const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS} ORDER BY project`;
-  const [instancesActive, projects, lettersOpen, workersAlive] = await Promise.all([
+  const [instancesActive, projects, lettersOpen, workersAlive, failures] = await Promise.all([
     prisma.instance.count({ where: { status: "active" } }),
     fromPg(pool).query<{ project: string }>("list projects", listProjects),
     countOpenLetters(fromPg(pool)),
     countWorkersAlive(prisma),
+    countRecentFailures(pool),
   ]);
   return {
     projects: projects.map(({ project }) => project),
     instancesActive,
     lettersOpen,
+    failures,
     workersAlive,
     hasOnlySources: await hasOnlySources(pool, isLimitedRole),
   };
+}
+
+async function countRecentFailures(pool: pg.Pool): Promise<RecentFailures> {
+  const since = new Date(bucketsOf("24h", new Date()).sinceMs);
+  const [row] = await fromPg(pool).query<RecentFailures>("count failures", COUNT_FAILURES, [since]);
+  const { count = 0, isGrouping = false } = row ?? {};
+  const hasRisen = count > 0 && (await listFailureRises(fromPg(pool))).length > 0;
+  return { count, isGrouping, hasRisen };
 }

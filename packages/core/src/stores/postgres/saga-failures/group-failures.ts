@@ -4,8 +4,10 @@ import {
   failureIn,
   rootFailureIn,
 } from "../../../operations/failures/step-failure.ts";
+import { RESTART_EVENT } from "../../../planner/saga/restart-saga.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { SAGA_STATES } from "../../../sagas/saga-names.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { FAILED_FAMILY, type FailedSaga, readFailedSagas } from "./read-failed-sagas.ts";
@@ -40,6 +42,19 @@ const DELETE_DESCENDANTS = `
   WHERE (machine_id, subject) NOT IN (SELECT * FROM free)`;
 
 /**
+ * When the saga of row `f` first ended since its last step ran. A skipped or resumed compensation ends it again, but is
+ * no new failure. Null if this is its first ending.
+ */
+const FIRST_ENDED_AT = `
+  SELECT min(h.at) FROM sagascope.history h
+  WHERE h.machine_id = f.machine_id AND h.subject = f.subject AND h.revision < f.revision
+    AND h.states IN ('{failed}', '{compensationFailed}')
+    AND h.revision >= (
+      SELECT max(ran.revision) FROM sagascope.history ran
+      WHERE ran.machine_id = f.machine_id AND ran.subject = f.subject
+        AND (ran.event = '${RESTART_EVENT}' OR ran.states[1] LIKE '${SAGA_STATES.steps}.%'))`;
+
+/**
  * Stores each failure's group. Locked rows are skipped, so that the statement cannot deadlock with a commit or a purge.
  * A row that is given no fingerprint does not belong to a saga.
  */
@@ -49,7 +64,8 @@ const WRITE_GROUPS = `
       AS g (machine_id, subject, revision, fingerprint, step, reason, error)
     JOIN sagascope.saga_failure f USING (machine_id, subject, revision) FOR UPDATE OF f SKIP LOCKED
   ), grouped AS (
-    UPDATE sagascope.saga_failure f SET fingerprint = g.fingerprint, step = g.step, reason = g.reason, error = g.error
+    UPDATE sagascope.saga_failure f SET fingerprint = g.fingerprint, step = g.step, reason = g.reason, error = g.error,
+      failed_at = coalesce((${FIRST_ENDED_AT}), f.failed_at)
     FROM free g WHERE f.machine_id = g.machine_id AND f.subject = g.subject AND g.fingerprint IS NOT NULL
   ), others AS (
     DELETE FROM sagascope.saga_failure f

@@ -5,6 +5,7 @@ import {
 } from "../../../kernel/display-status.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
+import { withoutListeners } from "../../../sagas/saga-state.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";
 import type { Sql } from "../sql.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
@@ -37,5 +38,5 @@ export async function diagnoseSubject(
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
   const found = diagnose({ ...facts, ...commands, isPartial });
   const instances = await withDisplayStatus(sql, found.instances);
-  return { ...found, instances, displayStatus: mostUrgentStatus(instances) };
+  return { ...found, instances, displayStatus: mostUrgentStatus(withoutListeners(instances)) };
 }

@@ -1,0 +1,21 @@
+import type { InstanceFilter } from "@/server/reads/instances/instance-filter.ts";
+
+/** The statuses that need no operator. A child saga in any other status is listed, because its root may look healthy. */
+export const CALM_STATUSES: readonly string[] = [
+  "active",
+  "compensating",
+  "completed",
+  "compensated",
+  "cancelled",
+  "terminated",
+];
+
+/** Whether a filter asks for particular instances, so that it lists child sagas even with `children: "hide"`. */
+export function selectsChildren(filter: InstanceFilter): boolean {
+  const { machine, is, phase, attention, value, preview, failure, retrying, q } = filter;
+  const isUrgent = phase === "failed" || (is !== undefined && !CALM_STATUSES.includes(is));
+  const isKey = q !== undefined && (q.includes("/") || q.startsWith("sha256-"));
+  return (
+    isUrgent || isKey || Boolean(machine || attention || value || preview || failure || retrying)
+  );
+}
