@@ -26,9 +26,7 @@ export function MessageCard(props: {
     <Card label="Message" className="flex min-h-0 flex-col overflow-hidden">
       <div className="flex-none border-b border-line px-3.5 py-3">
         <div className="flex items-center gap-2">
-          <h2 className="mono min-w-0 truncate text-14 font-semibold" title={message.type}>
-            {message.type}
-          </h2>
+          <h2 className="mono min-w-0 text-14 font-semibold wrap-anywhere">{message.type}</h2>
           {message.direction === "sends" ? (
             <Chip glyph="send">sent</Chip>
           ) : (

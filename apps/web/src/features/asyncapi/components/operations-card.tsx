@@ -157,8 +157,23 @@ function MessageLink(props: {
       href={hashLink(message.key)}
       isCurrent={message.key === current}
       mark={<ChangeMark worst={mostSevereChangeClass(changesOf(message, changes))} />}
-      aside={message.topic === null ? "no route" : traffic ? formatCount(count) : "…"}
+      aside={
+        message.topic === null && count === 0 ? "no route" : traffic ? formatCount(count) : "…"
+      }
     />
+  );
+}
+
+/** Wraps after the dots of a name, because any part of it may be what tells it from its neighbours. */
+function DottedName({ name }: { readonly name: string }): ReactNode {
+  const end = name.indexOf(".") + 1;
+  if (end === 0) return name;
+  return (
+    <>
+      {name.slice(0, end)}
+      <wbr />
+      <DottedName name={name.slice(end)} />
+    </>
   );
 }
 
@@ -176,12 +191,12 @@ function Row(props: {
         href={href}
         aria-current={isCurrent ? "true" : undefined}
         className={cx(
-          "flex h-7 items-center gap-2 px-3.5 hover:bg-surface-2",
+          "flex min-h-7 items-center gap-2 px-3.5 py-1 hover:bg-surface-2",
           isCurrent && "bg-surface-2 shadow-[inset_2px_0_0_var(--ink)]",
         )}
       >
-        <span className="mono min-w-0 flex-1 truncate text-12" title={name}>
-          {name}
+        <span className="mono min-w-0 flex-1 text-12 wrap-anywhere">
+          <DottedName name={name} />
         </span>
         {mark}
         {aside && <span className="flex-none text-11 text-ink-3">{aside}</span>}

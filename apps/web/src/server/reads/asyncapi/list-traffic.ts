@@ -1,15 +1,17 @@
 import type { DocumentKind, Passage } from "@sagascope/core/internal";
-import { findDocument } from "@sagascope/core/internal";
+import { directTopicOf, findDocument } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readExactEnvelopes } from "../envelopes/read-exact-envelopes.ts";
 import { readRedaction, type Shown, shown } from "../redacted.ts";
+import { listDirectMessages } from "./list-direct-messages.ts";
 
 /** Traffic of one event type in one direction. */
 export interface TypeTraffic {
   readonly direction: "receives" | "sends";
-  readonly topic: string;
+  /** Null for events that were sent directly to a machine, and that no route delivers. */
+  readonly topic: string | null;
   readonly type: string;
   readonly count: number;
   readonly lastAt: Date;
@@ -62,7 +64,8 @@ export async function listTraffic(
         }),
   ]);
   const machineId = kind === "machine" ? name : null;
-  const types = await countTypes(prisma, machineId, document?.passages ?? [], span);
+  const direct = await listDirectMessages(prisma, kind, name);
+  const types = await countTypes(prisma, machineId, document?.passages ?? [], direct, span);
   return {
     ...span,
     types,
@@ -92,7 +95,7 @@ async function findSpan(prisma: PrismaClient): Promise<Span> {
 
 interface TypeCount {
   readonly direction: "receives" | "sends";
-  readonly topic: string;
+  readonly topic: string | null;
   readonly type: string;
   /** The trend bucket; null for the total over the whole period. */
   readonly part: number | null;
@@ -110,6 +113,7 @@ async function countTypes(
   prisma: PrismaClient,
   machineId: string | null,
   passages: readonly Passage[],
+  direct: Awaited<ReturnType<typeof listDirectMessages>>,
   { since, until }: Span,
 ): Promise<TypeTraffic[]> {
   const partMs = Math.max(1, (until.getTime() - since.getTime()) / TREND_PARTS);
@@ -121,15 +125,20 @@ async function countTypes(
     SELECT direction, topic, type, part, count(*)::int AS count, count(DISTINCT subject)::int AS subjects,
       max(recorded_at) AS "lastAt", max(seq) AS "lastSeq"
     FROM (
-      SELECT d.direction, e.topic, e.type, e.subject, e.recorded_at, e.seq,
+      SELECT d.direction, CASE WHEN m.type IS NULL THEN e.topic ELSE m.topic END AS topic, coalesce(m.type, e.type) AS type,
+        e.subject, e.recorded_at, e.seq,
         least(${TREND_PARTS - 1}, greatest(0, floor(extract(epoch FROM recorded_at - ${since}::timestamptz) * 1000
           / ${partMs}::float8)))::int AS part
       FROM (SELECT seq, recorded_at, topic, type, subject, machine_id, direction FROM sagascope.event
             ORDER BY seq DESC LIMIT ${SCANNED_MAX}) e
+      LEFT JOIN unnest(
+        ${direct.map((one) => directTopicOf(one.machineId))}::text[], ${direct.map(({ sentAs }) => sentAs)}::text[],
+        ${direct.map(({ topic }) => topic)}::text[], ${direct.map(({ type }) => type)}::text[])
+        AS m (sent_to, sent_as, topic, type) ON m.sent_to = e.topic AND m.sent_as = e.type
       CROSS JOIN LATERAL (VALUES
-        ('sends', CASE WHEN ${machineId}::text IS NULL THEN topic || ' ' || type = ANY(${pairs("sends")}::text[])
+        ('sends', CASE WHEN ${machineId}::text IS NULL THEN e.topic || ' ' || e.type = ANY(${pairs("sends")}::text[])
           ELSE e.direction = 'published' AND e.machine_id = ${machineId}::text END),
-        ('receives', topic || ' ' || type = ANY(${pairs("receives")}::text[]))) AS d (direction, applies)
+        ('receives', m.type IS NOT NULL OR e.topic || ' ' || e.type = ANY(${pairs("receives")}::text[]))) AS d (direction, applies)
       WHERE d.applies AND recorded_at >= ${since}::timestamptz
     ) counted
     GROUP BY GROUPING SETS ((direction, topic, type, part), (direction, topic, type))

@@ -50,6 +50,26 @@ const linkOf = (to: string, type: string, from = map()) =>
   from.links.find((link) => link.to === to && link.type === type);
 
 describe("the choreography map", () => {
+  it("draws a feed and a service of one name as one node, with one link per type", () => {
+    const booking = sagaBuilder("booking")
+      .request("hold", {
+        service: "seats",
+        command: "seat.hold",
+        success: "seat.held",
+        timeoutMs: 1_000,
+      })
+      .machine();
+    const { nodes, links } = map({
+      machines: [machine(parseChart(booking.chart))],
+      routes: [],
+      relaysAndFeeds: [{ kind: "feed", name: "seats", topic: "events", type: "seat.hold" }],
+    });
+    expect(nodes.map(({ id }) => id)).toEqual(["machine:booking", "service:seats"]);
+    expect(links.filter(({ type }) => type === "seat.hold")).toMatchObject([
+      { from: "machine:booking", to: "service:seats" },
+    ]);
+  });
+
   it("links a producer to its routed consumer, with event and dead-letter counts", () => {
     expect(linkOf("machine:mail", "order.placed")).toEqual({
       from: "machine:order",

@@ -126,13 +126,17 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
     ),
   });
   const facts = { ...stored, seen: withRepliers(stored.seen, declared) };
+  const ofCharts = declaredLinks(facts, declared);
+  const consumerId = consumerIds(facts, ofCharts);
+  const isNew = (link: BareLink): boolean =>
+    !ofCharts.some((one) => isSame(one, link) && one.from === link.from && one.to === link.to);
   const links = [
-    ...declaredLinks(facts, declared),
-    ...linksToRelaysAndFeeds(facts),
+    ...ofCharts,
+    ...linksToRelaysAndFeeds(facts, consumerId).filter(isNew),
     ...linksFromOutside(facts),
   ].map((link) => complete(facts, declared, link));
   return {
-    nodes: nodesOf(facts, links),
+    nodes: nodesOf(facts, links, consumerId),
     links,
     cycles: declared.cycles.map(({ links: steps, isEndless }) => ({
       machines: steps.map(({ from }) => from),
@@ -181,17 +185,28 @@ function withRepliers(
   });
 }
 
-function linksToRelaysAndFeeds({
-  machines,
-  relaysAndFeeds,
-}: ChoreographyFacts): readonly BareLink[] {
+type ConsumerId = (consumer: ChoreographyFacts["relaysAndFeeds"][number]) => string;
+
+/** A relay or feed with the name of a service is how that service receives its events, so they share its node. */
+function consumerIds({ observers }: ChoreographyFacts, links: readonly BareLink[]): ConsumerId {
+  const nodes = new Set([
+    ...observers.map(({ name }) => nodeId("service", name)),
+    ...links.flatMap(({ from, to }) => [from, to]),
+  ]);
+  return ({ kind, name }) => nodeId(nodes.has(nodeId("service", name)) ? "service" : kind, name);
+}
+
+function linksToRelaysAndFeeds(
+  { machines, relaysAndFeeds }: ChoreographyFacts,
+  consumerId: ConsumerId,
+): readonly BareLink[] {
   return machines.flatMap(({ machineId, topic, chart }) =>
     [...new Set(publicationsOf(chart).map(({ type }) => type))].flatMap((type) =>
       relaysAndFeeds
         .filter((consumer) => consumes(consumer, { topic, type }))
-        .map(({ kind, name }) => ({
+        .map((consumer) => ({
           from: machine(machineId),
-          to: nodeId(kind, name),
+          to: consumerId(consumer),
           topic,
           type,
           event: null,
@@ -253,7 +268,11 @@ function seenFrom({ seen }: ChoreographyFacts, from: string, publication: TopicT
   return { count, lastAt: rows.length === 0 ? null : new Date(latest) };
 }
 
-function nodesOf(facts: ChoreographyFacts, links: readonly MapLink[]): readonly MapNode[] {
+function nodesOf(
+  facts: ChoreographyFacts,
+  links: readonly MapLink[],
+  consumerId: ConsumerId,
+): readonly MapNode[] {
   const endsOf = (kind: MapNodeKind) =>
     links.flatMap(({ from, to }) => [from, to]).filter((id) => id.startsWith(nodeId(kind, "")));
   return [
@@ -272,7 +291,7 @@ function nodesOf(facts: ChoreographyFacts, links: readonly MapLink[]): readonly 
     ),
     ...unique(endsOf("outside"), facts),
     ...unique(
-      facts.relaysAndFeeds.map(({ kind, name }) => nodeId(kind, name)),
+      facts.relaysAndFeeds.map(consumerId).filter((id) => !id.startsWith(nodeId("service", ""))),
       facts,
     ),
   ];

@@ -1,6 +1,6 @@
-import { machineOfTopic, START_EVENT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import type { NameSender } from "../observers/name-observed.ts";
+import { withParent } from "../observers/with-parent.ts";
 import { nodeId, type SeenEnvelopes } from "./choreography-map.ts";
 
 /**
@@ -106,13 +106,6 @@ export function attributeEnvelopes(
     });
   }
   return [...seen.values()];
-}
-
-/** The event that starts a child saga names its parent only in its `source`. */
-function withParent(group: EnvelopeGroup): EnvelopeGroup {
-  const isStart = group.type === START_EVENT && machineOfTopic(group.topic) !== undefined;
-  const [, parent] = /^xsm\/(.+)$/.exec(group.source) ?? [];
-  return isStart && parent ? { ...group, machineId: parent } : group;
 }
 
 function busiest(groups: readonly EnvelopeGroup[]): ReadonlySet<string> {

@@ -4,6 +4,7 @@ import type pg from "pg";
 import { encodeSkeleton, type SkeletonPage } from "../../../lib/conversation-skeleton.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { nameObserved } from "../observers/name-observed.ts";
+import { withParent } from "../observers/with-parent.ts";
 import { IS_REPLY, linkReplies } from "./link-replies.ts";
 
 /** Envelopes per page. A larger page would block the event loop for over 100 ms. */
@@ -47,7 +48,9 @@ export async function getSkeleton(
     prisma,
     linked.map(({ topic }) => topic),
   );
-  const named = linked.map(({ isReply: _isReply, ...row }) => ({ ...row, service: nameOf(row) }));
+  const named = linked
+    .map(withParent)
+    .map(({ isReply: _isReply, ...row }) => ({ ...row, service: nameOf(row) }));
   return {
     ...encodeSkeleton(named.slice(outside.length), rows.length > PAGE),
     ...(outside.length > 0 && { outsideCauses: named.slice(0, outside.length) }),

@@ -1,0 +1,203 @@
+import {
+  type Client,
+  createClient,
+  defineProject,
+  type Engine,
+  fromXState,
+  NonRetryableError,
+  sagaBuilder,
+} from "@sagascope/core";
+import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
+import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { setup } from "xstate";
+import { laneOf, readEnvelopes } from "../features/conversation-graph/layout/envelope-facts.ts";
+import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
+import { callerAs } from "../server/trpc/testing/caller-as.ts";
+
+type Input = { fault: string };
+
+const keys = new Map<string, string>();
+const options = { unrecognizedErrors: "unknown" } as const;
+
+const shipment = sagaBuilder<Input>("shipment", { ...options, startEvent: "SHIP" })
+  .forEach("pack", {
+    items: () => ["lamp", "rug"],
+    invoke: async ({ context, index, idempotencyKey }) =>
+      void keys.set(`${context.input.fault} pack ${index}`, idempotencyKey),
+    compensate: async () => {},
+  })
+  .machine();
+const order = sagaBuilder<Input>("order", options)
+  .step("chargeCard", {
+    invoke: async () => ({ chargeId: "ch_7781", cvv: "737" }),
+    async compensate({ context, idempotencyKey }) {
+      keys.set(`${context.input.fault} refund`, idempotencyKey);
+      if (context.input.fault === "stuck") throw new NonRetryableError("already settled");
+    },
+  })
+  .step("ship", { invoke: shipment, input: ({ context }) => context.input })
+  .parallel("finish", {
+    captureCardPayment: {
+      async invoke({ context: { input } }) {
+        if (input.fault === "lost") throw Object.assign(new Error("gone"), { code: "ECONNRESET" });
+        if (input.fault !== "none") throw new NonRetryableError("the issuer is down");
+      },
+    },
+    score: { invoke: async () => {}, readOnly: true },
+  })
+  .machine();
+const care = setup({}).createMachine({
+  id: "care",
+  initial: "watching",
+  states: { watching: { on: { PAID: "paid" } }, paid: { on: { SHIPPED: "watching" } } },
+});
+
+const SUBJECTS = { none: "o-1", refused: "eu/o-2", stuck: "o-3", lost: "o-4" } as const;
+
+let database: WebTestDatabase;
+let engine: Engine;
+let client: Client;
+const api = () => callerAs("viewer", database);
+const hitsOf = async (q: string) =>
+  (await api().search.all({ text: q })).groups.flatMap(({ hits }) => hits);
+const groupedFailures = (ended?: "1h") =>
+  eventually("the grouping", async () => {
+    const found = await api().failedSagas.groups({ ended });
+    return found.ungrouped === 0 ? found : undefined;
+  });
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  const project = defineProject({
+    name: "market",
+    topics: ["commands", "events"],
+    machines: [
+      { ...order, searchable: ["results.chargeCard.chargeId"] },
+      shipment,
+      fromXState(care),
+    ],
+    routes: [
+      { topic: "commands", type: "order.requested", machine: "order", event: "sagascope.start" },
+      { topic: "events", type: "order.chargeCard.completed", machine: "care", event: "PAID" },
+    ],
+  });
+  engine = await startTestEngine(database, project);
+  client = createClient({ databaseUrl: database.url });
+  for (const [fault, subject] of Object.entries(SUBJECTS)) {
+    await client.start("order", subject, { fault });
+    await client.result("order", subject).catch(() => undefined);
+  }
+  await eventually(
+    "the listeners",
+    async () =>
+      (await database.prisma.instance.count({ where: { machineId: "care" } })) === 4 || undefined,
+  );
+}, 120_000);
+afterAll(async () => {
+  await client.close();
+  await engine.stop(0);
+  await database.drop();
+});
+
+it("shows the result and the error of steps that are named like secrets", async () => {
+  const key = { machineId: "order", subject: SUBJECTS.none };
+  const details = await api().instances.sagaStep({ ...key, step: "chargeCard" });
+  expect(details?.result).toEqual({ chargeId: "ch_7781", cvv: "***" });
+  expect((await groupedFailures()).groups.map(({ title }) => title)).toContain(
+    "the issuer is down",
+  );
+});
+
+it("lists families by their root on request, with counts that match", async () => {
+  const machinesOf = async (filter: object) =>
+    new Set((await api().instances.list({ filter })).rows.map(({ machineId }) => machineId));
+  expect(await machinesOf({})).toContain("shipment");
+  expect(await machinesOf({ children: "hide" })).toEqual(new Set(["order", "care"]));
+  expect(await machinesOf({ children: "hide", machine: "shipment" })).toContain("shipment");
+  const facets = await api().instances.facets({ filter: { children: "hide" } });
+  expect(facets.machines).toContainEqual(expect.objectContaining({ value: "shipment", count: 4 }));
+  for (const { value, count } of facets.displayStatuses) {
+    const filter = { children: "hide", is: value as "completed" } as const;
+    expect([value, (await api().instances.list({ filter })).count]).toEqual([value, count]);
+  }
+});
+
+it("finds a refunded order as compensated, although a listener is still running", async () => {
+  const [hit] = await hitsOf(SUBJECTS.refused);
+  expect(hit).toMatchObject({ kind: "subject", displayStatus: "compensated" });
+  const report = await api().subjects.diagnosis({ subject: SUBJECTS.refused });
+  expect(report.displayStatus).toBe("compensated");
+});
+
+it.each([
+  [
+    "refused refund",
+    "the compensation of chargeCard, in order",
+    /^\/instances\/order\/.*=chargeCard$/,
+  ],
+  ["refused pack 1", "pack[1], in order › shipment", /^\/instances\/shipment\/.*=pack$/],
+])("finds the step of the idempotency key of %s", async (call, step, href) => {
+  expect((await hitsOf(`"${keys.get(call)}"`))[0]).toMatchObject({
+    title: SUBJECTS.refused,
+    subtitle: `Idempotency key of ${step}`,
+    href: expect.stringMatching(href),
+  });
+  expect(await hitsOf(`${keys.get(call)}9`)).toEqual([]);
+});
+
+it("draws a child's start and undo in its parent's lane", async () => {
+  const { correlationId } = await api().instances.get({ machineId: "order", subject: "o-3" });
+  const page = await api().conversations.skeleton({ correlationId, after: "0" });
+  const envelopes = readEnvelopes({ pages: [page], marks: { waiting: [], letters: [] } });
+  expect(envelopes.filter(({ topic }) => topic === "@shipment").map(laneOf)).toEqual([
+    "order",
+    "order",
+  ]);
+});
+
+it("counts the starts by a client or a parent in the AsyncAPI document", async () => {
+  const received = async (name: string) =>
+    (await api().asyncapi.traffic({ kind: "machine", name })).types.filter(
+      ({ direction }) => direction === "receives",
+    );
+  expect(await received("order")).toMatchObject([
+    { topic: "commands", type: "order.requested", count: 4 },
+  ]);
+  const { messages } = await api().asyncapi.get({ kind: "machine", name: "shipment" });
+  const [start] = messages.filter(({ direction }) => direction === "receives");
+  expect(await received("shipment")).toMatchObject([{ topic: null, type: start?.type, count: 4 }]);
+});
+
+it("counts a failed compensation and an unknown outcome at their steps", async () => {
+  expect((await api().machines.get({ machineId: "order" }))?.stops).toMatchObject([
+    { step: "chargeCard", kind: "failedCompensation", ended: 1, letters: 1 },
+    { step: "captureCardPayment", kind: "unknownOutcome", letters: 1 },
+  ]);
+});
+
+it("does not redate a failure when its compensation is skipped", async () => {
+  await groupedFailures();
+  expect((await api().shell.counts()).failures).toMatchObject({ count: 3, hasRisen: false });
+  await database.pool.query(`
+    UPDATE sagascope.history SET at = at - interval '2 hours' WHERE subject = 'o-3';
+    UPDATE sagascope.saga_failure SET failed_at = failed_at - interval '2 hours' WHERE subject = 'o-3'`);
+  const sql = fromPgPool(database.pool);
+  const by = { project: "market", actor: "mara", reason: "refunded by hand", dryRun: false };
+  const target = { machineId: "order", subject: SUBJECTS.stuck };
+  const id = await requestCommand(sql, {
+    ...by,
+    kind: "instance",
+    target,
+    action: { kind: "skip" },
+  });
+  await awaitCommand(sql, id, { timeoutMs: 60_000 });
+  expect((await api().instances.get(target)).states).toEqual(["failed"]);
+
+  const { groups } = await groupedFailures("1h");
+  const group = groups.find(({ title }) => title === "the issuer is down");
+  expect(group).toMatchObject({ count: 1, subject: SUBJECTS.refused });
+  const listed = async (ended: "1h" | "24h") =>
+    (await api().instances.list({ filter: { failure: group?.fingerprint, ended } })).count;
+  expect([await listed("1h"), await listed("24h")]).toEqual([1, 2]);
+});
