@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import type { InstanceRequest, LetterRequest } from "../operations/commands/command-request.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createPostgresClient } from "../stores/postgres/client/postgres-client.ts";
@@ -44,16 +45,18 @@ afterAll(async () => {
   await database.drop();
 });
 
-async function request(command) {
+type Common = "project" | "actor" | "dryRun";
+
+async function request(command: Omit<LetterRequest, Common> | Omit<InstanceRequest, Common>) {
   const sql = fromPgPool(database.pool);
   const common = { project: "shop", actor: "test", reason: "checked", dryRun: false };
   const id = await requestCommand(sql, { ...common, ...command });
   return (await awaitCommand(sql, id, { timeoutMs: PATIENT.timeout }))?.result;
 }
 
-const act = (action) =>
+const act = (action: InstanceRequest["action"]) =>
   request({ kind: "instance", target: { machineId: "order", subject: "o-1" }, action });
-const reach = (state) =>
+const reach = (state: string) =>
   vi.waitFor(async () => expect((await client.get(order, "o-1"))?.value).toBe(state), PATIENT);
 const openLetters = async () =>
   (

@@ -3,15 +3,18 @@ import { setup } from "xstate";
 import { fromXState } from "../projects/from-xstate.ts";
 import { fromSaga } from "../sagas/child-saga.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { createBank, startFamily } from "./family-shop.ts";
+import { createBank, type Faults, startFamily } from "./family-shop.ts";
 
 const input = () => ({});
 const EVERYTHING = ["charge", "duties", "file", "pack", "send"];
 
 /** order › shipment › customs. Only the order distrusts unrecognised errors, unless `options` says otherwise. */
-async function start(faults, options = { unrecognizedErrors: "unknown" }, ship = {}) {
-  const bank = createBank();
-  for (const [name, fault] of Object.entries(faults)) bank.faults.set(name, fault);
+async function start(
+  faults: Faults,
+  options: object = { unrecognizedErrors: "unknown" },
+  ship = {},
+) {
+  const bank = createBank(faults);
   const customs = sagaBuilder("customs")
     .step("duties", bank.step("duties"))
     .step("file", bank.step("file"))
@@ -34,7 +37,7 @@ const ROLLED_BACK = {
 };
 
 describe("a grandchild's failed refund", () => {
-  const faults = { send: "refused", "undo duties": "refused" };
+  const faults: Faults = { send: "refused", "undo duties": "refused" };
 
   it("is one dead letter, and stops the refunds above it", async () => {
     const { bank, summary, ledger } = await start(faults);
@@ -90,15 +93,18 @@ describe("a grandchild's failed refund", () => {
     ["kept", "customs"],
     ["undone", "order"],
     ["undone", "customs"],
-  ])("that is skipped as %s at %s is charged once after a restart", async (answer, machine) => {
-    const { bank, act, summary } = await start(faults);
-    if (answer === "undone") bank.reverseByHand("duties");
-    await act({ kind: "skip", answer }, machine);
-    expect(await summary()).toEqual(ROLLED_BACK);
-    bank.faults.clear();
-    expect(await act({ kind: "restart" })).toMatchObject({ outcome: "processed" });
-    expect(bank.books()).toEqual(EVERYTHING);
-  });
+  ] as const)(
+    "that is skipped as %s at %s is charged once after a restart",
+    async (answer, machine) => {
+      const { bank, act, summary } = await start(faults);
+      if (answer === "undone") bank.reverseByHand("duties");
+      await act({ kind: "skip", answer }, machine);
+      expect(await summary()).toEqual(ROLLED_BACK);
+      bank.faults.clear();
+      expect(await act({ kind: "restart" })).toMatchObject({ outcome: "processed" });
+      expect(bank.books()).toEqual(EVERYTHING);
+    },
+  );
 
   it("that was kept is refunded when the next run fails, and charged again by a third", async () => {
     const { bank, act, ledger } = await start(faults);
@@ -127,28 +133,31 @@ describe("a grandchild's failed refund", () => {
 });
 
 describe("a grandchild's unknown outcome", () => {
-  it.each(["lost", "hidden"])("(%s) is one dead letter, whose replay refunds it", async (fault) => {
-    const { bank, act, settle, summary, ledger } = await start({ file: fault });
-    expect((await summary()).letters).toEqual(["customs: unknown_outcome"]);
-    expect((await ledger())[1]).toMatchObject({ state: "unknown" });
-    expect(await act({ kind: "restart" })).toMatchObject({ outcome: "refused" });
-    await settle("replay", "customs");
-    expect(await summary()).toEqual(ROLLED_BACK);
-    expect((await ledger())[1]).toMatchObject({ state: "undone" });
-    expect(bank.books()).toEqual([]);
-  });
+  it.each(["lost", "hidden"] as const)(
+    "(%s) is one dead letter, whose replay refunds it",
+    async (fault) => {
+      const { bank, act, settle, summary, ledger } = await start({ file: fault });
+      expect((await summary()).letters).toEqual(["customs: unknown_outcome"]);
+      expect((await ledger())[1]).toMatchObject({ state: "unknown" });
+      expect(await act({ kind: "restart" })).toMatchObject({ outcome: "refused" });
+      await settle("replay", "customs");
+      expect(await summary()).toEqual(ROLLED_BACK);
+      expect((await ledger())[1]).toMatchObject({ state: "undone" });
+      expect(bank.books()).toEqual([]);
+    },
+  );
 
   it.each([
     ["dropped", "no-effect"],
     ["lost", "kept"],
     ["lost", "undone"],
-  ])("(%s) is applied once after the answer %s and a restart", async (fault, answer) => {
+  ] as const)("(%s) is applied once after the answer %s and a restart", async (fault, answer) => {
     const { bank, act, settle, ledger } = await start({ file: fault });
     if (answer === "undone") bank.reverseByHand("file");
     await settle("resolve", "customs");
     expect((await act({ kind: "restart" })).refusals.join()).toContain("again with an answer");
     await settle("resolve", "customs", answer);
-    expect((await ledger())[1].state).toBe(answer === "kept" ? "declared" : "undone");
+    expect((await ledger())[1]?.state).toBe(answer === "kept" ? "declared" : "undone");
     bank.faults.clear();
     await act({ kind: "restart" });
     expect(bank.books()).toEqual(EVERYTHING);
@@ -236,10 +245,9 @@ describe("an order that is paused at a failed child", () => {
 });
 
 describe("a forEach of children", () => {
-  async function startParcels(faults) {
-    const bank = createBank();
-    for (const [name, fault] of Object.entries(faults)) bank.faults.set(name, fault);
-    const parcel = sagaBuilder("parcel")
+  async function startParcels(faults: Faults) {
+    const bank = createBank(faults);
+    const parcel = sagaBuilder<{ name: string }>("parcel")
       .step("label", {
         invoke: (call) => bank.perform(call.context.input.name, call),
         compensate: (call) => bank.step(call.context.input.name).compensate(call),
@@ -282,7 +290,7 @@ describe("a forEach of children", () => {
   });
 });
 
-it.each(["kept", "undone"])(
+it.each(["kept", "undone"] as const)(
   "a child past its pivot that is skipped as %s is in effect once after a restart",
   async (answer) => {
     const bank = createBank();

@@ -16,10 +16,12 @@ const FAULTS = {
   hidden: () => new Error("bad gateway"),
 };
 
+export type Faults = Readonly<Record<string, keyof typeof FAULTS>>;
+
 /** A bank that applies each key once, and answers a key that it has reversed with the old result, as real ones do. */
-export function createBank() {
+export function createBank(initial: Faults = {}) {
   const entries = new Map<string, { readonly name: string; isReversed: boolean }>();
-  const faults = new Map<string, keyof typeof FAULTS>();
+  const faults = new Map(Object.entries(initial));
   const perform = async (name: string, { idempotencyKey }: Call): Promise<{ id: string }> => {
     const fault = faults.get(name);
     if (fault !== "refused" && fault !== "dropped" && !entries.has(idempotencyKey))

@@ -24,6 +24,11 @@ const REMAINDERS = {
   readonly [string, string]
 >;
 
+const ADVICE: Partial<Record<Remainder, string>> = {
+  resolved: ": resolve that dead letter again with an answer, or force a replay of it",
+  skipped: ", and gave no answer: start a new saga under another subject",
+};
+
 /**
  * Check that running a saga again can neither double nor hide an effect of its family. A compensable step that an operator
  * settled without an answer has no safe key. If it is still in effect, a new key applies it twice. If it was undone by
@@ -99,11 +104,7 @@ function ownFindings(
     return [finding(name, "warning", `${fact}: it keeps its key, so that it is applied once`)];
   if (entry.isIrreversible && standingOf(entry) === "in-effect")
     return [finding(name, "warning", `${fact}: its child saga does not run again`)];
-  const advice =
-    remainderOf(entry) === "resolved"
-      ? ": resolve that dead letter again with an answer, or force a replay of it"
-      : "";
-  return [finding(name, "refusal", fact + advice)];
+  return [finding(name, "refusal", fact + (ADVICE[remainderOf(entry) ?? "unknown"] ?? ""))];
 }
 
 function openLetterFindings(
