@@ -402,3 +402,4 @@ export {
   verificationLines,
 } from "./verify/report.ts";
 export { verifyMachines } from "./verify/verify-project.ts";
+export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";

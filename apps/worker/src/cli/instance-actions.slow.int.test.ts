@@ -364,7 +364,7 @@ describe("operating on a saga from the CLI", () => {
     expect(replayed.code).toBe(1);
     expect(replayed.stdout).not.toContain("check first");
     const { stdout } = await cli("dlq", "show", id);
-    expect(stdout).toContain("bank down (in compensate_book)");
+    expect(stdout).toContain("bank down (in undo book)");
     expect(stdout).toContain("The step may still have taken effect");
   });
 

@@ -24,7 +24,8 @@ export async function withDatabase<Result>(
   const { fromPgPool, openPool } = await import("@sagascope/core/postgres");
   const { checkDatabase } = await import("../services/up/check-database.ts");
   await checkDatabase(databaseUrl).catch(rethrowMissingDatabaseAsUsage);
-  const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
+  // Compiling the many subqueries of a status takes longer than running them.
+  const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli", settings: { jit: "off" } });
   try {
     return await use(fromPgPool(pool));
   } catch (error) {

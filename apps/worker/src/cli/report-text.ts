@@ -2,18 +2,19 @@ import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { type CheckCode, checkCodeOf } from "@sagascope/core/internal/reasons";
 import { groupLabel } from "@sagascope/core/internal/sagas";
+import { STORED_NAMES, type StepNames } from "./step-names.ts";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { fieldsText, shortened } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
 
 /** Format the report of a replay or its dry run. */
-export function reportText(kind: string, report: ReplayReport): string {
+export function reportText(kind: string, report: ReplayReport, names = STORED_NAMES): string {
   const isCompensation =
     report.outcome === "retrying" &&
     report.checks.some((check) => checkCodeOf(check) === "compensation");
   const outcome = isCompensation ? "runs the step's compensation" : outcomeText(report);
-  return fieldsText([...commonFields(kind, report, outcome), ...deliveryFields(report)]);
+  return fieldsText([...commonFields(kind, report, outcome, names), ...deliveryFields(report)]);
 }
 
 /**
@@ -57,20 +58,20 @@ function deliveryFields({ delivery, dryRun, outcome, letterId }: ReplayReport): 
 }
 
 /** Format the report of an instance action or its dry run. */
-export function instanceReportText(report: InstanceReport): string {
+export function instanceReportText(report: InstanceReport, names: StepNames): string {
   const { fromRevision, versions, moved, ended, kept, resolves, timers, contextChanges } = report;
   return fieldsText([
-    ...commonFields(actionName(report.kind), report, report.outcome),
+    ...commonFields(actionName(report.kind), report, report.outcome, names),
     ...(fromRevision === undefined ? [] : [["back to", `revision ${fromRevision}`] as const]),
     ...(versions === undefined ? [] : [["version", `${versions.from} → ${versions.to}`] as const]),
     ...moved
       .filter(({ from, to }) => from !== to)
       .map(({ from, to }) => ["moves", `${from} → ${to}`] as const),
-    ...timers.map(({ label, delayMs }) => ["sets timer", `${label} in ${delayMs} ms`] as const),
-    ...ended.calls.map(({ ref }) => ["ends call", ref] as const),
-    ...ended.timers.map(({ label }) => ["ends timer", label] as const),
-    ...kept.calls.map(({ ref }) => ["keeps call", ref] as const),
-    ...kept.timers.map(({ label }) => ["keeps timer", label] as const),
+    ...timers.map(({ label, delayMs }) => ["sets timer", `${names.event(label)} in ${delayMs} ms`] as const),
+    ...ended.calls.map(({ ref }) => ["ends call", names.call(ref)] as const),
+    ...ended.timers.map(({ label }) => ["ends timer", names.event(label)] as const),
+    ...kept.calls.map(({ ref }) => ["keeps call", names.call(ref)] as const),
+    ...kept.timers.map(({ label }) => ["keeps timer", names.event(label)] as const),
     ...contextChanges.map((change) => ["context", changeText(change)] as const),
     ...resolves.map((id) => ["resolves", `dead letter ${id}`] as const),
     ...terminationFields(report.kind, "instances compensate"),
@@ -111,9 +112,10 @@ function commonFields(
   kind: string,
   report: ReplayReport | InstanceReport,
   outcome: string,
+  names: StepNames,
 ): readonly Field[] {
   const { before, after } = report;
-  const states = (list: readonly string[] | undefined) => list?.join(", ") ?? "-";
+  const states = (list: readonly string[] | undefined) => (list ? names.states(list) : "-");
   const canPause = report.checks.some((check) => checkCodeOf(check) === "pause");
   const fails = canPause ? "if it fails without pausing" : "if it fails";
   return [
@@ -126,7 +128,7 @@ function commonFields(
     ...(after === undefined
       ? []
       : [["states", `${states(before?.states)} → ${states(after.states)}`] as const]),
-    ...report.effects.map(({ src }) => ["calls", groupLabel(src)] as const),
+    ...report.effects.map(({ src }) => ["calls", names.call(groupLabel(src))] as const),
     ...report.publications.map(({ type }) => ["publishes", type] as const),
     ...distinctBranches(report).map(
       (branch) =>

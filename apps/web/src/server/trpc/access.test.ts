@@ -59,6 +59,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "audit.verification": "readAudit",
   "choreography.get": "view",
   "commandLine.answers": "view",
+  "commandLine.charts": "view",
   "commandLine.feedHolders": "view",
   "commandLine.feeds": "view",
   "commandLine.forgetFeed": "operate",

@@ -52,6 +52,7 @@ const READS: readonly Case[] = [
   ["dlq replay $letter --force --reason why", 0],
   ["dlq replay nothing", 2],
   ["dlq resolve $letter", 0, { dryRun: true }],
+  ["dlq resolve $letter --answer kept", 2, { outcome: "refused" }],
   ["dlq list --machine till", 0, subjects("both-letter")],
   ["dlq put-back $letter", 2, { outcome: "refused" }],
   ["dlq put-back nothing", 2],

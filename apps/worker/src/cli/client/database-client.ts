@@ -27,6 +27,7 @@ import {
   listReplayItems,
   listReplayJobs,
   listRetryGroups,
+  listStoredCharts,
   moveFeedCursor,
   noteLetterGroup,
   planErasure,
@@ -58,6 +59,7 @@ export function databaseClient(
     listInstances: (filter) => listInstances(sql, filter),
     listInstancesOfSubject: (subject) => listInstancesOfSubject(sql, subject),
     findInstance: (machineId, subject) => findShownInstance(sql, machineId, subject),
+    listCharts: (ids) => listStoredCharts(sql, ids),
     diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
     requireVersion: (machineId, version) => requireVersion(sql, machineId, version),
     actOnInstance: ({ machineId, subject, timeoutMs, ...request }) =>

@@ -33,6 +33,7 @@ import type {
   ReplayJobView,
   RetryGroups,
   ShownInstance,
+  StoredChart,
   SubjectReport,
   UnsealedField,
   UnsealRequest,
@@ -134,6 +135,8 @@ export interface OperatorClient {
   }): Promise<readonly ListedInstance[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
   findInstance(machineId: string, subject: string): Promise<ShownInstance | undefined>;
+  /** Empty if the console is older than 0.5. */
+  listCharts(ids: readonly number[]): Promise<readonly StoredChart[]>;
   diagnoseSubject(subject: string): Promise<SubjectReport>;
   /** Refuses a version that is not registered. */
   requireVersion(machineId: string, version: string): Promise<void>;

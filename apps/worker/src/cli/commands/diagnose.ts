@@ -9,6 +9,7 @@ import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
 import { suggestionText } from "../request-text.ts";
+import { readStepNamesOfSubject, type StepNames } from "../step-names.ts";
 import { shortened, tableText, timeText } from "../table-text.ts";
 
 export const diagnose = defineCommand({
@@ -18,7 +19,10 @@ export const diagnose = defineCommand({
   options: CLIENT_OPTIONS,
   run: async (invocation) => {
     const { SUBJECT: subject } = invocation.args;
-    const found = await withClient(invocation, (client) => client.diagnoseSubject(subject));
+    const { found, namesOf } = await withClient(invocation, async (client) => ({
+      found: await client.diagnoseSubject(subject),
+      namesOf: await readStepNamesOfSubject(client, subject),
+    }));
     if (found.diagnosis === undefined) {
       throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
     }
@@ -29,7 +33,7 @@ export const diagnose = defineCommand({
       : "";
     invocation.output.result(
       found,
-      `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found)}`,
+      `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}`,
     );
   },
 });
@@ -70,13 +74,13 @@ function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
   return `${table}${more > 0 ? `\nand ${more} more; 'sagascope instances show --json' prints all` : ""}\n\n`;
 }
 
-function positionsText({ instances }: SubjectReport): string {
+function positionsText({ instances }: SubjectReport, namesOf: (machineId: string) => StepNames): string {
   return tableText(
     ["MACHINE", "VERSION", "STATE", "STATUS", "LAST ACTIVITY"],
     instances.map((instance) => [
       instance.machineId,
       instance.version,
-      instance.states.join(", "),
+      namesOf(instance.machineId).states(instance.states),
       statusText(instance),
       timeText(instance.updatedAt),
     ]),

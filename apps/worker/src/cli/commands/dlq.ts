@@ -13,6 +13,7 @@ import { UsageError } from "../errors.ts";
 import { flag, parsed, rowLimit, text } from "../options.ts";
 import { reportText } from "../report-text.ts";
 import { shellWord } from "../request-text.ts";
+import { readStepNamesOf, type StepNames } from "../step-names.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 1_000;
@@ -43,8 +44,10 @@ export const dlqShow = defineCommand({
   arguments: ["ID"],
   options: CLIENT_OPTIONS,
   run: async (invocation) => {
-    const letter = await withClient(invocation, (client) => getLetter(client, invocation.args.ID));
-    invocation.output.result(letter, letterText(letter));
+    await withClient(invocation, async (client) => {
+      const letter = await getLetter(client, invocation.args.ID);
+      invocation.output.result(letter, letterText(letter, await readStepNamesOf(client, letter)));
+    });
   },
 });
 
@@ -102,7 +105,8 @@ async function act(
     });
     const isSent =
       !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
-    output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));
+    const names = await readStepNamesOf(client, report.cause ?? report);
+    output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report, names));
     throwUnlessDone(kind, report);
     if (report.dryRun || (report.outcome !== "requested" && report.cause === undefined)) return;
     // A forced replay reopens a resolved dead letter, which counts as an occurrence.
@@ -154,7 +158,7 @@ function lettersText(letters: readonly LetterSummary[]): string {
   );
 }
 
-function letterText(letter: ShownLetter): string {
+function letterText(letter: ShownLetter, names: StepNames): string {
   const fields = fieldsText([
     ["id", letter.id],
     ["reason", letter.reason],
@@ -163,8 +167,8 @@ function letterText(letter: ShownLetter): string {
       ? ["source", letter.consumer]
       : ["machine", `${letter.machineId ?? "-"} ${letter.machineVersion ?? ""}`.trim()],
     ["subject", letter.subject],
-    ["event", letter.eventType],
-    ["states", letter.states.join(", ") || "-"],
+    ["event", names.event(letter.eventType)],
+    ["states", names.states(letter.states) || "-"],
     ["attempts", String(letter.attempts)],
     ["seen", `${plural(letter.occurrences, "time")}, last ${timeText(letter.lastSeenAt)}`],
     ["captured", timeText(letter.capturedAt)],
@@ -177,7 +181,7 @@ function letterText(letter: ShownLetter): string {
     ["help", path.join(ROOT, "docs/reference/errors.md")],
   ]);
   const errors = letter.errors.flatMap((error) => [
-    `  ${error.attempt}. ${errorText(error)}${error.source ? ` (in ${error.source})` : ""}`,
+    `  ${error.attempt}. ${errorText(error)}${error.source ? ` (in ${names.call(error.source)})` : ""}`,
     ...(error.causes ?? []).map((cause) => `     caused by ${errorText(cause)}`),
   ]);
   return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(

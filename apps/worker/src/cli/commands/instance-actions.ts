@@ -9,6 +9,7 @@ import { UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
 import { commaList, flag, type Option, parsed, text } from "../options.ts";
 import { instanceReportText } from "../report-text.ts";
+import { readStepNamesOf } from "../step-names.ts";
 
 const CONSENT = "[--no-dry-run --yes --reason TEXT] [--if-revision N] [--wait 30s]";
 const OPTIONS = {
@@ -168,7 +169,8 @@ async function act(
       ...consent,
       timeoutMs,
     });
-    output.result(report, instanceReportText(report));
+    const names = await readStepNamesOf(client, report.cause ?? report);
+    output.result(report, instanceReportText(report, names));
     throwUnlessDone(asked.kind, report);
     await awaitAction({ client, deadline, signal }, { commandId, report }, action);
   });

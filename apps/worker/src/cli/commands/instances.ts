@@ -12,6 +12,7 @@ import { NotFoundError, UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
 import { ledgerText } from "../ledger-text.ts";
 import { choice, rowLimit, text } from "../options.ts";
+import { readStepNames, type StepNames } from "../step-names.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 import { diagnosisText, statusText } from "./diagnose.ts";
 
@@ -46,12 +47,13 @@ export const instancesShow = defineCommand({
         throw new NotFoundError(`machine '${machineId}' has no instance '${subject}'`);
       }
       const { instances } = await client.diagnoseSubject(subject);
-      return { instance, own: instances.find((one) => one.machineId === machineId) };
+      const names = (await readStepNames(client, [instance]))(instance.chartId);
+      return { instance, names, own: instances.find((one) => one.machineId === machineId) };
     });
     const diagnosis = found.own?.diagnosis;
     const shown = toShown(found.instance, found.own);
     const why = diagnosis === undefined ? "" : `\n${diagnosisText(diagnosis)}`;
-    invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown)}${why}`);
+    invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown, found.names)}${why}`);
   },
 });
 
@@ -69,12 +71,15 @@ export const instancesList = defineCommand({
     const { options, output } = invocation;
     const { machine: machineId, status: is, phase, limit } = options;
     const filter = { machineId, is, phase, limit };
-    const found = await withClient(invocation, (client) => client.listInstances(filter));
+    const { found, names } = await withClient(invocation, async (client) => {
+      const listed = await client.listInstances(filter);
+      return { found: listed, names: await readStepNames(client, listed) };
+    });
     if (filter.is !== undefined && found.some(({ displayStatus }) => displayStatus === undefined)) {
       throw new UsageError("this console is too old for --status: upgrade it, or use --phase");
     }
     const instances = found.map(toSummary);
-    output.result({ count: instances.length, instances }, listText(found, filter.is));
+    output.result({ count: instances.length, instances }, listText(found, filter.is, names));
   },
 });
 
@@ -137,12 +142,12 @@ function toShown(
   };
 }
 
-function instanceText(shown: ReturnType<typeof toShown>): string {
+function instanceText(shown: ReturnType<typeof toShown>, names: StepNames): string {
   const fields = fieldsText([
     ["machine", shown.machine],
     ["version", `${versionText(shown.version)} (chart ${shown.chartId})`],
     ["subject", shown.subject],
-    ["state", [shown.state].flat().join(", ")],
+    ["state", names.states([shown.state].flat())],
     ["status", statusText(shown)],
     ["revision", String(shown.revision)],
     ["conversation", shown.correlationId],
@@ -159,7 +164,7 @@ function versionText(version: string | undefined): string {
   return version ?? "-";
 }
 
-function listText(instances: readonly ListedInstance[], status: FilterStatus | undefined): string {
+function listText(instances: readonly ListedInstance[], status: FilterStatus | undefined, names: (chartId: number) => StepNames): string {
   const hasRetries = instances.some(({ retries }) => retries);
   return tableText(
     [
@@ -175,7 +180,7 @@ function listText(instances: readonly ListedInstance[], status: FilterStatus | u
     instances.map((instance) => [
       instance.machineId,
       instance.subject,
-      instance.states.join(", "),
+      names(instance.chartId).states(instance.states),
       statusText(instance),
       String(instance.revision),
       timeText(instance.startedAt),

@@ -390,7 +390,7 @@ describe("the diagnosis of a saga", () => {
       failedCompensation: { step: "charge", error: "503" },
     };
     expect(saga("compensationFailed", { status: "done", failure })?.summary).toBe(
-      "payment was cancelled, and the compensation of charge failed (503). Not compensated: charge.",
+      "payment was cancelled, and the compensation of charge failed (503). Not compensated: charge. Resume it to finish compensating.",
     );
     const letter = { ...LETTER, reason: "unknown_outcome", effectId: undefined };
     expect(saga("failed", CANCELLED, [letter])?.summary).toMatch(

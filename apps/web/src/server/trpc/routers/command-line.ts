@@ -8,6 +8,7 @@ import {
   listFeeds,
   listInstances,
   listInstancesOfSubject,
+  listStoredCharts,
   moveFeedCursor,
   requireVersion,
   searchLetters,
@@ -52,6 +53,11 @@ export const commandLineRouter = router({
     .query(async ({ ctx, input: { machineId, subject } }) => {
       return (await findShownInstance(fromPg(ctx.pool), machineId, subject)) ?? null;
     }),
+
+  /** The charts from which the CLI takes the names of a saga's steps. */
+  charts: readProcedure()
+    .input(z.object({ ids: z.array(z.int32()).max(ROWS_MAX) }))
+    .query(({ ctx, input }) => listStoredCharts(fromPg(ctx.pool), input.ids)),
 
   /** Refuses a version that is not registered. */
   requireVersion: readProcedure()

@@ -11,6 +11,14 @@ export interface ChartVersion {
   readonly hash: string;
 }
 
+/** A chart that has not been parsed. */
+export interface StoredChart {
+  readonly id: number;
+  readonly chart: unknown;
+}
+
+const LIST_CHARTS = "SELECT id, chart FROM sagascope.machine_version WHERE id = ANY ($1::int[])";
+
 const CHARTS_MAX = 2_000;
 const READ_CHARTS =
   "SELECT machine_id || ' ' || content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1)";
@@ -42,4 +50,9 @@ export async function readCharts(
       return chart === undefined ? [] : [[id, { version, chart }] as const];
     }),
   );
+}
+
+/** The charts of these versions, as they are stored. */
+export function listStoredCharts(sql: Sql, ids: readonly number[]): Promise<readonly StoredChart[]> {
+  return sql.query<StoredChart>("list charts", LIST_CHARTS, [ids]);
 }

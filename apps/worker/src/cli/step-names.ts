@@ -1,0 +1,49 @@
+import type { Labels } from "@sagascope/core/internal/sagas";
+import type { OperatorClient } from "./client/operator-client.ts";
+
+/** Translates a saga's generated names into those of its steps, for text output. JSON keeps the stored names. */
+export interface StepNames extends Pick<Labels, "call" | "event"> {
+  readonly states: (paths: readonly string[]) => string;
+}
+
+/** The names of a machine that is not a saga. */
+export const STORED_NAMES: StepNames = { states: (paths) => paths.join(", "), call: String, event: String };
+
+/** A lookup of the names of these instances' charts, by chart id. */
+export async function readStepNames(
+  client: OperatorClient,
+  instances: readonly { readonly chartId: number }[],
+): Promise<(chartId: number | undefined) => StepNames> {
+  const { parseChart } = await import("@sagascope/core");
+  const { labelsOf } = await import("@sagascope/core/internal/sagas");
+  // A console before 0.3 sends no chart ids.
+  const ids = [...new Set(instances.flatMap(({ chartId }) => chartId ?? []))];
+  const charts = ids.length === 0 ? [] : await client.listCharts(ids);
+  const names = new Map(
+    charts.map(({ id, chart }): [number | undefined, StepNames] => {
+      const { state, call, event } = labelsOf(parseChart(chart));
+      // The top-level states, such as `compensationFailed`, are documented.
+      const stateName = (path: string): string => (path.includes(".") ? state(path) : path);
+      return [id, { states: (paths) => paths.map(stateName).join(", "), call, event }];
+    }),
+  );
+  return (chartId) => names.get(chartId) ?? STORED_NAMES;
+}
+
+/** Like {@link readStepNames}, for a subject's instances and by machine. */
+export async function readStepNamesOfSubject(
+  client: OperatorClient,
+  subject: string,
+): Promise<(machineId: string | null | undefined) => StepNames> {
+  const instances = await client.listInstancesOfSubject(subject);
+  const names = await readStepNames(client, instances);
+  return (machineId) => names(instances.find((one) => one.machineId === machineId)?.chartId);
+}
+
+/** The names of the instance that a report or a dead letter describes. */
+export async function readStepNamesOf(
+  client: OperatorClient,
+  { machineId, subject }: { readonly machineId?: string | null | undefined; readonly subject: string },
+): Promise<StepNames> {
+  return machineId ? (await readStepNamesOfSubject(client, subject))(machineId) : STORED_NAMES;
+}
