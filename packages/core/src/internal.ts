@@ -278,6 +278,7 @@ export {
   listInstances,
   listInstancesOfSubject,
 } from "./stores/postgres/instances/list-instances.ts";
+export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";
 export { readLedger } from "./stores/postgres/instances/read-ledger.ts";
 export { withDisplayStatus } from "./stores/postgres/instances/read-statuses.ts";
 export {
@@ -402,4 +403,3 @@ export {
   verificationLines,
 } from "./verify/report.ts";
 export { verifyMachines } from "./verify/verify-project.ts";
-export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";

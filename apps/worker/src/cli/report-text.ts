@@ -2,8 +2,8 @@ import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { type CheckCode, checkCodeOf } from "@sagascope/core/internal/reasons";
 import { groupLabel } from "@sagascope/core/internal/sagas";
-import { STORED_NAMES, type StepNames } from "./step-names.ts";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
+import { STORED_NAMES, type StepNames } from "./step-names.ts";
 import { fieldsText, shortened } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
@@ -67,7 +67,9 @@ export function instanceReportText(report: InstanceReport, names: StepNames): st
     ...moved
       .filter(({ from, to }) => from !== to)
       .map(({ from, to }) => ["moves", `${from} → ${to}`] as const),
-    ...timers.map(({ label, delayMs }) => ["sets timer", `${names.event(label)} in ${delayMs} ms`] as const),
+    ...timers.map(
+      ({ label, delayMs }) => ["sets timer", `${names.event(label)} in ${delayMs} ms`] as const,
+    ),
     ...ended.calls.map(({ ref }) => ["ends call", names.call(ref)] as const),
     ...ended.timers.map(({ label }) => ["ends timer", names.event(label)] as const),
     ...kept.calls.map(({ ref }) => ["keeps call", names.call(ref)] as const),

@@ -7,7 +7,11 @@ export interface StepNames extends Pick<Labels, "call" | "event"> {
 }
 
 /** The names of a machine that is not a saga. */
-export const STORED_NAMES: StepNames = { states: (paths) => paths.join(", "), call: String, event: String };
+export const STORED_NAMES: StepNames = {
+  states: (paths) => paths.join(", "),
+  call: String,
+  event: String,
+};
 
 /** A lookup of the names of these instances' charts, by chart id. */
 export async function readStepNames(
@@ -43,7 +47,10 @@ export async function readStepNamesOfSubject(
 /** The names of the instance that a report or a dead letter describes. */
 export async function readStepNamesOf(
   client: OperatorClient,
-  { machineId, subject }: { readonly machineId?: string | null | undefined; readonly subject: string },
+  {
+    machineId,
+    subject,
+  }: { readonly machineId?: string | null | undefined; readonly subject: string },
 ): Promise<StepNames> {
   return machineId ? (await readStepNamesOfSubject(client, subject))(machineId) : STORED_NAMES;
 }

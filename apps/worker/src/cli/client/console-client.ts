@@ -36,7 +36,8 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
     listInstancesOfSubject: (subject) => commandLine.instancesOfSubject.query({ subject }),
     findInstance: async (machineId, subject) =>
       (await commandLine.instance.query({ machineId, subject })) ?? undefined,
-    listCharts: (ids) => commandLine.charts.query({ ids: [...ids] }).catch(onOlderConsole(() => [])),
+    listCharts: (ids) =>
+      commandLine.charts.query({ ids: [...ids] }).catch(onOlderConsole(() => [])),
     async diagnoseSubject(subject) {
       const { labelled: _labelled, ...report } = await api.subjects.diagnosis.query({ subject });
       return report;

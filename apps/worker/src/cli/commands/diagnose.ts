@@ -74,7 +74,10 @@ function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
   return `${table}${more > 0 ? `\nand ${more} more; 'sagascope instances show --json' prints all` : ""}\n\n`;
 }
 
-function positionsText({ instances }: SubjectReport, namesOf: (machineId: string) => StepNames): string {
+function positionsText(
+  { instances }: SubjectReport,
+  namesOf: (machineId: string) => StepNames,
+): string {
   return tableText(
     ["MACHINE", "VERSION", "STATE", "STATUS", "LAST ACTIVITY"],
     instances.map((instance) => [

@@ -164,7 +164,11 @@ function versionText(version: string | undefined): string {
   return version ?? "-";
 }
 
-function listText(instances: readonly ListedInstance[], status: FilterStatus | undefined, names: (chartId: number) => StepNames): string {
+function listText(
+  instances: readonly ListedInstance[],
+  status: FilterStatus | undefined,
+  names: (chartId: number) => StepNames,
+): string {
   const hasRetries = instances.some(({ retries }) => retries);
   return tableText(
     [

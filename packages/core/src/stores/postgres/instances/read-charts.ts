@@ -53,6 +53,9 @@ export async function readCharts(
 }
 
 /** The charts of these versions, as they are stored. */
-export function listStoredCharts(sql: Sql, ids: readonly number[]): Promise<readonly StoredChart[]> {
+export function listStoredCharts(
+  sql: Sql,
+  ids: readonly number[],
+): Promise<readonly StoredChart[]> {
   return sql.query<StoredChart>("list charts", LIST_CHARTS, [ids]);
 }

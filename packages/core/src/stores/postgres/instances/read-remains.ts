@@ -8,11 +8,14 @@ import { isInDoubtSql } from "./display-status-sql.ts";
 import { descendantsOf } from "./family-sql.ts";
 import { readLedger } from "./read-ledger.ts";
 
-/** Whether an operator may have kept an effect of the row's instance, or skipped one of its compensations. */
+/**
+ * Whether an operator may have kept an effect of the row's instance, or skipped one of its compensations. `OFFSET 0` keeps
+ * the planner from hashing a whole table.
+ */
 const wasSettledByHand = (row: string): string => `
   (EXISTS (
      SELECT FROM sagascope.dead_letter l
-     WHERE l.subject = ${row}.subject AND l.consumer = ${row}.machine_id AND l.resolution IN ('${ANSWER_RESOLUTIONS.kept}', 'skipped'))
+     WHERE l.subject = ${row}.subject AND l.consumer = ${row}.machine_id AND l.resolution IN ('${ANSWER_RESOLUTIONS.kept}', 'skipped') OFFSET 0)
    OR EXISTS (
      SELECT FROM (
        SELECT DISTINCT ON (e.idempotency_key) e.status, e.items FROM sagascope.effect e
@@ -22,7 +25,7 @@ const wasSettledByHand = (row: string): string => `
    OR EXISTS (
      SELECT FROM sagascope.instance s
      WHERE s.machine_id = ${row}.machine_id AND s.subject = ${row}.subject
-       AND s.snapshot::text LIKE ANY (ARRAY['%"compensationReply":"operator"%', '%"answer":"kept"%'])))`;
+       AND s.snapshot::text LIKE ANY (ARRAY['%"compensationReply":"operator"%', '%"answer":"kept"%']) OFFSET 0))`;
 
 /**
  * A SQL expression over a row `i` of `sagascope.instance`, for {@link withRemains}: its {@link Remains}, except that
