@@ -381,7 +381,7 @@ describe("operating on a saga from the CLI", () => {
     const { stdout } = await cli("diagnose", "t-6");
     expect(stdout).toContain("resolved by an operator, without running the compensation: book.");
     expect(stdout).not.toContain("May have taken effect");
-    expect((await run("restart", "t-6")).stderr).toContain("force a replay of that dead letter");
+    expect((await run("restart", "t-6")).stderr).toContain("or force a replay of it");
     expect(ledger).toEqual([]);
   });
 });

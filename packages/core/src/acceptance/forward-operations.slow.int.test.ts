@@ -114,10 +114,12 @@ it("a pivot stays in doubt after a later attempt is refused", async () => {
   expect(await doubtOf("d-1")).toEqual({ kind: "call", key: "parcel/d-1/label/1" });
 });
 
-it("a parent's unknown outcome asks for its child to be settled first", async () => {
+it("a parent leads to the unknown outcome of its child", async () => {
   shop.errors.set("hold", lostAnswer);
   await client.start(trip, "t-1");
-  await summaryOf("t-1").toContain("Settle its child saga room first");
+  await summaryOf("t-1").toContain(
+    "In its child saga room (trip/t-1/stay/1), step hold may have taken effect.",
+  );
 });
 
 it("a parent is not stuck, but leads to its paused descendant, and counts tolerated items", async () => {

@@ -163,7 +163,7 @@ it("the diagnosis of a waiting request step reports that no relay, feed or route
   await (await startBilling("lonely")).start("l-1");
   await diagnosed(
     "l-1",
-    "lonely has stopped in steps.charge.waiting: it waits for a reply to charge from payments, but no relay, feed or route on topic lonely delivers the command.",
+    "lonely has stopped at step charge: it waits for a reply to charge from payments, but no relay, feed or route on topic lonely delivers the command.",
   );
 });
 
@@ -181,7 +181,7 @@ it("the diagnosis of a waiting request step reports no delivery problem if a fee
   await (await startBilling("fed", { feeds })).start("f-1");
   await diagnosed(
     "f-1",
-    "fed is in steps.charge.waiting: it waits for a reply to charge from payments, until ",
+    "fed is at step charge: it waits for a reply to charge from payments, until ",
   );
 });
 

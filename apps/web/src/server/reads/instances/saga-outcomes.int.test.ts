@@ -120,7 +120,7 @@ it("the console shows a terminated saga as not compensated", async () => {
   expect(await shown("quick")).toEqual([
     "terminated",
     "terminated",
-    "order was terminated in steps.payment, without compensation.",
+    "order was terminated at step payment, without compensation.",
   ]);
 });
 
