@@ -71,7 +71,14 @@ export function shopOn(broker: Broker | undefined): Project {
         properties: { reason: { type: "string", description: "as the card service puts it" } },
       },
     },
-    machines: [fulfil, order, paperwork, payment, purchase, warehouse],
+    machines: [
+      fulfil,
+      order,
+      paperwork,
+      payment,
+      { ...purchase, compatibleWith: ["1"] },
+      warehouse,
+    ],
     ...(broker === undefined
       ? {}
       : {

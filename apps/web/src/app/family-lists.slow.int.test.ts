@@ -150,10 +150,11 @@ it("draws a child's start and undo in its parent's lane", async () => {
   const { correlationId } = await api().instances.get({ machineId: "order", subject: "o-3" });
   const page = await api().conversations.skeleton({ correlationId, after: "0" });
   const envelopes = readEnvelopes({ pages: [page], marks: { waiting: [], letters: [] } });
-  expect(envelopes.filter(({ topic }) => topic === "@shipment").map(laneOf)).toEqual([
-    "order",
-    "order",
-  ]);
+  const commands = envelopes.filter(({ topic }) => topic === "@shipment");
+  expect(await api().envelopes.get({ id: commands[0]?.id ?? "" })).toMatchObject({
+    machineId: "order",
+  });
+  expect(commands.map(laneOf)).toEqual(["order", "order"]);
 });
 
 it("counts the starts by a client or a parent in the AsyncAPI document", async () => {

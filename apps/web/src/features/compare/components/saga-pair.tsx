@@ -64,11 +64,11 @@ export function SagaPair({ one, other, isGeneratedField, actions }: SagaPairProp
           sides &&
           compared && (
             <>
-              <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-2 drawer:grid-rows-[minmax(0,1fr)]">
+              <div className="grid flex-none gap-3.5 drawer:min-h-0 drawer:flex-1 drawer:grid-cols-2 drawer:grid-rows-[minmax(0,1fr)]">
                 <SideDiagram {...sides[0]} divergence={divergence} />
                 <SideDiagram {...sides[1]} divergence={divergence} />
               </div>
-              <div className="grid min-h-60 flex-1 gap-3.5 drawer:grid-cols-2 drawer:grid-rows-[minmax(0,1fr)]">
+              <div className="grid min-h-60 flex-none gap-3.5 drawer:flex-1 drawer:grid-cols-2 drawer:grid-rows-[minmax(0,1fr)]">
                 <StepsCard sides={sides} {...compared} />
                 <ContextCard
                   first={{ instance: one, revision: undefined }}

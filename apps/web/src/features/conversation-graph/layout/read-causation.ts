@@ -172,6 +172,9 @@ function subtitlesOf(
   machines: ReadonlySet<string>,
   topics: ReadonlySet<string>,
 ): readonly string[] {
-  if (machines.size > 0) return [...machines];
+  // A command to a child saga names its machine, but no version.
+  const isRepeated = (name: string): boolean =>
+    [...machines].some((other) => other.startsWith(`${name} v`));
+  if (machines.size > 0) return [...machines].filter((name) => !isRepeated(name));
   return topics.size > 0 ? ["observed on", [...topics].join(", ")] : ["observed,", "no chart"];
 }

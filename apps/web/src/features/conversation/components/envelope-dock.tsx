@@ -116,7 +116,9 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
           ],
           [
             "machine",
-            machineId ? `${machineId} v${machineVersion}` : describeExternalSource(service),
+            machineId
+              ? `${machineId}${machineVersion ? ` v${machineVersion}` : ""}`
+              : describeExternalSource(service),
           ],
         ]}
       />

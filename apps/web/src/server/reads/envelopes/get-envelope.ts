@@ -5,6 +5,7 @@ import { parseDisambiguatedEventRef } from "../../../lib/event-ref.ts";
 import { type ConsumptionView, listConsumptions } from "../conversations/list-consumptions.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
 import { nameObserved } from "../observers/name-observed.ts";
+import { withParent } from "../observers/with-parent.ts";
 import { readRedaction, type Shown, shown } from "../redacted.ts";
 import { readEventRefs } from "./event-refs.ts";
 import { readExactEnvelopes } from "./read-exact-envelopes.ts";
@@ -145,7 +146,7 @@ export async function getEnvelope(
       prisma.$queryRawUnsafe<{ id: string; type: string; total: number }[]>(LIST_EFFECTS, row.seq),
       prisma.$queryRawUnsafe<{ seq: bigint; id: string; type: string }[]>(FIND_CAUSE, row.seq),
     ]);
-  const { seq, ...columns } = row;
+  const { seq, ...columns } = withParent(row);
   const envelope = envelopes.get(seq);
   if (envelope === undefined) throw new EnvelopeNotFoundError("id", id);
   const { data, time } = envelope as { readonly data?: unknown; readonly time?: string };

@@ -12,7 +12,10 @@ const STORED = [
   { project: "shop", machineId: "", settings: { emails: true } },
   { project: "shop", machineId: "order", settings: { extraKeys: ["lot"] } },
 ];
-const prisma = { redactionRule: { findMany: async () => STORED } } as unknown as PrismaClient;
+const prisma = {
+  redactionRule: { findMany: async () => STORED },
+  $queryRawUnsafe: async () => [],
+} as unknown as PrismaClient;
 
 const preview = async (payload: string, rules: PreviewRedactionRules = TYPED) =>
   previewRedaction(payload, await createPreviewRedactors(prisma, rules));
