@@ -35,6 +35,14 @@ function actionWords(action: InstanceAction, needsResult = false): readonly stri
       return [shellWord(action.event), "--payload", "JSON"];
     case "compensate":
       return action.abandonPivot ? ["--abandon-pivot"] : [];
+    case "restart":
+      return action.repeat?.length
+        ? [
+            "--repeat",
+            shellWord(action.repeat.join(",")),
+            " # if those steps are safe to run twice",
+          ]
+        : [];
     default:
       return [];
   }

@@ -4,6 +4,7 @@ import type { Answer } from "../ports/ledger-entry.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import type { SimulatedClock } from "../testing/kit/simulated-clock.ts";
 import { HOUR_MS } from "./forward-shop.ts";
 
 type Call = { readonly idempotencyKey: string; readonly stepIdempotencyKey?: string };
@@ -51,8 +52,12 @@ export function createBank(initial: Faults = {}) {
 }
 
 /** Start `order/o-1`, and act on its family as an operator. Each action waits until the engine is quiet. */
-export async function startFamily(machines: readonly MachineDefinition[], input: object = {}) {
-  const engine = createMemoryEngine(defineProject({ name: "shop", machines }));
+export async function startFamily(
+  machines: readonly MachineDefinition[],
+  input: object = {},
+  clock?: SimulatedClock,
+) {
+  let engine = createMemoryEngine(defineProject({ name: "shop", machines }), { clock });
   await engine.client.start("order", "o-1", input);
   await engine.advance(HOUR_MS);
   const finish = async (id: string) => {
@@ -62,6 +67,11 @@ export async function startFamily(machines: readonly MachineDefinition[], input:
   const reason = "checked with the bank";
   return {
     engine,
+    /** Let the actions run on another release. */
+    deploy(next: readonly MachineDefinition[]): void {
+      const shared = { clock: engine.clock, database: engine.database };
+      engine = createMemoryEngine(defineProject({ name: "shop", machines: next }), shared);
+    },
     /** Each instance as `machine: state`, and each open dead letter as `machine: reason`. */
     async summary() {
       const instances = await engine.inspect.instances();

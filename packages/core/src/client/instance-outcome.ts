@@ -4,7 +4,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { remainsInEffect } from "../ports/ledger-standing.ts";
+import { awaitsOperator, leavesOf, remainsInEffect } from "../ports/ledger-standing.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
@@ -27,6 +27,13 @@ export function stateOf({ status, phase, snapshot }: Instance): InstanceState {
   };
 }
 
+/** Whether {@link failureOf} needs the ledger: for the compensations that were skipped, or the dead letter of a child. */
+export function needsLedger({ instance, blocker }: InstanceReading): boolean {
+  if (instance === undefined || !isSaga(instance.snapshot)) return false;
+  const hasFailed = instance.status === "done" && instance.phase !== "completed";
+  return instance.status === "cancelled" || (hasFailed && blocker === undefined);
+}
+
 /** The error of an instance that has ended without a result, or is blocked; undefined otherwise. */
 export function failureOf(
   key: InstanceKey,
@@ -36,16 +43,21 @@ export function failureOf(
   const { instance, blocker } = reading;
   const states = instance?.states ?? [];
   const failure = instance?.status === "active" ? null : instance && sagaFailureOf(instance);
+  const ofChild = blocker ? undefined : childLetterOf(ledger);
+  const deadLetterId = (blocker ?? ofChild)?.id;
+  const childText = ofChild
+    ? `; dead letter ${ofChild.id} is open for ${nameOf(ofChild.child)}`
+    : "";
   const facts = {
     states,
-    ...(blocker === undefined ? {} : { deadLetterId: blocker.id }),
+    ...(deadLetterId === undefined ? {} : { deadLetterId }),
     ...(failure && { failure }),
   };
   if (instance?.status === "cancelled") {
     const how = isTerminated(instance, isSaga(instance.snapshot))
       ? " by an operator, without compensation"
       : ` with compensation${skippedText(ledger)}`;
-    const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}`;
+    const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}${childText}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
   if (instance?.status === "done") {
@@ -55,7 +67,7 @@ export function failureOf(
       instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
     if (instance.phase !== "failed" && !isUndone) return undefined;
     const open = isUndone || blocker?.errorName === LATE_COMPENSATION ? openOutcomeOf(blocker) : "";
-    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${open}`;
+    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${open}${childText}`;
     return new NoResultError(message, { reason: "failed", ...facts });
   }
   if (blocker === undefined) return undefined;
@@ -125,6 +137,20 @@ function sagaFailureOf({ snapshot }: Instance): SagaFailure | null {
   if (!isSaga(snapshot)) return null;
   return (snapshot as unknown as { readonly context: { readonly error: SagaFailure | null } })
     .context.error;
+}
+
+/** A parent has no dead letter of its own for a descendant's unknown outcome or failed compensation. */
+function childLetterOf(
+  ledger: readonly LedgerEntry[],
+): { readonly id: string; readonly child: InstanceKey } | undefined {
+  for (const { entry, path } of leavesOf(ledger)) {
+    const child = path.at(-1)?.child;
+    const hasFailedToUndo =
+      child?.phase === "failed" && entry.compensation?.error && entry.declared === undefined;
+    if (child && entry.deadLetterId && (awaitsOperator(entry) || hasFailedToUndo))
+      return { id: entry.deadLetterId, child };
+  }
+  return undefined;
 }
 
 function skippedText(ledger: readonly LedgerEntry[]): string {

@@ -7,7 +7,7 @@ import type { InstanceKey } from "../ports/engine-store.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
-import { failureOf, isSaga, stateOf, timeoutOf } from "./instance-outcome.ts";
+import { failureOf, isSaga, needsLedger, stateOf, timeoutOf } from "./instance-outcome.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
@@ -107,10 +107,7 @@ export function createStoreClient(
       requireTimeout(timeoutMs);
       const key = await keyOf(machine, subject);
       const reading = await settling.wait(key, timeoutMs, signal);
-      // Only the message of a cancellation claims compensation, so only it needs the ledger.
-      const isCancelledSaga =
-        reading.instance?.status === "cancelled" && isSaga(reading.instance.snapshot);
-      const saga = isCancelledSaga ? await store.readLedger(key) : undefined;
+      const saga = needsLedger(reading) ? await store.readLedger(key) : undefined;
       const failure = failureOf(key, reading, saga?.ledger);
       if (failure !== undefined) throw failure;
       if (reading.instance?.status === "done") return stateOf(reading.instance).output as never;

@@ -24,7 +24,7 @@ import { isTerminated } from "../sagas/saga-state.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
-  readonly lanes: Pick<LaneStore, "load" | "commit">;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
@@ -72,7 +72,12 @@ async function reportOnce(
   if (outcome === undefined) return;
   const { subject, revision } = effect;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
-  const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
+  // Reopening a dead letter discards its answer, which a replay needs to know of.
+  const wasUndone = (await lanes.findLedger?.(instance))?.some(
+    ({ key, answer }) => key === effect.idempotencyKey && answer === "undone",
+  );
+  const evidence = wasUndone ? ({ kind: "late-after-undo" } as const) : outcome.evidence;
+  const deadLetters = reportUnknownOutcome(env, runtime, position, { ...outcome, evidence });
   const read = { machineId: instance.machineId, subject, revision: instance.revision };
   await lanes.commit([
     settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters }),

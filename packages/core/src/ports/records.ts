@@ -140,7 +140,7 @@ export interface LetterRecord {
   readonly effectId?: string;
   /** The instance's revision at capture. For a chart state's dead letter, the step that entered the state. */
   readonly revision?: number;
-  /** For a chart state's dead letter: the name of its last error. */
+  /** For the dead letter of a chart state or an unknown outcome: the name of its last error. */
   readonly errorName?: string;
   readonly redactedPaths: readonly string[];
   readonly redactedEnvelope?: JsonValue;

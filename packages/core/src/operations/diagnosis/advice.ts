@@ -146,12 +146,15 @@ function unknownOutcomeActions(
 const UNREPLAYABLE: readonly unknown[] = ["instance_done", "too_late", "unused_event"];
 
 function letterActions(
-  at: Position,
+  at: Explanation["at"],
   { letterId, source, reason, ref }: ProblemOf<"dead-letter">,
 ): readonly SuggestedAction[] {
   if (letterId === undefined) return [];
+  // The dead letter stays open if a repeat of the call fails and the instance moves on.
   if (reason === "unstorable_result")
-    return [{ ...onInstance("skip", at, { kind: "skip", call: ref }), needsResult: true }];
+    return at.ending === undefined
+      ? [{ ...onInstance("skip", at, { kind: "skip", call: ref }), needsResult: true }]
+      : [onLetter("resolve", letterId)];
   if (UNREPLAYABLE.includes(reason)) return [onLetter("resolve", letterId)];
   if (source === "state") return [onInstance("resume", at, { kind: "resume", letterId })];
   return [onLetter("replay", letterId), onLetter("resolve", letterId)];

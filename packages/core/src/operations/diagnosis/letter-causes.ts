@@ -1,4 +1,4 @@
-import { isOutcomeReport } from "../../dead-letters/saga-errors.ts";
+import { isOutcomeReport, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
@@ -53,7 +53,10 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     key: entry?.key,
     error: entry?.error?.message,
     ...(isReport ? { report: letter.error } : { replayError: letter.error }),
-    compensation: letter.hasNoCompensation ? "none" : replayOf(entry, instance),
+    compensation:
+      letter.hasNoCompensation || letter.errorName === LATE_SUCCESS_AFTER_UNDO
+        ? "none"
+        : replayOf(entry, instance),
   };
 }
 

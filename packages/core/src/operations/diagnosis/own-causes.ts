@@ -3,7 +3,7 @@ import type { Retry } from "../../kernel/display-status.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
-import { answerLetter } from "./advice.ts";
+import { answerLetter, onInstance } from "./advice.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Link, ProblemOf, RetryInProgress, Situation } from "./explanation.ts";
 import { remainingEffectsOf } from "./in-effect.ts";
@@ -187,7 +187,10 @@ function childCauses(
   ];
 }
 
-/** A resume restarts the child, which first needs an answer for each step that was resolved without one. */
+/**
+ * A resume restarts the child, which first needs an answer for each step that was resolved without one. If that would
+ * repeat an irreversible step, only a restart of the child itself can allow it.
+ */
 function pausedAtChild(
   facts: SubjectFacts,
   parent: InstanceFacts,
@@ -197,12 +200,17 @@ function pausedAtChild(
   const cause = callCause(facts, parent, call);
   if (child === undefined) return cause;
   const { failedAt: thrownAt, error = cause.problem.error } = originOf(facts, child);
-  const actions = remainingEffectsOf(child, child.ledger ?? []).flatMap(
-    ({ declared, standing, letterId }) =>
-      standing === "unanswered" && declared === "resolved" && letterId
-        ? answerLetter(letterId)
-        : [],
+  const effects = remainingEffectsOf(child, child.ledger ?? []);
+  const answers = effects.flatMap(({ declared, standing, letterId }) =>
+    standing === "unanswered" && declared === "resolved" && letterId ? answerLetter(letterId) : [],
   );
+  const repeat = [
+    ...new Set(
+      effects.flatMap(({ isIrreversible, path }) => (isIrreversible && path[0]?.step) || []),
+    ),
+  ];
+  const restart = onInstance("restart", child, { kind: "restart", repeat });
+  const actions = [...answers, ...(repeat.length > 0 && child.failure ? [restart] : [])];
   return { ...cause, problem: { ...cause.problem, error, thrownAt }, actions };
 }
 

@@ -161,9 +161,12 @@ function workChangesOfMigration(
     standing.declared.some((invoke) => invoke.id === ref && invoke.src === src);
   const isSpawned = (ref: string, src: string) =>
     !before.calls.has(ref) && Object.hasOwn(runtime.compiled.logic.services ?? {}, src);
+  // An item is no call of the snapshot. `planRestoration` keeps it together with its `forEach`.
   const keeps = work.calls.filter(
     ({ kind, ref, src, call }) =>
-      kind === "action" || call.actor !== undefined || isDeclared(ref, src) || isSpawned(ref, src),
+      kind === "action" ||
+      call.actor !== undefined ||
+      (call.forEach === undefined && (isDeclared(ref, src) || isSpawned(ref, src))),
   );
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);
   const isOpen = (ref: string) => work.calls.some((call) => call.ref === ref);

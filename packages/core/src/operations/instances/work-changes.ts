@@ -18,11 +18,11 @@ export interface Return {
 
 /**
  * The calls that the snapshot waits for. XState also lists finished calls whose state stayed active, so those are
- * filtered out.
+ * filtered out. So are the items of a `forEach`, which a migration listed before release 0.5.
  */
 function waitedFor({ standing, earlier }: Return): readonly SnapshotCall[] {
   return standing.calls.filter(
-    (call) => !earlier.some(({ ref, wasOver }) => ref === call.ref && wasOver),
+    (call) => !earlier.some((one) => one.ref === call.ref && (one.wasOver || one.call.forEach)),
   );
 }
 

@@ -5,6 +5,9 @@ import type { PastCall } from "../../ports/records.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
 
+/** The codes of attempts that the engine did not make. They had no effect, and say nothing about earlier attempts. */
+const NOT_MADE: readonly unknown[] = ["CALL_NOT_MADE", "UNKNOWN_SERVICE", "LIMIT_KEY"];
+
 /**
  * Combine the calls that share a key. Without any call, the outcome is unknown.
  *
@@ -33,8 +36,13 @@ function outcomeOf(calls: readonly PastCall[], isPassed: boolean): Attempts["out
   if (isPassed || calls.some(({ isSupplied }) => isSupplied)) return "skipped";
   if (calls.some(mayHaveTakenEffect)) return "unknown";
   // The service's decision on a key also covers the earlier requests with that key, but no later one.
-  const refusals = calls.flatMap(({ errors }) => errors.map(refusalOf));
-  return refusals.at(-1) === "definite" && !refusals.includes(undefined) ? "refused" : "assumed";
+  const refusals = calls
+    .flatMap(({ errors }) => errors)
+    .filter(({ code }) => !NOT_MADE.includes(code))
+    .map(refusalOf);
+  return refusals.at(-1) !== "inconclusive" && !refusals.includes(undefined)
+    ? "refused"
+    : "assumed";
 }
 
 function mayHaveTakenEffect({ status, deaths, errors }: PastCall): boolean {

@@ -1,4 +1,6 @@
+import { LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
+import { skipAnswersOf } from "../../planner/saga/skip-answers.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import type { LetterRecord } from "../../ports/records.ts";
@@ -12,11 +14,13 @@ import { findLetterEntry, type LetterEntry, whyOwed } from "./letter-entry.ts";
  * key with the saga's own compensation, so a service cannot tell that one repeats the other.
  *
  * @param key - the step's idempotency key or request id
+ * @param replayKey - the idempotency key of the compensation that the replay would call
  */
 export async function doubleCompensationFindings(
   deps: OperationDependencies,
   letter: LetterRecord,
   key: string,
+  replayKey?: string,
 ): Promise<readonly Finding[]> {
   const found = await findLetterEntry(deps, letter, key);
   if (found === undefined) return [];
@@ -31,10 +35,21 @@ export async function doubleCompensationFindings(
     return [finding("Compensation", "refusal", detail)];
   }
   if (entry.child !== undefined) return childFindings(entry);
-  if (entry.state !== "unknown" || entry.compensation === undefined) return [];
-  if (entry.compensation.error !== undefined || entry.isPending) return [];
+  const advice =
+    "unless the service shows that the step is still in effect, resolve the dead letter instead";
+  const isAnswered = skipAnswersOf(found.instance.snapshot)?.[key]?.answer === "undone";
+  if (isAnswered || letter.errorName === LATE_SUCCESS_AFTER_UNDO) {
+    const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
+    return [finding("Earlier compensation", "forcible", detail)];
+  }
+  if (entry.state !== "unknown" || entry.compensation === undefined || entry.isPending) return [];
+  if (entry.compensation.error !== undefined) {
+    const detail = `a compensation of '${step.name}' failed, but may have taken effect, and a replay calls it under another key: ${advice}`;
+    const hasOtherKey = found.undoKeys.some((one) => one !== replayKey);
+    return hasOtherKey ? [finding("Earlier compensation", "warning", detail)] : [];
+  }
   // If another attempt gave the result, a service that honours the key did nothing for the late one.
-  const detail = `'${step.name}' has been compensated once, and a replay compensates it again under another key: unless the service shows that the step is still in effect, resolve the dead letter instead`;
+  const detail = `'${step.name}' has been compensated once, and a replay compensates it again under another key: ${advice}`;
   return [finding("Earlier compensation", hasResult ? "forcible" : "warning", detail)];
 }
 

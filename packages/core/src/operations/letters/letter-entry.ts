@@ -17,6 +17,8 @@ export interface LetterEntry {
   readonly step: ModelStep;
   /** Whether an attempt with the entry's key gave the saga a result. */
   readonly hasResult: boolean;
+  /** The idempotency keys under which the entry's compensation has been called. */
+  readonly undoKeys: readonly string[];
 }
 
 /**
@@ -45,7 +47,10 @@ export async function findLetterEntry(
   const hasResult = past.calls.some(
     (call) => call.idempotencyKey === entry.key && isAnswered(call),
   );
-  return { instance, entry, step, hasResult };
+  const undoKeys = past.calls
+    .filter(({ stepIdempotencyKey }) => stepIdempotencyKey === entry.key)
+    .map(({ idempotencyKey }) => idempotencyKey);
+  return { instance, entry, step, hasResult, undoKeys };
 }
 
 /** What to do first, if the saga has yet to run the entry's compensation itself. */

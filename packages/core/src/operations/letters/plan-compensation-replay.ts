@@ -40,7 +40,12 @@ export async function planCompensationReplay(
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
-  const twice = await doubleCompensationFindings(deps, letter, undoing.call.idempotencyKey);
+  const twice = await doubleCompensationFindings(
+    deps,
+    letter,
+    undoing.call.idempotencyKey,
+    replayKeyOf(undoing),
+  );
   return {
     findings: [...findings, ...twice, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
     facts: key,
@@ -132,14 +137,9 @@ function resultOf(
   return finding("Compensation", "warning", detail);
 }
 
-function compensationCall(
-  command: CommandRecord,
-  letter: LetterRecord,
-  { runtime, call, compensation: { step, ref, src } }: CompensationTarget,
-): EffectWrite {
-  const { machineId, subject, revision, lateOutput, causeEventId, causeDepth } = call;
-  const { context, forEach, input } = call.call;
-  const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
+function replayKeyOf({ call, compensation: { ref } }: CompensationTarget): string {
+  const { machineId, subject, revision } = call;
+  const { forEach } = call.call;
   // A compensation that ran before the call took effect was a no-op, so compensating a late success needs a different
   // idempotency key.
   const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
@@ -147,6 +147,19 @@ function compensationCall(
     forEach === undefined
       ? call.idempotencyKey
       : (forEach.groupKey ?? groupKeyOf(call.idempotencyKey));
+  return idempotencyKeyOf(machineId, subject, purpose, numberOfKey(ofStep) ?? revision);
+}
+
+function compensationCall(
+  command: CommandRecord,
+  letter: LetterRecord,
+  target: CompensationTarget,
+): EffectWrite {
+  const { runtime, call, compensation } = target;
+  const { step, ref, src } = compensation;
+  const { subject, revision, lateOutput, causeEventId, causeDepth } = call;
+  const { context, forEach, input } = call.call;
+  const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
   return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,
     ref: `${ref}#${command.id}`,
@@ -162,7 +175,7 @@ function compensationCall(
       stepIdempotencyKey: call.idempotencyKey,
       replays: { workKey: letter.workKey, occurrences: letter.occurrences },
     },
-    idempotencyKey: idempotencyKeyOf(machineId, subject, purpose, numberOfKey(ofStep) ?? revision),
+    idempotencyKey: replayKeyOf(target),
     causeEventId,
     causeDepth,
     commandId: command.id,

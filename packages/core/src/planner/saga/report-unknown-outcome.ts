@@ -1,5 +1,6 @@
 import type { LetterFacts } from "../../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import { LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
@@ -15,6 +16,8 @@ export type Evidence =
   | { readonly kind: "unconfirmed"; readonly why: string }
   /** It succeeded after the saga had abandoned it. */
   | { readonly kind: "late" }
+  /** It succeeded late, after an operator had answered that it was undone by hand. */
+  | { readonly kind: "late-after-undo" }
   /** One attempt gave the result, and another succeeded after the compensation had started. */
   | { readonly kind: "overtaken" }
   /** A replay has sent its compensating command, which is not confirmed or was rejected. */
@@ -88,6 +91,11 @@ function errorOf(
       return error(
         "LateSuccess",
         `succeeded after the saga had stopped waiting for it, and ${irreversible ?? "has not been compensated since"}`,
+      );
+    case "late-after-undo":
+      return error(
+        LATE_SUCCESS_AFTER_UNDO,
+        "succeeded after an operator had undone it by hand, and may have taken effect again",
       );
     case "overtaken":
       return error(

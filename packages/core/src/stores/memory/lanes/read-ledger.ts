@@ -6,18 +6,26 @@ import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
 import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
-import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../../sagas/saga-names.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 import { loadWork } from "./load-work.ts";
 
+/** By the row of a chart. Reading a family's ledger would otherwise parse each member's chart once per ancestor. */
+const models = new WeakMap<object, SagaModel | undefined>();
+
+function modelOf(row: { readonly chart: unknown }): SagaModel | undefined {
+  if (!models.has(row)) models.set(row, sagaModelOf(parseChart(row.chart)));
+  return models.get(row);
+}
+
 /** A saga with its unmasked ledger; undefined if the instance does not exist or is not a saga. */
 export function readLedger(db: MemoryDatabase, key: InstanceKey): SagaReading | undefined {
   const instance = loadWork(db, [key], []).instance(key);
   const stored = db.charts.rows().find(({ id }) => id === instance?.chartId);
-  const saga = stored && sagaModelOf(parseChart(stored.chart));
+  const saga = stored && modelOf(stored);
   return (
     instance && saga && { instance, ledger: ledgerOf(saga, instance, findSagaRecords(db, key)) }
   );

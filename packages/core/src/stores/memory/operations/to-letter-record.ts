@@ -18,7 +18,10 @@ export function toLetterRecord(row: LetterRow): LetterRecord {
     envelopeId: row.envelopeId,
     effectId: row.effectId,
     revision: row.revision,
-    errorName: row.source === "state" ? row.errors.at(-1)?.name : undefined,
+    errorName:
+      row.source === "state" || row.reason === "unknown_outcome"
+        ? row.errors.at(-1)?.name
+        : undefined,
     redactedPaths: row.redactedPaths,
     redactedEnvelope: row.envelope,
     sealed: row.sealed,

@@ -4,7 +4,7 @@ import type { Sql } from "../sql.ts";
 
 /** The columns of a {@link LetterRow}. */
 export const LETTER_COLUMNS =
-  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at, resolution, message_key, CASE WHEN source = 'state' THEN errors END AS state_errors";
+  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at, resolution, message_key, CASE WHEN source = 'state' OR reason = 'unknown_outcome' THEN errors END AS named_errors";
 
 const FIND_LETTERS = `
   SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
@@ -38,7 +38,7 @@ export interface LetterRow {
   readonly resolved_at: Date | null;
   readonly resolution: string | null;
   readonly message_key: string | null;
-  readonly state_errors: readonly { readonly name: string }[] | null;
+  readonly named_errors: readonly { readonly name: string }[] | null;
 }
 
 /** Dead letters with their sealed originals, for workers only. Returns one result per id, in order. */
@@ -82,7 +82,7 @@ export function toLetter(row: LetterRow): LetterRecord {
     envelopeId: row.envelope_id ?? undefined,
     effectId: row.effect_id ?? undefined,
     revision: row.revision ?? undefined,
-    errorName: row.state_errors?.at(-1)?.name,
+    errorName: row.named_errors?.at(-1)?.name,
     redactedPaths: row.redacted_paths,
     redactedEnvelope: row.envelope,
     sealed: row.sealed ?? undefined,
