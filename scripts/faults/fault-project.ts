@@ -8,7 +8,10 @@ import {
   readAnswer,
 } from "../../packages/core/src/acceptance/simulation/behaviours.ts";
 import { describeProject, PROJECT } from "../../packages/core/src/acceptance/simulation/project.ts";
-import { createDice } from "../../packages/core/src/acceptance/simulation/scenario.ts";
+import {
+  createDice,
+  withDescendants,
+} from "../../packages/core/src/acceptance/simulation/scenario.ts";
 import {
   openCalmPool,
   outboxBrokerOn,
@@ -17,7 +20,7 @@ import { planFaults, REAL_TICK_MS, SCHEDULE_SECONDS } from "./plan.ts";
 import type { Posts } from "./services.ts";
 
 const { seed, faults, version, socketFile } = JSON.parse(env.TEST_FAULT_PROJECT ?? "");
-const { sagas } = planFaults(seed, faults);
+const { sagas, families } = planFaults(seed, faults);
 /** Only a few, because workers poll each limited service separately. */
 const LIMITED_SERVICES: Readonly<Record<string, readonly string[]>> = {
   saga0: ["payouts", "compensate_payouts"],
@@ -35,7 +38,7 @@ async function post<Path extends keyof Posts>(
 }
 
 const shop = describeProject(
-  sagas,
+  [...sagas, ...families.flatMap((root) => withDescendants(root, version))],
   { version, listsPrevious: true },
   (step, isCompensation) =>
     async ({ subject, idempotencyKey, stepIdempotencyKey, attempt, context, signal }) => {

@@ -18,6 +18,7 @@ import {
 } from "./delivery-rules.ts";
 import { createDeployment, type Deployment } from "./deployment.ts";
 import { saveEvidence, saveReports } from "./evidence.ts";
+import { checkFamilies } from "./families.ts";
 import { checkHandOver, throughApplication } from "./hand-over.ts";
 import { INJECT } from "./inject.ts";
 import { FAULTS, type Fault, planFaults, REAL_TICK_MS, type Wave } from "./plan.ts";
@@ -40,6 +41,8 @@ interface Run {
   readonly seed: number;
   readonly waves: readonly Wave[];
   readonly world: World;
+  /** The same world, with the orders of the families. */
+  readonly families: World;
   readonly deployment: Deployment;
   readonly services: Services;
   /** Add a line to the timeline that a failure prints. */
@@ -52,7 +55,8 @@ it.concurrent.for(SEEDS)(
   async (seed, { onTestFinished }) => {
     const { waves } = planFaults(seed, CHOSEN_FAULTS);
     const orders = waves.flatMap((wave) => wave.orders);
-    const services = await startServices(seed, orders);
+    const familyOrders = waves.flatMap((wave) => wave.familyOrders);
+    const services = await startServices(seed, orders, familyOrders);
     onTestFinished(services.close);
     const deployment = await createDeployment(seed, CHOSEN_FAULTS, services.url);
     onTestFinished(deployment.remove);
@@ -63,15 +67,22 @@ it.concurrent.for(SEEDS)(
       declarations: [],
       backend: { ...access, client: throughApplication(deployment, access.client) },
     };
+    const families = { ...world, orders: familyOrders };
     const timeline: string[] = [];
     const note = (what: string) => void timeline.push(`${new Date().toISOString()} ${what}`);
 
-    const violations = await play({ seed, waves, world, deployment, services, note }).catch(
-      (error: Error) => [error.stack],
-    );
+    const violations = await play({
+      seed,
+      waves,
+      world,
+      families,
+      deployment,
+      services,
+      note,
+    }).catch((error: Error) => [error.stack]);
 
     if (violations.length === 0) return rmSync(deployment.folder, { recursive: true });
-    await saveEvidence(deployment, world);
+    await saveEvidence(deployment, { ...world, orders: [...orders, ...familyOrders] });
     throw new Error([...violations, "", ...timeline, `Evidence: ${deployment.folder}`].join("\n"));
   },
 );
@@ -81,6 +92,7 @@ async function play({
   seed,
   waves,
   world,
+  families,
   deployment,
   services,
   note,
@@ -88,10 +100,10 @@ async function play({
   await deployment.start();
   const startMs = Date.now();
   const traffic = await startTraffic(world, services.remote, outboxBrokerOn(deployment.pool));
-  for (const [at, { fault, orders }] of waves.entries()) {
+  for (const [at, { fault, orders, familyOrders }] of waves.entries()) {
     const dice = createDice(seed, "wave", at);
     const hold = services.hold();
-    traffic.add(orders);
+    traffic.add([...orders, ...familyOrders]);
     await traffic.during(delay(dice.int(2, 5) * REAL_TICK_MS));
     const victim = await traffic.during(chooseVictim(deployment, hold));
     note(`${fault}, with most work in flight on worker ${victim.pid}`);
@@ -101,14 +113,20 @@ async function play({
   await traffic.finish();
   const endMs = Date.now();
   note("the faults have stopped");
+  const ofFamilies = await checkFamilies(seed, families, deployment, () =>
+    drain(deployment, services, traffic),
+  );
+  note("the families are settled");
+  const everything = { ...world, orders: [...world.orders, ...families.orders] };
   const otherLetters = new Set<string>(); // collected after each drain, because the repair purges dead letters
   const reports = await repair(world, async () => {
     await drain(deployment, services, traffic);
     note("drained");
-    for (const violation of await checkOtherLetters(world)) otherLetters.add(violation);
+    for (const violation of await checkOtherLetters(everything)) otherLetters.add(violation);
   });
   saveReports(deployment, reports);
   return [
+    ...ofFamilies,
     ...findViolations(reports),
     ...(await checkDestinations(world, deployment, services)),
     ...(await checkSchedule(deployment, services, startMs, endMs)),

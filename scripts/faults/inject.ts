@@ -36,20 +36,31 @@ export const INJECT: Readonly<Record<Fault, (target: Target) => Promise<void>>> 
     kill(victim.pid, "SIGCONT");
   },
 
-  /** The first worker reaches its shutdown deadline with work in flight; the second may finish its work. */
+  /**
+   * The first new worker is stopped again, which leaves the old ones alone with the new version's work. The first old
+   * worker reaches its shutdown deadline with work in flight; the second may finish its work.
+   */
   async deploy({ deployment, traffic, victim, release }) {
-    deployment.version += 1;
-    for (const old of new Set([victim, ...deployment.live])) {
-      await traffic.during(deployment.addWorker());
-      deployment.live.delete(old);
-      old.terminate();
+    const stop = async (worker: WorkerProcess): Promise<void> => {
+      deployment.live.delete(worker);
+      worker.terminate();
       await traffic.during(
         awaitProgress(deployment, async () =>
-          old.isRunning() ? [`the exit of worker ${old.pid}`] : [],
+          worker.isRunning() ? [`the exit of worker ${worker.pid}`] : [],
         ),
       );
-      const code = await old.ended;
-      if (code !== 0) throw new Error(`worker ${old.pid} answered SIGTERM with ${code}`);
+      const code = await worker.ended;
+      if (code !== 0) throw new Error(`worker ${worker.pid} answered SIGTERM with ${code}`);
+    };
+    const olds = new Set([victim, ...deployment.live]);
+    deployment.version += 1;
+    await traffic.during(deployment.addWorker());
+    await traffic.during(delay(LEASE_MS));
+    await stop(deployment.workers.at(-1) as WorkerProcess);
+    await traffic.during(delay(LEASE_MS));
+    for (const old of olds) {
+      await traffic.during(deployment.addWorker());
+      await stop(old);
       release();
     }
   },

@@ -1,4 +1,9 @@
 // What a seed decides: the sagas, the order of the faults, and the orders that run into each fault.
+import {
+  buildFamilyOrder,
+  buildFamilyScenario,
+  buildMovingFamily,
+} from "../../packages/core/src/acceptance/simulation/families/family-scenario.ts";
 import { withForwardSagas } from "../../packages/core/src/acceptance/simulation/forward-scenario.ts";
 import {
   buildScenario,
@@ -6,6 +11,7 @@ import {
   type Order,
   type Saga,
   TICK_MS,
+  times,
 } from "../../packages/core/src/acceptance/simulation/scenario.ts";
 
 /** The real duration of a scenario's tick. */
@@ -23,6 +29,9 @@ const ORDERS_PER_WAVE = 4;
 /** A wave's orders start within this many ticks. */
 const WAVE_TICKS = 8;
 const PROBES_PER_WAVE = 4;
+const RANDOM_FAMILIES = 2;
+/** The moving family gets an order in every second tick of a deploy's wave, so that some start on each version. */
+const MOVING_ORDERS = 12;
 
 export type Fault = (typeof FAULTS)[number];
 
@@ -30,6 +39,8 @@ export type Fault = (typeof FAULTS)[number];
 export interface Wave {
   readonly fault: Fault;
   readonly orders: readonly Order[];
+  /** The orders of the families, which have operators and rules of their own. */
+  readonly familyOrders: readonly Order[];
 }
 
 /**
@@ -60,6 +71,8 @@ export const PROBE: Saga = {
 
 export interface Plan {
   readonly sagas: readonly Saga[];
+  /** The roots of the families, whose steps move into and out of children in the first deploy. */
+  readonly families: readonly Saga[];
   readonly waves: readonly Wave[];
 }
 
@@ -72,7 +85,20 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
   );
   const shuffled: Fault[] = [];
   for (const fault of faults) shuffled.splice(dice.int(0, shuffled.length), 0, fault);
+  const random = buildFamilyScenario(seed, RANDOM_FAMILIES).families.map(({ nested }) => nested);
+  const moving = buildMovingFamily(dice, "moving");
+  const families = [moving, ...random];
+  const familyOrdersOf = (fault: Fault, wave: number): readonly Order[] => [
+    ...families.map((saga) => buildFamilyOrder(dice, `${saga.name}-${wave}`, saga)),
+    ...times(fault === "deploy" ? MOVING_ORDERS : 0, (at) => ({
+      ...buildFamilyOrder(dice, `deployed-${wave}-${at}`, moving),
+      startTick: 2 * at,
+      isSlow: true,
+      messages: [],
+    })),
+  ];
   return {
+    families,
     sagas: [
       ...sagas.map((saga, at) => ({
         ...(at % 4 === 3 ? saga : withPatientCalls(saga)),
@@ -82,6 +108,7 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
     ],
     waves: shuffled.map((fault, wave) => ({
       fault,
+      familyOrders: familyOrdersOf(fault, wave),
       orders: [
         ...Array.from({ length: PROBES_PER_WAVE }, (_, at) => buildProbe(wave, at)),
         ...orders.filter((_, at) => at % faults.length === wave).map(withinWave),

@@ -4,7 +4,7 @@ import http from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
-import { orderOf } from "../../packages/core/src/acceptance/simulation/children.ts";
+import { findOrder } from "../../packages/core/src/acceptance/simulation/children.ts";
 import {
   createProviders,
   type Providers,
@@ -16,6 +16,7 @@ import {
 import {
   type Order,
   type Step,
+  stepsUpTo,
   TICK_MS,
 } from "../../packages/core/src/acceptance/simulation/scenario.ts";
 import type { ServiceCall } from "../../packages/core/src/charts/logic.ts";
@@ -62,7 +63,11 @@ export interface Services {
   close(): void;
 }
 
-export async function startServices(seed: number, orders: Order[]): Promise<Services> {
+export async function startServices(
+  seed: number,
+  orders: Order[],
+  familyOrders: Order[],
+): Promise<Services> {
   let delayedCount = 0;
   const timers: Timers = {
     after(delayMs, run) {
@@ -82,10 +87,9 @@ export async function startServices(seed: number, orders: Order[]): Promise<Serv
   const handlers: { [Path in keyof Posts]: (body: Posts[Path], pid: number) => Promise<unknown> } =
     {
       async call({ step: name, isCompensation, call }, pid) {
-        const order = orderOf(orders, call.subject ?? "", call.context?.input);
-        const step = order.saga.stages
-          .flatMap(({ steps }) => steps)
-          .find((one) => one.name === name) as Step;
+        const orderIn = (list: Order[]) => findOrder(list, call.subject ?? "", call.context?.input);
+        const order = (orderIn(orders) ?? orderIn(familyOrders)) as Order;
+        const step = stepsUpTo(order.saga).find((one) => one.name === name && !one.child) as Step;
         const whole = { ...call, signal: new AbortController().signal } as ServiceCall;
         const behaviour = await Promise.race([
           providers.call({ isRemote: true }, order, step, isCompensation, whole),

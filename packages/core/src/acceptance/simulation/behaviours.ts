@@ -4,8 +4,8 @@ import { NonRetryableError } from "../../kernel/retry-errors.ts";
 interface Treatment {
   readonly takesEffect: boolean;
   readonly answer: "result" | "cycle" | "none" | ((message: string) => object);
-  /** Set if the error is evidence that the request had no effect. */
-  readonly isRefusal?: true;
+  /** Set if the error says that the last request had no effect. Only a `definite` one also rules out an unseen earlier request. */
+  readonly refusal?: "definite" | "inconclusive";
 }
 
 const failure = (fields: object) => (message: string) => Object.assign(new Error(message), fields);
@@ -17,6 +17,8 @@ export const BEHAVIOURS = {
   hitsBug: { takesEffect: true, answer: (message) => new TypeError(message) },
   failsAfterEffect: { takesEffect: true, answer: failure({}) },
   timesOutAtProxy: { takesEffect: true, answer: failure({ status: 503, code: "PROXY" }) },
+  /** The client library loses the answer, sends the request again, and reports only the second answer. */
+  resendsUnseen: { takesEffect: true, answer: failure({ status: 429 }), refusal: "inconclusive" },
   hangsAfterEffect: { takesEffect: true, answer: "none" },
   hangs: { takesEffect: false, answer: "none" },
   fails: { takesEffect: false, answer: failure({ code: "DECLINED" }) },
@@ -24,16 +26,20 @@ export const BEHAVIOURS = {
   declines: {
     takesEffect: false,
     answer: (message) => new NonRetryableError(message),
-    isRefusal: true,
+    refusal: "definite",
   },
   shedsLoad: {
     takesEffect: false,
     answer: failure({ status: 503, code: "BUSY", headers: { "retry-after": "1" } }),
-    isRefusal: true,
+    refusal: "inconclusive",
   },
 } as const satisfies Record<string, Treatment>;
 
 export type Behaviour = keyof typeof BEHAVIOURS;
+
+export function refusalOf(behaviour: Behaviour): Treatment["refusal"] {
+  return (BEHAVIOURS[behaviour] as Treatment).refusal;
+}
 
 /** The message of the error that a behaviour causes, if any. */
 export function errorMessageOf(behaviour: Behaviour): string | undefined {

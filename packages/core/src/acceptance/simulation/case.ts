@@ -2,7 +2,7 @@ import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { BEHAVIOURS } from "./behaviours.ts";
 import type { Entry, Request } from "./providers.ts";
-import { type Saga, type Step, stepsOf } from "./scenario.ts";
+import { type Order, type Saga, type Step, stepsOf } from "./scenario.ts";
 import type { Report } from "./world.ts";
 
 /** The evidence about one order: what Sagascope reports, and what the providers saw. */
@@ -66,20 +66,28 @@ export function isUnknowable({ followsCompensation, request }: Entry): boolean {
 }
 
 /**
- * Whether only plain errors followed an effect, or its compensation, in a saga that assumes those to mean "no effect".
+ * Whether an effect, or its compensation, was followed only by errors that the saga assumes to mean "no effect": the
+ * answer to an unseen resend, and a plain error unless the saga distrusts those.
  */
 export function isHiddenByError(
-  { order, requests }: Case,
+  { order, requests }: Pick<Case, "order" | "requests">,
   { id, step }: Entry,
   ofCompensation = false,
 ): boolean {
   const effective = requests
     .filter((one) => (ofCompensation ? one.isCompensation && one.step === step : one.key === id))
     .filter(({ behaviour }) => BEHAVIOURS[behaviour].takesEffect);
-  const isPlain = ({ behaviour }: Request) => behaviour === "failsAfterEffect";
-  const isHidden =
-    effective.length > 0 && (ofCompensation ? effective.some(isPlain) : effective.every(isPlain));
-  return isHidden && !order.saga.distrustsErrors && !step.isRequest && !step.isPivot;
+  const trustsErrors = !distrustsErrors(order) && !step.isPivot;
+  const misleads = ({ behaviour }: Request) =>
+    behaviour === "resendsUnseen" || (behaviour === "failsAfterEffect" && trustsErrors);
+  const isHidden = ofCompensation ? effective.some(misleads) : effective.every(misleads);
+  return effective.length > 0 && isHidden && !step.isRequest;
+}
+
+/** A child inherits this from its parent. */
+export function distrustsErrors({ saga, parent }: Order): boolean {
+  if (saga.isXState) return false;
+  return saga.distrustsErrors === true || (parent !== undefined && distrustsErrors(parent.order));
 }
 
 /** Whether the ledger says that an operator took responsibility for the effect. */

@@ -6,10 +6,14 @@ import { stepsOf } from "./scenario.ts";
 import type { Report } from "./world.ts";
 
 /** Whether the providers' books have the saga's pivot, or that of the child that is its pivot. */
-export function hasPassedPivot({ entries, children }: Report): boolean {
+export function hasPassedPivot(report: Report): boolean {
+  const { entries, children } = report;
   return (
-    entries.some(({ step }) => step.isPivot) ||
-    children.some((child) => child.order.parent?.step.isPivot && hasPassedPivot(child))
+    entries.some(
+      (entry) =>
+        entry.step.isPivot &&
+        (!isHiddenByError(report, entry) || entry.step.name in caseOf(report).context.results),
+    ) || children.some((child) => child.order.parent?.step.isPivot && hasPassedPivot(child))
   );
 }
 

@@ -10,6 +10,7 @@ import {
   type Step,
   stepsOf,
   TICK_MS,
+  withDescendants,
 } from "./scenario.ts";
 
 const FINAL = { compensation: "none" } as const;
@@ -26,14 +27,10 @@ export function withForwardSagas(scenario: Scenario, copies: number): Scenario {
   const ticks = orders.flatMap(({ messages }) => messages.map(({ tick }) => tick));
   return {
     ...scenario,
-    sagas: [...scenario.sagas, ...new Set(roots.flatMap(withDescendants))],
+    sagas: [...scenario.sagas, ...new Set(roots.flatMap((root) => withDescendants(root)))],
     orders: [...scenario.orders, ...orders],
     lastTick: Math.max(scenario.lastTick, ...ticks),
   };
-}
-
-function withDescendants(saga: Saga): readonly Saga[] {
-  return [saga, ...stepsOf(saga).flatMap(({ child }) => (child ? withDescendants(child) : []))];
 }
 
 /** By saga, the coincidences that random faults seldom produce. The first orders of each saga get them. */

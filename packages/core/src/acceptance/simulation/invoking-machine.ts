@@ -14,7 +14,7 @@ export function buildInvokingMachine(
   tickMs: number,
 ): MachineDefinition {
   const steps = stepsOf(saga);
-  const states = steps.map(({ name, timeoutMs = 0 }, at) => {
+  const states = steps.map(({ name, timeoutMs = 0, child }, at) => {
     const target = steps[at + 1]?.name ?? "end";
     const results = ({ context, event }: LogicArgs) => ({
       ...context.results,
@@ -23,7 +23,11 @@ export function buildInvokingMachine(
     const invoke = {
       id: name,
       src: name,
-      input: ({ context }: LogicArgs): ChildInput => ({ parent: context.subject, step: name }),
+      input: ({ context }: LogicArgs): ChildInput => ({
+        parent: context.subject,
+        step: name,
+        saga: `${child?.name}`,
+      }),
       onDone: { target, actions: assign({ results }) },
       onError: target,
     };

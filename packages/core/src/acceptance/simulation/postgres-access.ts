@@ -8,6 +8,7 @@ import { purgeLetters } from "../../stores/postgres/dead-letters/purge-letters.t
 import { withDisplayStatus } from "../../stores/postgres/instances/read-statuses.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
+import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
 import { postgresInspection } from "../../testing/fixtures/postgres-inspection.ts";
 import type { Access } from "./world.ts";
 
@@ -27,6 +28,7 @@ export function postgresAccess(pool: pg.Pool, takeStart?: TakeStart): Access {
     openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,
     events: postgresInspection(pool).events,
     findCommand: postgresInspection(pool).findCommand,
+    diagnose: (subject) => diagnoseSubject(sql, subject),
     purgeLetters: () =>
       purgeLetters(sql, {
         olderThanMs: 0,

@@ -47,11 +47,17 @@ export function describeProject(
 ) {
   const machines = sagas.map((saga) => ({
     ...buildMachine(saga, release.version, serviceOf, pace),
-    previous: Array.from({ length: release.listsPrevious ? release.version : 0 }, (_, version) =>
-      buildMachine(saga, version, serviceOf, pace),
+    previous: Array.from(
+      { length: release.listsPrevious ? versionIn(saga, release.version) : 0 },
+      (_, version) => buildMachine(saga, version, serviceOf, pace),
     ),
   }));
   return { name: PROJECT, machines, relays: relaysOf(sagas, publish) };
+}
+
+/** A saga with `layouts` has one version for each of them. */
+function versionIn({ layouts }: Saga, release: number): number {
+  return Math.min(release, (layouts?.length ?? Infinity) - 1);
 }
 
 /** The relay that delivers the requests of these sagas. */
@@ -77,7 +83,7 @@ export function stepOfLetter(letter: {
 
 /**
  * Build one version of the saga. Each version renames the service of the last call, so that no version can run on the
- * code of another. Without a version, no service is renamed.
+ * code of another. Without a version, or in a saga with `layouts`, no service is renamed.
  */
 export function buildMachine(
   saga: Saga,
@@ -87,9 +93,10 @@ export function buildMachine(
 ): MachineDefinition {
   const childOf = ({ child }: Step): MachineDefinition =>
     buildMachine(child as Saga, version, serviceOf, { tickMs, defaultTimeoutMs });
-  if (saga.isXState) return buildInvokingMachine(saga, `${version ?? 0}.0.0`, childOf, tickMs);
+  const own = versionIn(saga, version ?? 0);
+  if (saga.isXState) return buildInvokingMachine(saga, `${own}.0.0`, childOf, tickMs);
   const builder = sagaBuilder(saga.name, {
-    version: `${version ?? 0}.0.0`,
+    version: `${own}.0.0`,
     stepEvents: !saga.omitsStepEvents,
     ...(saga.distrustsErrors ? { unrecognizedErrors: "unknown" } : {}),
     ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
@@ -103,8 +110,10 @@ export function buildMachine(
           baseMs: 0.7 * tickMs,
           jitter: "none",
         });
-  const renamed = saga.stages.findLast(({ kind }) => kind === "step" || kind === "parallel")
-    ?.steps[0];
+  const stages = saga.layouts?.[own] ?? saga.stages;
+  const renamed = saga.layouts
+    ? undefined
+    : stages.findLast(({ kind }) => kind === "step" || kind === "parallel")?.steps[0];
   const services: Record<string, Service> = {};
   const named = (name: string, service: Service): string => {
     services[name] = service;
@@ -132,9 +141,19 @@ export function buildMachine(
   const childCallOf = (step: Step) => ({
     ...policiesOf(step),
     invoke: childOf(step) as never,
-    input: ({ subject, item = step.name }: { subject: string; item?: string }): ChildInput => ({
+    input: ({
+      subject,
+      context,
+      item = step.name,
+    }: {
+      subject: string;
+      context: { input: unknown };
+      item?: string;
+    }): ChildInput => ({
       parent: subject,
       step: item,
+      above: context.input,
+      saga: `${step.child?.name}`,
     }),
   });
   const callOf = (step: Step) => (step.child ? childCallOf(step) : serviceCallOf(step));
@@ -152,7 +171,7 @@ export function buildMachine(
     ...compensationOf(step),
     compensateOnFailure: (step.compensation === "alsoOnFailure") as false,
   });
-  for (const { kind, name, steps } of saga.stages) {
+  for (const { kind, name, steps } of stages) {
     const [first] = steps;
     const list = { items: () => steps.map((step) => step.name), concurrency: ITEM_CONCURRENCY };
     if (kind === "step") builder.step(name, callOf(first));

@@ -1,6 +1,7 @@
 import type { ServiceCall } from "../../charts/logic.ts";
 import type { Timers } from "../../kernel/clock.ts";
 import { BEHAVIOURS, type Behaviour, errorMessageOf } from "./behaviours.ts";
+import { placeOf, rootOf } from "./children.ts";
 import {
   createDice,
   DELAY_TICKS_MAX,
@@ -31,6 +32,7 @@ export interface Caller {
 export interface Request {
   readonly order: Order;
   readonly step: Step;
+  readonly place: string;
   readonly isCompensation: boolean;
   readonly key: string;
   readonly attempt: number;
@@ -53,7 +55,11 @@ export interface Entry {
   readonly request?: Request;
   /** Whether the request took effect only after its compensation had run. */
   readonly followsCompensation: boolean;
+  /** The ids of the entries for the same step that were in effect when this one was made. */
+  readonly doubles: readonly string[];
   isUndone: boolean;
+  /** How often it was undone: once per compensation key, and once by hand. */
+  undoCount: number;
 }
 
 /** A bank, a warehouse and a courier. Each applies an idempotency key once, but the warehouse forgets a key that it has undone. */
@@ -67,6 +73,9 @@ export interface Providers {
     call: ServiceCall,
   ): Promise<Behaviour>;
   receivePayment(order: Order, step: Step, id: string): void;
+  undoByHand(entry: Entry): void;
+  /** Whether a request of this order's family has yet to take effect. */
+  isBusyWith(order: Order): boolean;
   /** Stop injecting faults: every later request succeeds promptly. */
   recover(): void;
   hangNextRequest(order: Order): void;
@@ -87,13 +96,25 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   const compensatedIds = new Set<string>();
   const requests: Request[] = [];
   const hanging = new Set<Order>();
+  const unapplied = new Set<Request>();
   let hasRecovered = false;
 
   const book = (order: Order, step: Step, id: string, request?: Request): void => {
     const ledger = ledgers[step.provider];
     const followsCompensation = compensatedIds.has(id);
-    if (!ledger.has(id) || (step.provider === "warehouse" && ledger.get(id)?.isUndone))
-      ledger.set(id, { id, order, step, request, followsCompensation, isUndone: false });
+    if (ledger.has(id) && !(step.provider === "warehouse" && ledger.get(id)?.isUndone)) return;
+    const doubles = [...ledger.values()]
+      .filter((one) => request && !one.isUndone && one.request?.place === request.place)
+      .map((one) => one.id);
+    const entry = { id, order, step, request, followsCompensation, doubles };
+    ledger.set(id, { ...entry, isUndone: false, undoCount: 0 });
+  };
+
+  const reverse = ({ provider }: Step, id: string): void => {
+    const entry = ledgers[provider].get(id);
+    if (entry === undefined) return;
+    entry.isUndone = true;
+    entry.undoCount += 1;
   };
 
   const undo = (step: Step, { idempotencyKey, stepIdempotencyKey = "", context }: ServiceCall) => {
@@ -105,8 +126,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     >;
     const id = (results[step.name]?.data ?? results[step.name])?.id ?? stepIdempotencyKey;
     compensatedIds.add(id);
-    const entry = ledgers[step.provider].get(id);
-    if (entry !== undefined) entry.isUndone = true;
+    reverse(step, id);
   };
 
   /**
@@ -114,16 +134,18 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
    * the faults persist for three requests.
    */
   const drawBehaviour = (order: Order, step: Step, isCompensation: boolean) => {
-    const seeds = [seed, order.subject, step.name, isCompensation];
+    const place = placeOf(order, step);
+    const seeds = [seed, place, isCompensation];
     const earlier = requests.filter(
-      (one) => one.order === order && one.step === step && one.isCompensation === isCompensation,
+      (one) => one.place === place && one.isCompensation === isCompensation,
     ).length;
     const dice = createDice(
       ...seeds,
       createDice(...seeds).chance(0.5) ? Math.floor(earlier / 3) : earlier,
     );
     // Lower the fault rate for `forEach` items, because otherwise few lists would succeed completely.
-    const faultRate = order.faultRate / (step.group !== undefined && !isCompensation ? 3 : 1);
+    const isItem = place.endsWith("]");
+    const faultRate = order.faultRate / (isItem && !isCompensation ? 3 : 1);
     const isFaulty = !hasRecovered && dice.chance(faultRate);
     const isSlow = !hasRecovered && order.isSlow && !isCompensation;
     const drawn = isFaulty ? dice.pick(["prompt", "prompt", "lateAnswer", "lateEffect"]) : "prompt";
@@ -147,14 +169,21 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       new Promise((resolve, reject) => {
         if (caller.endTick !== undefined) return;
         const { idempotencyKey: key, attempt, signal } = call;
-        const { behaviour, timing, delayTicks, obeysSignal } = drawBehaviour(
+        const { timing, delayTicks, obeysSignal, ...drawn } = drawBehaviour(
           order,
           step,
           isCompensation,
         );
+        // A provider decides once per key. An unseen request has made that decision, so a decline would contradict it.
+        const isDecided = requests.some(
+          (one) => one.key === key && one.behaviour === "resendsUnseen",
+        );
+        const behaviour =
+          isDecided && drawn.behaviour === "declines" ? "succeeds" : drawn.behaviour;
         const request: Request = {
           order,
           step,
+          place: placeOf(order, step),
           isCompensation,
           key,
           attempt,
@@ -167,8 +196,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         const does = BEHAVIOURS[behaviour];
         // An abort only rejects the caller's promise; the provider still applies the request.
         if (obeysSignal) signal.addEventListener("abort", () => reject(signal.reason));
+        if (does.takesEffect) unapplied.add(request);
         after(timing === "lateEffect" ? delayTicks : 0, () => {
-          if (!does.takesEffect) return;
+          if (!unapplied.delete(request)) return;
           if (isCompensation) undo(step, call);
           else book(order, step, key, request);
         });
@@ -186,6 +216,8 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     hasAccepted: (key) =>
       requests.some((one) => one.key === key && BEHAVIOURS[one.behaviour].takesEffect),
     receivePayment: book,
+    undoByHand: ({ step, id }) => reverse(step, id),
+    isBusyWith: (order) => [...unapplied].some((one) => rootOf(one.order) === rootOf(order)),
     hangNextRequest: (order) => void hanging.add(order),
     recover() {
       hasRecovered = true;

@@ -1,9 +1,10 @@
 // The rules that compare the ledger, the status, the result and the published events with the providers' books.
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { BEHAVIOURS } from "./behaviours.ts";
+import { refusalOf } from "./behaviours.ts";
 import {
   awaitsChild,
   type Case,
+  distrustsErrors,
   isDismissed,
   isHiddenByError,
   isUnknowable,
@@ -34,6 +35,7 @@ export function* ledgerMatchesTheBooks(one: Case): Iterable<string> {
 }
 
 function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): boolean {
+  const calls = one.requests.filter(({ key, step }) => key === row.key && !step.isRequest);
   switch (row.state) {
     case "applied":
       return entry !== undefined && (!entry.isUndone || isHiddenByError(one, entry, true));
@@ -42,18 +44,13 @@ function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): bool
     case "refused":
       return (
         entry === undefined &&
-        one.requests
-          .filter(({ key }) => key === row.key)
-          .every(({ behaviour, step }) => step.isRequest || "isRefusal" in BEHAVIOURS[behaviour])
+        calls.every(({ behaviour }) => refusalOf(behaviour)) &&
+        calls.slice(-1).every(({ behaviour }) => refusalOf(behaviour) === "definite")
       );
     case "assumed":
-      if (
-        one.requests.findLast(({ key }) => key === row.key)?.behaviour === "shedsLoad" &&
-        isTruthful(one, { ...row, state: "refused" }, entry)
-      )
-        return true;
       return (
-        !one.order.saga.distrustsErrors && (entry === undefined || isHiddenByError(one, entry))
+        (!distrustsErrors(one.order) || calls.every(({ behaviour }) => refusalOf(behaviour))) &&
+        (entry === undefined || isHiddenByError(one, entry))
       );
     case "declared":
       return one.declarations.some(
@@ -124,7 +121,10 @@ export function* eventsMatchTheBooks(one: Case): Iterable<string> {
     if (
       !isUnconfirmed &&
       rows.length > 0 &&
-      rows.every(({ state }) => state === "undone") &&
+      // A child that was running has undone itself, without a compensation of its parent.
+      rows.every(
+        ({ state, child, compensation }) => state === "undone" && (!child || compensation),
+      ) &&
       !has("compensated")
     )
       yield `${name} is undone, without a .compensated event`;

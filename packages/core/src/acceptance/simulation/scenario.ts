@@ -55,6 +55,8 @@ export interface Step {
   readonly isLimited?: boolean;
   /** The saga that the step runs instead of calling its provider. */
   readonly child?: Saga;
+  /** Whether the step is left out of an effect's place, because it exists only where steps are wrapped in a child. */
+  readonly isWrapping?: boolean;
 }
 
 export interface Stage {
@@ -67,6 +69,8 @@ export interface Stage {
 export interface Saga {
   readonly name: string;
   readonly stages: readonly Stage[];
+  /** The stages of each version, starting with `stages`, if deploys move steps into and out of children. */
+  readonly layouts?: readonly (readonly Stage[])[];
   readonly pausesOnBugs?: boolean;
   /** Whether the saga has `unrecognizedErrors: "unknown"`. */
   readonly distrustsErrors?: boolean;
@@ -135,6 +139,18 @@ export interface Scenario {
 
 export function stepsOf({ stages }: Saga): readonly Step[] {
   return stages.flatMap(({ steps }) => steps);
+}
+
+/** The steps of the layouts up to this version. */
+export function stepsUpTo(saga: Saga, version: number = Infinity): readonly Step[] {
+  const layouts = saga.layouts?.slice(0, version + 1) ?? [saga.stages];
+  return layouts.flat().flatMap(({ steps }) => steps);
+}
+
+/** The saga, and every saga that it may run up to this version. */
+export function withDescendants(saga: Saga, version?: number): readonly Saga[] {
+  const children = new Set(stepsUpTo(saga, version).flatMap(({ child }) => child ?? []));
+  return [...new Set([saga, ...[...children].flatMap((one) => withDescendants(one, version))])];
 }
 
 export function isIrreversible({ compensation, isReadOnly }: Step): boolean {
@@ -389,6 +405,6 @@ function buildOutages(dice: Dice): readonly Outage[] {
   );
 }
 
-function times<Item>(count: number, make: (at: number) => Item): Item[] {
+export function times<Item>(count: number, make: (at: number) => Item): Item[] {
   return Array.from({ length: count }, (_, at) => make(at));
 }

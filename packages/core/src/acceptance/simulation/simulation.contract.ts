@@ -5,9 +5,10 @@ import { BEHAVIOURS } from "./behaviours.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { findViolations } from "./oracle.ts";
 import { buildScenario } from "./scenario.ts";
-import { type Backend, simulate } from "./simulate.ts";
+import { simulate } from "./simulate.ts";
 import { listSituations } from "./situations.ts";
 import { findTimingViolations } from "./timing-rules.ts";
+import type { Backend } from "./worker.ts";
 
 /** The faults and outcomes that must each occur in some scenario. Otherwise the rules could pass vacuously. */
 const SITUATIONS = [

@@ -9,14 +9,16 @@ import { stopDatabaseClock } from "../../testing/fixtures/database-clock.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
 import { manualClock } from "../../testing/kit/manual-clock.ts";
+import { familyContract } from "./families/family.contract.ts";
 import { postgresAccess } from "./postgres-access.ts";
 import { simulationContract } from "./simulation.contract.ts";
+import type { Backend } from "./worker.ts";
 
 describe("random sagas on PostgreSQL", () => {
   let close: (() => Promise<void>) | undefined;
   afterEach(() => close?.());
 
-  simulationContract({ scenarios: sized(1, 10), orders: sized(90, 200) }, async () => {
+  const openBackend = async (): Promise<Backend> => {
     await close?.();
     const { url, pool, drop } = await createTestDatabase();
     const pools = openEnginePools(url, () => undefined);
@@ -38,5 +40,8 @@ describe("random sagas on PostgreSQL", () => {
       storesOf: (worker) =>
         postgresEngineStores({ ...worker, pools, connectionString: url, logger }),
     };
-  });
+  };
+
+  simulationContract({ scenarios: sized(1, 10), orders: sized(90, 200) }, openBackend);
+  familyContract({ scenarios: sized(1, 20), families: sized(5, 10) }, openBackend);
 });

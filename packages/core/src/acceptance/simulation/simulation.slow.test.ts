@@ -1,50 +1,13 @@
 import { describe } from "vitest";
-import { purgeLetters } from "../../stores/memory/dead-letters/purge-letters.ts";
-import { memoryInspection } from "../../stores/memory/inspection/memory-inspection.ts";
-import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
-import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
-import { requestCommand } from "../../stores/memory/operations/request-command.ts";
-import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
-import { registerProject } from "../../stores/memory/projects/register-project.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
-import { manualClock } from "../../testing/kit/manual-clock.ts";
-import { createMemoryClient } from "../../testing/kit/memory-client.ts";
-import { PROJECT } from "./project.ts";
+import { familyContract } from "./families/family.contract.ts";
+import { openMemoryBackend } from "./memory-backend.ts";
 import { simulationContract } from "./simulation.contract.ts";
 
 describe("random sagas in memory", () => {
-  simulationContract({ scenarios: sized(1, 50), orders: sized(150, 200) }, async () => {
-    const clock = manualClock();
-    const database = createMemoryDatabase({ clock });
-    const reader = { project: PROJECT, workerId: "client", leaseMs: 0, effectLeaseMs: 0 };
-    return {
-      clock,
-      client: createMemoryClient({
-        database,
-        clock,
-        lanes: memoryEngineStores(database, reader).lanes,
-        advance: async () => undefined,
-        hasCallbacks: () => false,
-        heldBecause: () => undefined,
-      }),
-      openLetters: async () =>
-        database.letters
-          .rows()
-          .filter(({ resolvedAtMs }) => resolvedAtMs === undefined)
-          .map((row) => ({ ...row, callRef: database.effects.get(row.effectId ?? "")?.ref })),
-      events: memoryInspection(database).events,
-      findCommand: memoryInspection(database).findCommand,
-      purgeLetters: async () => purgeLetters(database, PROJECT, { unresolvedMs: 0 }),
-      publish: async (topic, envelopes) =>
-        insertEvents(
-          database,
-          envelopes.map((envelope) => ({ topic, envelope })),
-          "received",
-        ),
-      advance: async (ms) => clock.advance(ms),
-      register: async (project) => registerProject(database, project),
-      storesOf: (worker) => memoryEngineStores(database, worker),
-      request: async (command) => requestCommand(database, command),
-    };
-  });
+  simulationContract({ scenarios: sized(1, 50), orders: sized(150, 200) }, openMemoryBackend);
+});
+
+describe("random families in memory", () => {
+  familyContract({ scenarios: sized(40, 2_000), families: 1 }, openMemoryBackend);
 });

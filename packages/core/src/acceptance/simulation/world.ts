@@ -2,13 +2,14 @@ import type { Client, InstanceState } from "../../client/client.ts";
 import type { NoResultError } from "../../client/errors.ts";
 import { START_EVENT } from "../../envelope/event-names.ts";
 import type { CommandRequest } from "../../operations/commands/command-request.ts";
+import type { SubjectDiagnosis } from "../../operations/diagnosis/diagnose.ts";
 import type {
   EngineInspection,
   LetterState,
   RecordedEvent,
 } from "../../ports/engine-inspection.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { orderOf } from "./children.ts";
+import { findOrder } from "./children.ts";
 import type { Entry, Providers, Request } from "./providers.ts";
 import type { Message, Order } from "./scenario.ts";
 
@@ -23,6 +24,7 @@ export interface Access extends Pick<EngineInspection, "events" | "findCommand">
   readonly client: Client;
   openLetters(): Promise<readonly Letter[]>;
   request(command: CommandRequest): Promise<string>;
+  diagnose(subject: string): Promise<SubjectDiagnosis>;
   /** Purge every dead letter that Sagascope allows to be purged. */
   purgeLetters(): Promise<unknown>;
   /** The status of each order, by subject. Only PostgreSQL computes statuses. */
@@ -83,16 +85,16 @@ export async function sendMessage(
   else await client.send(saga.name, subject, { type: `${wait}_${kind}`, id }, { id });
 }
 
-export async function readReports({
-  orders,
-  backend,
-  providers,
-  declarations,
-}: World): Promise<readonly Report[]> {
+/** @param wanted - by default all orders, including the children that have started */
+export async function readReports(
+  { orders, backend, providers, declarations }: World,
+  wanted: readonly Order[] = orders,
+): Promise<readonly Report[]> {
+  if (wanted.length === 0) return [];
   const [letters, entries] = [await backend.openLetters(), providers.entries()];
   const events = (await backend.events()).filter(({ direction }) => direction === "published");
   for (const { type, subject, envelope } of events)
-    if (type === START_EVENT) orderOf(orders, subject, JSON.parse(envelope).data);
+    if (type === START_EVENT) findOrder(orders, subject, JSON.parse(envelope).data);
   const statuses = await backend.statuses?.(orders);
   const read = async (order: Order): Promise<Report> => ({
     order,
@@ -109,5 +111,5 @@ export async function readReports({
     requests: providers.requests.filter((request) => request.order === order),
     children: await Promise.all(orders.filter(({ parent }) => parent?.order === order).map(read)),
   });
-  return Promise.all(orders.map(read));
+  return Promise.all(wanted.map(read));
 }

@@ -1,0 +1,91 @@
+import { env } from "node:process";
+import { expect, it } from "vitest";
+import { sized } from "../../../testing/fixtures/soak.ts";
+import { rootOf } from "../children.ts";
+import type { Backend } from "../worker.ts";
+import { buildFamilyScenario, type FamilyScenario } from "./family-scenario.ts";
+import { membersOf } from "./findings.ts";
+import type { FamilyRun } from "./operate.ts";
+import { simulateAnyOperator, simulateBothForms } from "./simulate-families.ts";
+
+interface Size {
+  readonly scenarios: number;
+  readonly families: number;
+}
+
+/** What must each occur in some scenario. Otherwise the rules could pass vacuously. */
+const OF_ANY_OPERATOR = [
+  ...["resume", "replay", "resolve", "skip compensation", "compensate", "restart"].flatMap(
+    (name) => [`${name} at the root`, `${name} below`],
+  ),
+  ...["no-effect", "kept", "undone"].flatMap((answer) => [
+    `resolve ${answer}`,
+    `skip compensation ${answer}`,
+  ]),
+  ...["skip", "skip child", "retry", "abandon pivot", "migrate"],
+  ...["grandchild", "item child", "invoked saga", "resendsUnseen"],
+];
+const OF_BOTH_FORMS = [
+  "grandchild",
+  "item child",
+  "restart at the root",
+  "completed",
+  "failed",
+  "cancelled",
+];
+
+/**
+ * Test random families of sagas against the providers' books. `SAGASCOPE_TEST_FAMILY_SEEDS`, such as `1-2000` or `17`,
+ * chooses the scenarios.
+ */
+export function familyContract(
+  { scenarios, families }: Size,
+  openBackend: () => Promise<Backend>,
+): void {
+  const chosen = env.SAGASCOPE_TEST_FAMILY_SEEDS?.split("-").map(Number);
+  const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(1, Date.now()));
+  const [first = start, last = first] = chosen ?? [start, start + scenarios - 1];
+  const check =
+    (required: readonly string[], simulate: (scenario: FamilyScenario) => Promise<FamilyRun>) =>
+    async () => {
+      const occurred = new Set<string>();
+      const violations: string[] = [];
+      for (let seed = first; seed <= last; seed += 1) {
+        const run = await simulate(buildFamilyScenario(seed, families));
+        violations.push(...run.violations.map((violation) => `seed ${seed}: ${violation}`));
+        for (const situation of listSituations(run)) occurred.add(situation);
+      }
+      expect(violations).toEqual([]);
+      const isLarge = (last - first + 1) * families >= 40;
+      if (isLarge) expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
+    };
+  const timeoutMs = 600_000 + (last - first) * families * 5_000;
+
+  it(
+    "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
+    check(OF_ANY_OPERATOR, async (scenario) => simulateAnyOperator(scenario, await openBackend())),
+    timeoutMs,
+  );
+  it(
+    "moving steps into children changes nothing in the providers' books",
+    check(OF_BOTH_FORMS, (scenario) => simulateBothForms(scenario, openBackend)),
+    timeoutMs,
+  );
+}
+
+function listSituations({ taken, roots }: FamilyRun): readonly string[] {
+  const members = roots.flatMap(membersOf);
+  return [
+    ...taken.flatMap(({ name, order }) => [
+      name,
+      `${name} ${order.parent ? "below" : "at the root"}`,
+    ]),
+    ...roots.map(({ result }) => result),
+    ...members.flatMap(({ requests }) => requests.map(({ behaviour }) => behaviour)),
+    ...members.flatMap(({ order }) => [
+      ...(order.parent?.order.parent ? ["grandchild"] : []),
+      ...(order.parent?.step.group ? ["item child"] : []),
+      ...(order.parent && rootOf(order).saga.isXState ? ["invoked saga"] : []),
+    ]),
+  ];
+}

@@ -1,0 +1,86 @@
+// What an operator can find out about a family, from its ledgers and the providers' books.
+import type { Answer, LedgerEntry } from "../../../ports/ledger-entry.ts";
+import { isUnknowable, nameOfRow } from "../case.ts";
+import { placeOf } from "../children.ts";
+import type { Entry } from "../providers.ts";
+import { type Order, stepsOf } from "../scenario.ts";
+import type { Report } from "../world.ts";
+
+export function membersOf(report: Report): readonly Report[] {
+  return [report, ...report.children.flatMap(membersOf)];
+}
+
+export function currentRows({ state }: Report): readonly LedgerEntry[] {
+  return state?.ledger?.filter(({ isSuperseded }) => !isSuperseded) ?? [];
+}
+
+export function rowsOfLetter({ state }: Report, letterId: string): readonly LedgerEntry[] {
+  return state?.ledger?.filter(({ deadLetterId }) => deadLetterId === letterId) ?? [];
+}
+
+/** The rows whose compensation has been requested and has not ended well, by the calls that stand for them. */
+export function openCompensations(member: Report): ReadonlyMap<string, readonly LedgerEntry[]> {
+  const rows = currentRows(member).filter(
+    ({ compensation, state, answer }) =>
+      compensation && state !== "undone" && answer !== "undone" && answer !== "no-effect",
+  );
+  return new Map<string, readonly LedgerEntry[]>(
+    rows
+      .filter(({ declared }) => declared !== "undone")
+      .flatMap((row) => [
+        // An answer for a whole `forEach` also covers the items whose compensation was skipped before.
+        [`compensate_${row.step}`, rows.filter(({ step }) => step === row.step)] as const,
+        [`compensate_${nameOfRow(row)}`, [row]] as const,
+      ]),
+  );
+}
+
+/** The answers that the books support. An effect that stands can stay, or be undone by hand if it is reversible. */
+export function trueAnswers(
+  member: Report,
+  rows: readonly LedgerEntry[],
+): readonly { readonly answer: Answer; readonly undoes?: readonly Entry[] }[] {
+  const effects = effectsOf(member, rows);
+  const standing = effects.filter(({ isUndone }) => !isUndone);
+  if (effects.length === 0) return [{ answer: "no-effect" }];
+  if (standing.length === 0) return [{ answer: "undone" }];
+  // One answer covers all the rows, so `kept` is untrue if any of them has been undone.
+  const isKept = standing.length === effects.length || childrenOf(member, rows).length > 0;
+  const isReversible = standing.every(({ step }) => step.compensation !== "none");
+  return [
+    ...(isKept ? [{ answer: "kept" } as const] : []),
+    ...(isReversible ? [{ answer: "undone", undoes: standing } as const] : []),
+  ];
+}
+
+export function childrenOf({ children }: Report, rows: readonly LedgerEntry[]): readonly Report[] {
+  return children.filter(({ order }) => rows.some(({ key }) => key === order.subject));
+}
+
+export function entriesOf(report: Report): readonly Entry[] {
+  return membersOf(report).flatMap(({ entries }) => entries);
+}
+
+/** What the providers have booked under these rows' keys, or for the children that the rows ran. */
+export function effectsOf(member: Report, rows: readonly LedgerEntry[]): readonly Entry[] {
+  return [
+    ...member.entries.filter(({ id }) => rows.some(({ key }) => key === id)),
+    ...childrenOf(member, rows).flatMap(entriesOf),
+  ];
+}
+
+export function placesOf(order: Order): readonly string[] {
+  return stepsOf(order.saga).flatMap((step) =>
+    step.child
+      ? placesOf({ ...order, saga: step.child, parent: { order, step } })
+      : placeOf(order, step),
+  );
+}
+
+/** Leaves out the effects that no engine could know of. */
+export function standingPlacesOf(root: Report): readonly string[] {
+  return entriesOf(root)
+    .filter((entry) => !entry.isUndone && !isUnknowable(entry))
+    .map(({ order, step }) => placeOf(order, step))
+    .sort();
+}

@@ -1,0 +1,155 @@
+import {
+  createDice,
+  DELAY_TICKS_MAX,
+  type Order,
+  type Saga,
+  TICK_MS,
+  withDescendants,
+} from "../scenario.ts";
+import { type Backend, createWorld, startWorker, type Worker } from "../worker.ts";
+import { playCustomer, type Report, readReports } from "../world.ts";
+import { advisedOperator } from "./advised-operator.ts";
+import { everySagaIsSettled, judge, SAFETY, wrappingChangesNothing } from "./family-rules.ts";
+import { type FamilyScenario, START_TICK_MAX } from "./family-scenario.ts";
+import { membersOf } from "./findings.ts";
+import { type FamilyRun, operateAtRest, settle } from "./operate.ts";
+import { anyOperator, type Desk, playTurn, restartingOperator } from "./operators.ts";
+
+/** The ticks in which customers, deploys and the operator all act. */
+const BUSY_TICKS = START_TICK_MAX + 8;
+const CALM_TURNS = 6;
+const TICKS_MAX = 2_000;
+
+/** The workers of one database, on a manual clock. */
+interface Stack extends Desk {
+  /** Oldest first. */
+  readonly workers: Worker[];
+  addWorker(version: number): Promise<void>;
+  /** @returns whether a worker had anything to do */
+  playTick(): Promise<boolean>;
+}
+
+/** Let an operator take any action, during and after a rolling deploy. Then the advice must settle the families. */
+export async function simulateAnyOperator(
+  scenario: FamilyScenario,
+  backend: Backend,
+): Promise<FamilyRun> {
+  const dice = createDice(scenario.seed, "operator");
+  const stack = await startStack(scenario.seed, scenario.orders, backend);
+  const { world, workers } = stack;
+  const operator = anyOperator(dice);
+  const removeWorker = async (at: number) => {
+    const death = { atCall: dice.int(1, 30), isCarriedOut: dice.chance(0.5) };
+    await workers.splice(at, 1)[0]?.run({ kind: dice.pick(["stop", "stop", "crash"]), death });
+  };
+  // The new worker is replaced once, which leaves the old one alone with the new version's work.
+  const script = [
+    () => stack.addWorker(1),
+    () => removeWorker(1),
+    () => stack.addWorker(1),
+    () => removeWorker(0),
+  ];
+  for (let tick = 0; tick <= BUSY_TICKS || script.length > 0; tick += 1) {
+    if (dice.chance(0.3)) await script.shift()?.();
+    await stack.playTick();
+    await stack.runCommands(); // What has become due would otherwise run between the operator's look and its action.
+    const watched = scenario.orders.filter(
+      ({ isWatched, startTick }) => isWatched && startTick <= tick && dice.chance(0.5),
+    );
+    await playTurn(stack, operator, await readReports(world, watched));
+  }
+  return operateAtRest(stack, operator, CALM_TURNS);
+}
+
+/** Run the orders flat and nested, against the same faults, and compare the books after the repairs and after a restart. */
+export async function simulateBothForms(
+  { seed, families, orders }: FamilyScenario,
+  openBackend: () => Promise<Backend>,
+): Promise<FamilyRun> {
+  const play = async (formOf: (saga: Saga) => Saga) => {
+    const sagas = orders
+      .filter(({ saga }) => !saga.isXState)
+      .map((order) => ({ ...order, saga: formOf(order.saga) }));
+    const stack = await startStack(seed, sagas, await openBackend());
+    for (let tick = 0; tick <= BUSY_TICKS; tick += 1) await stack.playTick();
+    const paused = (await stack.rest()).filter(isPausedAtChild).map(({ order }) => order);
+    const repaired = await settle(stack, advisedOperator);
+    const taken = [...stack.taken];
+    await playTurn(stack, restartingOperator, repaired);
+    return {
+      paused,
+      repaired,
+      taken,
+      restarted: await settle(stack, advisedOperator),
+      all: stack.taken,
+    };
+  };
+  if (families.every(({ nested }) => nested.isXState))
+    return { violations: [], taken: [], roots: [] };
+  const flat = await play((saga) => families.find(({ nested }) => nested === saga)?.flat as Saga);
+  const nested = await play((saga) => saga);
+  // Resuming a saga that is paused at a failed child restarts that child, so only the books after a restart compare.
+  const comparable = nested.repaired.filter(({ order }) => !nested.paused.includes(order));
+  const repaired = judge([wrappingChangesNothing(flat.repaired)], comparable, nested.taken);
+  const violations = [
+    ...judge([...SAFETY, everySagaIsSettled], flat.restarted, flat.all).map(
+      (one) => `${one} (flat)`,
+    ),
+    ...judge([...SAFETY, everySagaIsSettled], nested.restarted, nested.all),
+    ...(repaired.length > 0
+      ? repaired
+      : judge([wrappingChangesNothing(flat.restarted)], nested.restarted, nested.all)),
+  ];
+  return { violations, taken: nested.all, roots: nested.restarted };
+}
+
+function isPausedAtChild(root: Report): boolean {
+  return membersOf(root).some(
+    ({ state }) =>
+      state?.status === "active" &&
+      state.ledger?.some(
+        ({ isPending, deadLetterId, child }) => isPending && deadLetterId && child,
+      ),
+  );
+}
+
+async function startStack(
+  seed: number,
+  orders: readonly Order[],
+  backend: Backend,
+): Promise<Stack> {
+  const world = createWorld({ seed, orders }, backend);
+  const workers: Worker[] = [];
+  const runWorkers = async (): Promise<boolean> => {
+    for (let passes = 0; ; passes += 1) {
+      let isBusy = false;
+      for (const worker of workers) isBusy = (await worker.run()) || isBusy;
+      if (!isBusy || workers.length === 1) return isBusy || passes > 0;
+    }
+  };
+  const stack: Stack = {
+    world,
+    workers,
+    taken: [],
+    runCommands: async () => void (await runWorkers()),
+    async addWorker(version) {
+      const sagas = new Set(orders.flatMap(({ saga }) => withDescendants(saga, version)));
+      workers.push(await startWorker(world, [...sagas], { version, listsPrevious: true }));
+    },
+    async playTick() {
+      if (world.tickNow() > TICKS_MAX) throw new Error(`still busy after ${TICKS_MAX} ticks`);
+      for (const order of orders) await playCustomer(world, order, world.tickNow());
+      const wasBusy = await runWorkers();
+      await backend.advance(TICK_MS);
+      for (const worker of workers) await worker.idle();
+      return wasBusy;
+    },
+    async rest() {
+      for (let quietTicks = 0; quietTicks <= DELAY_TICKS_MAX; )
+        quietTicks = (await stack.playTick()) ? 0 : quietTicks + 1;
+      return readReports(world, orders);
+    },
+  };
+  await stack.addWorker(0);
+  return stack;
+}

@@ -1,0 +1,33 @@
+import { operateAtRest } from "../../packages/core/src/acceptance/simulation/families/operate.ts";
+import {
+  anyOperator,
+  type Desk,
+} from "../../packages/core/src/acceptance/simulation/families/operators.ts";
+import { createDice } from "../../packages/core/src/acceptance/simulation/scenario.ts";
+import { readReports, type World } from "../../packages/core/src/acceptance/simulation/world.ts";
+import type { Deployment } from "./deployment.ts";
+import { awaitProgress } from "./progress.ts";
+
+const OPERATOR_TURNS = 3;
+const OPEN_COMMANDS = "SELECT kind FROM sagascope.operator_command WHERE finished_at IS NULL";
+
+/** Let an operator take any action on the families, settle them by the advice, and return the violations. */
+export async function checkFamilies(
+  seed: number,
+  world: World,
+  deployment: Deployment,
+  drain: () => Promise<void>,
+): Promise<readonly string[]> {
+  const roots = world.orders.filter(({ parent }) => parent === undefined);
+  const desk: Desk = {
+    world,
+    taken: [],
+    runCommands: () =>
+      awaitProgress(deployment, async () =>
+        (await deployment.pool.query(OPEN_COMMANDS)).rows.map(({ kind }) => `a ${kind} command`),
+      ),
+    rest: () => drain().then(() => readReports(world, roots)),
+  };
+  const operator = anyOperator(createDice(seed, "operator"));
+  return (await operateAtRest(desk, operator, OPERATOR_TURNS)).violations;
+}
