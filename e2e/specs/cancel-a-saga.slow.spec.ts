@@ -19,12 +19,12 @@ test("a cancelled saga waits for its running call, then refunds the card and doe
   await expect(outcome).toContainText("Compensates 'charge' (if it succeeds), then 'reserve'");
   await reason.fill("the customer changed her mind");
   await compensate.click();
-  await expect(outcome).toContainText("Done");
+  await expect(outcome).toContainText("In progress");
   await page.keyboard.press("Escape");
   await expect(instance.diagnosis).toContainText("Its cancellation was requested");
 
   await world.release("card");
-  await expect(instance.diagnosis).toContainText("fulfil was cancelled with compensation.");
+  await expect(instance.diagnosis).toContainText("fulfil was cancelled");
   const calls = await world.calls(ORDER);
   const done = calls.filter(({ carriedOut }) => carriedOut > 0).map(({ operation }) => operation);
   expect(done.filter((operation) => operation !== "mail/messages")).toEqual([

@@ -45,8 +45,9 @@ test("an operator follows the Overview page to the sagas that failed during an o
   await page.goBack();
   await group.getByRole("link", { name: /^outage-/ }).click();
   await expect(instance.diagnosis).toContainText(
-    "fulfil failed at step ship (carrier answered 503); its completed steps were undone.",
+    "fulfil failed at step ship (carrier answered 503).",
   );
+  await expect(instance.diagnosis).toContainText("No step is still in effect.");
   await expect(instance.node("ship")).toContainText("Failed");
   for (const step of ["reserve", "charge"])
     await expect(instance.row(step)).toContainText("Undone");

@@ -1,7 +1,7 @@
 import { type Client, createClient, defineProject, type Engine } from "@sagascope/core";
 import { startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { childHeadlineOf, headlineOf } from "../features/instance/saga/headline.ts";
+import { headlineOf, pathText } from "../components/diagnosis/cause-words.ts";
 import { FORWARD_MACHINES } from "../server/testing/forward-sagas.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
 import { createCallerFactory } from "../server/trpc/init.ts";
@@ -18,14 +18,18 @@ const CASES = [
   [
     "child",
     "pack",
-    { status: "waiting", effects: [{ effect: "pending" }], child: { machineId: "parcel" } },
-    "is at step pack: it waits for its child saga parcel",
+    {
+      status: "waiting",
+      effects: [{ effect: "pending" }],
+      children: [{ instance: { machineId: "parcel" } }],
+    },
+    "sale › parcel: parcel is waiting at step pickup",
   ],
   [
     "children",
     "gifts",
     { status: "waiting", items: { succeeded: 1 } },
-    "at step gifts: 1 of 2 items succeeded, and it waits for its child saga",
+    "sale › parcel[1]: parcel is waiting at step pickup",
   ],
   [
     "tolerated",
@@ -39,12 +43,12 @@ const CASES = [
     { tolerated: 1, effects: [{ effect: "unknown" }, { count: 2 }] },
     "may have taken effect",
   ],
-  ["refused", "pack", { effects: [{ effect: "undone" }] }, "failed at step ship (no route);"],
+  ["refused", "pack", { effects: [{ effect: "undone" }] }, "failed at step ship (no route)."],
   [
     "doubt",
     "ship",
     { status: "paused" },
-    "(hang up), which is its point of no return and may have taken effect",
+    "(hang up), its point of no return. The step may have taken effect",
   ],
   [
     "bounced",
@@ -75,10 +79,7 @@ const limitedTo = (machine: string) =>
 async function shownOf(key: ReturnType<typeof sale>, name: string) {
   const run = await api().instances.saga(key);
   const cause = (await api().subjects.diagnosis({ subject: key.subject })).diagnosis?.causes[0];
-  const banner =
-    run &&
-    cause &&
-    (cause.subject === key.subject ? headlineOf(run, cause, false) : childHeadlineOf(run, cause));
+  const banner = run && cause && `${pathText(cause.path)}: ${headlineOf(cause, run)}`;
   return { ...run?.steps.find((step) => step.name === name), banner };
 }
 

@@ -10,8 +10,8 @@ import {
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { backgroundOf, headlineOf } from "../components/diagnosis/cause-words.ts";
 import { letterChartOf } from "../features/dead-letters/letter-chart.ts";
-import { headlineOf } from "../features/instance/saga/headline.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
 import { createCallerFactory } from "../server/trpc/init.ts";
 import { appRouter } from "../server/trpc/router.ts";
@@ -70,44 +70,50 @@ const claim = sagaBuilder<{ fault: string; password: string }>("claim")
 
 /** By subject: each step's status, compensation and effects, and then the banner. */
 const EXPECTED = {
-  completed: ["done applied, done readOnly, skipped, done applied, done applied", "completed."],
+  completed: [
+    "done applied, done readOnly, skipped, done applied, done applied",
+    "claim completed.",
+  ],
 
   retrying: [
     "done applied, retrying readOnly, pending, pending, pending",
-    "is retrying score (down);",
+    "claim is retrying score (down).",
   ],
   exhausted: [
     "done applied, done readOnly, skipped, done applied, failed pending",
-    "has no attempts left for mail (down);",
+    "claim has no attempts left for mail (down), and fails when the last backoff ends.",
   ],
-  branch: ["done undone, failed readOnly, notRun, notRun, notRun", "failed at step score (fraud);"],
+  branch: [
+    "done undone, failed readOnly, notRun, notRun, notRun",
+    "claim failed at step score (fraud).",
+  ],
   sleeping: [
     "done applied, done readOnly, waiting, pending, pending",
-    "is at step rest: it sleeps.",
+    "claim is sleeping at step rest.",
   ],
   cancelled: [
     "done undone, done readOnly, stopped, notRun, notRun",
-    "was cancelled (a test); its completed steps were undone.",
+    "claim was cancelled (a test).",
   ],
   terminated: [
     "done applied, done readOnly, stopped, notRun, notRun",
-    "was terminated without compensation; hold is still in effect.",
+    "claim was terminated without compensation.",
   ],
   closed: [
     "done undone, done readOnly, skipped, failed undone refused, notRun",
-    "failed at step pay (closed); its completed steps were undone.",
+    "claim failed at step pay[1] (closed).",
   ],
   lost: [
     "done undone, done readOnly, skipped, failed unknown undone, notRun",
-    "failed at step pay (hang up); pay may have taken effect, so check it in its service, then replay or resolve its dead letter.",
+    "pay[1] may have taken effect (hang up).",
   ],
   undoRetrying: [
     "done retrying pending, done readOnly, skipped, failed undone refused, notRun",
-    "failed at step pay and is retrying the compensation of hold (down);",
+    "claim is retrying the compensation of hold (down).",
   ],
   undoFailed: [
     "done failed applied, done readOnly, skipped, failed undone refused, notRun",
-    "failed at step pay, and undoing hold failed (settled); fix the cause and resume it",
+    "Undoing hold failed (settled). claim failed at step pay[1] (closed).",
   ],
 } as const;
 
@@ -139,7 +145,10 @@ async function shownOf(subject: string): Promise<readonly string[]> {
   const rows = run.steps.map(({ status, compensation, effects }) =>
     [status, compensation?.status ?? [], effects.map(({ effect }) => effect)].flat().join(" "),
   );
-  return [rows.join(", "), headlineOf(run, cause, false)];
+  return [
+    rows.join(", "),
+    [headlineOf(cause, run), backgroundOf(cause, run) ?? []].flat().join(" "),
+  ];
 }
 
 beforeAll(async () => {
@@ -174,7 +183,7 @@ it.each(Object.entries({ ...EXPECTED, restarted: EXPECTED.completed }))(
   async (subject, [rows, banner]) => {
     await expect
       .poll(() => shownOf(subject), { timeout: 30_000, interval: 250 })
-      .toEqual([rows, expect.stringContaining(`claim ${banner}`)]);
+      .toEqual([rows, banner]);
   },
 );
 
@@ -252,7 +261,7 @@ it.each([
 it("shows the reason for a cancellation, masked", PATIENT, async () => {
   const shown = () => expect.poll(async () => (await shownOf("withdrawn")).join(), PATIENT);
   await start("withdrawn");
-  await shown().toContain("it sleeps");
+  await shown().toContain("is sleeping");
   await client.cancel("claim", "withdrawn", { reason: `${SECRET} was leaked` });
-  await shown().toContain("claim was cancelled (*** was leaked); its completed steps were undone.");
+  await shown().toContain("claim was cancelled (*** was leaked).");
 });

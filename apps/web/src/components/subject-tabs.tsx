@@ -8,6 +8,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { STATUS_STYLES } from "@/ui/status-badge.tsx";
+import { causesInChildren } from "./diagnosis/child-letters.ts";
 
 interface SubjectTabsProps {
   readonly subject: string;
@@ -20,7 +21,8 @@ interface SubjectTabsProps {
 
 /** The tabs under a subject's title: each of its machines, its conversation, timeline and dead letters. */
 export function SubjectTabs({ subject, current, children, ...props }: SubjectTabsProps) {
-  const { instances = [], letters = [] } = useDiagnosis(subject).data ?? {};
+  const { instances = [], letters = [], diagnosis } = useDiagnosis(subject).data ?? {};
+  const letterCount = letters.length + causesInChildren({ diagnosis, letters }).length;
   const correlationId = props.correlationId ?? instances[0]?.correlationId;
   return (
     <div className="-mt-2 flex flex-none flex-wrap items-center justify-between gap-x-3 gap-y-2 border-line narrow:border-b">
@@ -64,7 +66,7 @@ export function SubjectTabs({ subject, current, children, ...props }: SubjectTab
           href={paths.subject(subject, { section: "dead-letters" })}
           isCurrent={current === "dead-letters"}
         >
-          Dead letters {letters.length > 0 && <Chip tone="red">{letters.length}</Chip>}
+          Dead letters {letterCount > 0 && <Chip tone="red">{letterCount}</Chip>}
         </Tab>
       </nav>
       {children}

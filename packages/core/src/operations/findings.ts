@@ -2,6 +2,7 @@ import { type CheckName, checkCodeOf } from "../dead-letters/check-codes.ts";
 import { REASON_TEXTS } from "../dead-letters/reasons.ts";
 import type { PauseRule } from "../planner/saga/pause-saga.ts";
 import type { InstanceRecord, LetterRecord } from "../ports/records.ts";
+import { callLabel } from "../sagas/saga-labels.ts";
 import type { ReplayCheck } from "./letters/replay-report.ts";
 
 /** The result of one check: a pass, a warning, a refusal that `force` overrides, or an unconditional refusal. */
@@ -29,7 +30,7 @@ export function repeatedSuccessFindings(
   src: string,
 ): readonly Finding[] {
   if (letter?.reason !== "unstorable_result") return [];
-  const detail = `'${src}' has already succeeded, and is called again with the same idempotency key: to avoid that, ${REASON_TEXTS.unstorable_result.advice.action}`;
+  const detail = `'${callLabel(src)}' has already succeeded, and is called again with the same idempotency key: to avoid that, ${REASON_TEXTS.unstorable_result.advice.action}`;
   return [finding("Repeated call", "warning", detail)];
 }
 

@@ -20,6 +20,7 @@ export {
   labelsOf,
   PAUSED_SUFFIX,
   resendCounterOf,
+  workLabel,
 } from "./saga-labels.ts";
 export {
   findStep,

@@ -3,7 +3,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { commandField } from "./chart-requests.ts";
 import { guardWords } from "./saga-graph.ts";
-import { findStep, type SagaModel, sagaModelOf } from "./saga-model.ts";
+import { type SagaModel, sagaModelOf } from "./saga-model.ts";
 import { SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
 
 /** Translates a chart's names into those that its author wrote. Any other name is returned unchanged. */
@@ -14,10 +14,6 @@ export interface Labels {
   /** For an event or a timer's label. */
   readonly event: (event: string) => string;
   readonly guard: (guard: string) => string;
-  /** Translates the quoted states and calls in a message of the engine. */
-  readonly message: (text: string) => string;
-  /** Translates the unquoted states, timers and calls in a sentence, such as a diagnosis. */
-  readonly prose: (text: string) => string;
   /** Whether a context field is bookkeeping: a step's attempts, or the compensations that were run or skipped. */
   readonly isGeneratedField: (path: string) => boolean;
 }
@@ -31,8 +27,6 @@ const UNCHANGED: Labels = {
   call: same,
   event: same,
   guard: same,
-  message: same,
-  prose: same,
   isGeneratedField: () => false,
 };
 
@@ -40,25 +34,11 @@ export function labelsOf(chart: Chart | undefined): Labels {
   const model = chart && sagaModelOf(chart);
   if (model === undefined) return UNCHANGED;
   const state = (path: string): string => stateLabel(model, path);
-  const call = (name: string): string =>
-    serviceOfGroup(name) === undefined ? undoLabel(name) : groupLabel(name);
   return {
     state,
-    call,
+    call: callLabel,
     event: (event) => eventLabel(model, event),
     guard: guardWords,
-    message: (text) =>
-      text.replace(
-        /'([^'\s]+)'/g,
-        (_all, name: string) => `'${model.calls.has(name) ? name : call(state(name))}'`,
-      ),
-    prose: (text) =>
-      text.replace(/[\w-]+(?:\.[\w-]+)*/g, (word) => {
-        if (word.includes(".") || word === SAGA_STATES.compensationFailed)
-          return eventLabel(model, state(word));
-        const service = serviceOfGroup(word) ?? word;
-        return findStep(model, stepOfCompensation(service) ?? service) ? call(word) : word;
-      }),
     isGeneratedField: (path) =>
       /^compensated(\[|$)/.test(path) ||
       model.steps.some(({ name }) => counterFieldsOf(name).includes(path)),
@@ -118,6 +98,15 @@ function stateLabel({ steps, compensations }: SagaModel, path: string): string {
   return path;
 }
 
+/** `undo pay failed` for the event type of a compensation's call or result. Any other type is returned unchanged. */
+export function workLabel(type: string): string {
+  const [, kind, name = ""] = /^(invoke|done\.invoke|error\.platform)\.(.+)$/.exec(type) ?? [];
+  if (callLabel(name) === name) return type;
+  return kind === "invoke"
+    ? callLabel(name)
+    : `${callLabel(name)} ${kind === "done.invoke" ? "done" : "failed"}`;
+}
+
 function eventLabel({ steps }: SagaModel, event: string): string {
   const [, result, ref] = /^(done\.invoke|error\.platform)\.(.+)$/.exec(event) ?? [];
   if (ref !== undefined) return `${undoLabel(ref)} ${result === "done.invoke" ? "done" : "failed"}`;
@@ -127,5 +116,5 @@ function eventLabel({ steps }: SagaModel, event: string): string {
     if (event === `after.${commandField(name, false)}Timeout`) return `timeout of ${name}`;
     if (event === `after.${commandField(name, true)}Timeout`) return `timeout of undo ${name}`;
   }
-  return event;
+  return workLabel(event);
 }

@@ -4,7 +4,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
-import { labelsOf } from "./saga-labels.ts";
+import { callLabel, labelsOf, quotedStates, workLabel } from "./saga-labels.ts";
 import { isIrreversible, sagaModelOf } from "./saga-model.ts";
 
 const retry = new RetryPolicy({ maxAttempts: 2 });
@@ -45,9 +45,11 @@ it("has a label without generated names for every state, call and event of a sag
   expect(texts).toEqual(
     expect.arrayContaining(["retry hotel", "undo pay for each item", "refund"]),
   );
-  expect(labels.message("the saga's 'compensate_pay' is in 'steps.reserve.waiting'")).toBe(
-    "the saga's 'undo pay' is in 'reserve'",
-  );
+  expect(
+    ["invoke.compensate_pay", "error.platform.compensate_pay", "invoke.pay"].map(workLabel),
+  ).toEqual(["undo pay", "undo pay failed", "invoke.pay"]);
+  expect(callLabel("compensate_pay")).toBe("undo pay");
+  expect(quotedStates(["steps.reserve.waiting"], sagaModelOf(parseChart(chart)))).toBe("'reserve'");
 });
 
 describe("the model of a saga", () => {

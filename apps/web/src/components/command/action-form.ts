@@ -1,3 +1,4 @@
+import type { Answer } from "@sagascope/core";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 import type { ActionKind } from "./actions.ts";
@@ -12,6 +13,8 @@ export interface ActionForm {
   readonly failure: string;
   readonly call: string;
   readonly output: string;
+  /** What became of the step whose compensation is skipped. */
+  readonly answer?: Answer | undefined;
   readonly revision: string;
   readonly version: string;
   /** For a migration, maps old state paths to new ones. An empty value keeps the path. */
@@ -89,13 +92,14 @@ function readSend({ event, payload }: ActionForm): ParsedActionForm {
   });
 }
 
-function readSkip({ call, output }: ActionForm): ParsedActionForm {
+function readSkip({ call, output, answer }: ActionForm): ParsedActionForm {
   const json = readJson(output);
   if (json.kind === "malformed") return incomplete("output", json.why);
   return order({
     kind: "skip",
     ...optional("call", call),
     ...(json.value === undefined ? {} : { output: json.value }),
+    ...(answer && { answer }),
   });
 }
 

@@ -7,6 +7,7 @@ import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { OperatorCommand } from "./use-operator-command.ts";
+import { withRepair } from "./verdict.ts";
 
 /** A confirm button, and the hint beside it once it is enabled. */
 export interface Confirmation {
@@ -59,7 +60,7 @@ const NOTE_KINDS = {
 
 /** A command's real run in one line. Renders nothing before the command is confirmed. */
 export function CommandResult(props: {
-  readonly command: OperatorCommand;
+  readonly command: Pick<OperatorCommand, "real" | "verdictOf">;
   readonly resolvedTitle?: string;
 }) {
   const { order, answer, isRunning, error } = props.command.real;
@@ -67,7 +68,7 @@ export function CommandResult(props: {
   if (answer === undefined) return isRunning && <Note kind="info" title="In progress." />;
   const { report, status, finishedAt, requestedAt } = answer;
   const time = <Time at={finishedAt ?? requestedAt} className="text-ink-3" />;
-  if (order?.kind === "resolve" && status === "done")
+  if (order?.kind === "resolve" && status === "done" && report?.outcome !== "refused")
     return (
       <Note kind="good" title={props.resolvedTitle}>
         {time}
@@ -87,7 +88,7 @@ export function CommandResult(props: {
       </Note>
     );
   }
-  const { title, detail, tone } = props.command.verdictOf(report);
+  const { title, detail, tone } = withRepair(props.command.verdictOf(report), answer);
   return (
     <Note kind={NOTE_KINDS[tone]} title={`${title}.`}>
       {detail} {time}

@@ -40,8 +40,5 @@ export function labelReport(report: Report, labels: Labels): Report {
       effects: branch.effects.map(call),
     })),
     contextChanges: report.contextChanges.filter(({ path }) => !labels.isGeneratedField(path)),
-    checks: report.checks.map((check) => ({ ...check, detail: labels.message(check.detail) })),
-    warnings: report.warnings.map(labels.message),
-    refusals: report.refusals.map(labels.message),
   };
 }

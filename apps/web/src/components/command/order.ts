@@ -1,3 +1,4 @@
+import type { Answer } from "@sagascope/core";
 import type { RouterInputs, useTRPCClient } from "@/trpc/react.tsx";
 import type { ActionParams } from "./action-form.ts";
 import type { CommandAnswer } from "./report-format.ts";
@@ -7,7 +8,8 @@ type InstanceOrder = ActionParams & { readonly machineId: string; readonly subje
 type LetterOrder = { readonly id: string } & (
   | { readonly kind: "replay"; readonly force: boolean }
   | { readonly kind: "edit"; readonly edit: RouterInputs["deadLetters"]["editAndReplay"]["edit"] }
-  | { readonly kind: "resolve" | "put-back" }
+  | { readonly kind: "resolve"; readonly answer?: Answer | undefined }
+  | { readonly kind: "put-back" }
 );
 
 /** What an operator asks a worker to do with an instance or a dead letter. */
@@ -26,8 +28,8 @@ export function isInstanceOrder(order: Order): order is InstanceOrder {
 }
 
 /** Whether an order may be confirmed only after its dry run. */
-export function needsDryRun({ kind }: Order): boolean {
-  return kind !== "resolve" && kind !== "put-back";
+export function needsDryRun(order: Order): boolean {
+  return order.kind === "resolve" ? order.answer !== undefined : order.kind !== "put-back";
 }
 
 export function sendOrder(
@@ -51,6 +53,8 @@ export function sendOrder(
     case "put-back":
       return deadLetters.putBack.mutate({ id, reason, dryRun });
     case "resolve":
-      return deadLetters.resolve.mutate({ id, reason });
+      return dryRun
+        ? deadLetters.dryRunResolve.mutate({ id, answer: order.answer })
+        : deadLetters.resolve.mutate({ id, reason, answer: order.answer });
   }
 }

@@ -1,12 +1,14 @@
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
+import { paths } from "@/lib/paths.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { CheckItem } from "@/ui/check-item.tsx";
 import { DiffView } from "@/ui/diff-view.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
+import { Link } from "@/ui/link.tsx";
 import { DeliveryView } from "./delivery-view.tsx";
 import { factLines } from "./report-facts.ts";
 import {
@@ -36,6 +38,19 @@ export function ReportView(props: {
   const checks = <Checks report={report} waiting={waiting} />;
   return (
     <>
+      {report.cause && (
+        <div className="border-b border-line px-3.5 py-2 text-12 wrap-anywhere">
+          Acts on the child saga{" "}
+          <Link
+            href={paths.instance(report.cause.machineId, report.cause.subject)}
+            className="link"
+            title={report.cause.subject}
+          >
+            {report.cause.machineId}
+          </Link>
+          , where the cause is.
+        </div>
+      )}
       {isChecksFirst && checks}
       {preview ??
         (change && (

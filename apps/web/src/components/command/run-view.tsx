@@ -9,6 +9,7 @@ import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
 import { ReportView } from "./report-view.tsx";
 import type { OperatorCommand } from "./use-operator-command.ts";
+import { withRepair } from "./verdict.ts";
 
 /** A command's dry or real run in full: its verdict and report, or why there are none yet. */
 export function RunView({
@@ -49,7 +50,7 @@ export function RunView({
   if (answer.report) {
     return (
       <>
-        <VerdictBanner verdict={command.verdictOf(answer.report)} />
+        <VerdictBanner verdict={withRepair(command.verdictOf(answer.report), answer)} />
         <ReportView report={answer.report} {...details} />
       </>
     );

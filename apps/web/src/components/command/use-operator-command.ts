@@ -3,8 +3,9 @@ import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useState } from "react";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
+import { useSagaChart } from "../saga/use-saga-chart.ts";
 import { labelReport } from "./label-report.ts";
-import { isInstanceOrder, needsDryRun, type Order } from "./order.ts";
+import { isInstanceOrder, needsDryRun, type Order, type OrderRequest } from "./order.ts";
 import type { Report } from "./report-format.ts";
 import { type Run, useRun } from "./use-run.ts";
 
@@ -12,6 +13,8 @@ interface CommandOptions {
   readonly verdictOf: (report: Report) => Verdict;
   /** The target's chart. If it is a saga's, reports name its steps instead of its generated states. */
   readonly chart: Chart | undefined;
+  /** Submits the real run in place of the form, if its outcome has to outlive the form. */
+  readonly submit?: (request: OrderRequest) => void;
   /** Why the order cannot be confirmed while it differs from that of the last dry run. */
   readonly staleHint?: string;
 }
@@ -42,10 +45,13 @@ export interface OperatorCommand extends Pick<CommandOptions, "verdictOf"> {
  */
 export function useOperatorCommand(
   order: Order | string,
-  { verdictOf, chart, staleHint }: CommandOptions,
+  { verdictOf, chart: own, staleHint, submit }: CommandOptions,
 ): OperatorCommand {
   const dry = useRun();
   const real = useRun();
+  const cause = (real.answer ?? dry.answer)?.report?.cause;
+  const ofCause = useSagaChart(cause);
+  const chart = cause ? ofCause : own;
   const [reason, setReason] = useState("");
   const [outcomeProps, focusOutcome] = useFocusFallback();
   const obstacle = obstacleOf({ order, dry, real, reason, staleHint });
@@ -73,11 +79,12 @@ export function useOperatorCommand(
     confirm: () => {
       if (typeof order === "string" || obstacle !== undefined) return;
       focusOutcome();
-      real.submit({
+      (submit ?? real.submit)({
         order,
         dryRun: false,
         reason,
-        ifRevision: dry.answer?.report?.before?.revision,
+        // A report that has a cause describes that child, not the target.
+        ifRevision: cause ? undefined : dry.answer?.report?.before?.revision,
       });
     },
   };

@@ -35,7 +35,7 @@ export function useRun(): Run & {
 }
 
 function changedBy(
-  { deadLetters, instances }: ReturnType<typeof useTRPC>,
+  { deadLetters, instances, subjects }: ReturnType<typeof useTRPC>,
   { order, dryRun }: OrderRequest,
 ): readonly QueryKey[] {
   const letterKeys = (id: string | undefined): QueryKey[] =>
@@ -43,11 +43,17 @@ function changedBy(
       ? []
       : [deadLetters.get.queryKey({ id }), deadLetters.history.queryKey({ id })];
   // A dead letter's history also lists its dry runs.
-  if (!isInstanceOrder(order)) return letterKeys(order.id);
-  if (dryRun) return [];
+  if (dryRun) return isInstanceOrder(order) ? [] : letterKeys(order.id);
+  // Any member of the target's family may have moved.
+  const family = [
+    instances.get.queryKey(),
+    instances.saga.queryKey(),
+    subjects.diagnosis.queryKey(),
+  ];
+  if (!isInstanceOrder(order)) return [...family, ...letterKeys(order.id)];
   const key = { machineId: order.machineId, subject: order.subject };
   return [
-    instances.get.queryKey(key),
+    ...family,
     instances.history.queryKey(key),
     ...letterKeys(order.kind === "resume" ? order.letterId : undefined),
   ];

@@ -2,12 +2,35 @@ import { checkCodeOf } from "@sagascope/core/internal/reasons";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
-import { type Report, runsCompensation } from "./report-format.ts";
+import { type CommandAnswer, type Report, runsCompensation } from "./report-format.ts";
+
+/** A real run's verdict. Its report says only what the command started, so the result of that work takes precedence. */
+export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "repair">): Verdict {
+  if (repair === undefined || (verdict.tone !== "green" && verdict.tone !== "teal")) return verdict;
+  if (repair.status === "failed") {
+    const detail = repair.error ?? sentence(repair.detail ?? "");
+    return { title: "Did not succeed", detail, tone: "red", glyph: "st-failed" };
+  }
+  if (repair.status === "running" && verdict.tone === "green") {
+    const detail = "The command was accepted. The outcome of its work appears here.";
+    return { title: "In progress", detail, tone: "teal", glyph: "call" };
+  }
+  if (repair.status === "succeeded" && verdict.tone === "teal")
+    return { title: "Done", detail: "Its work has succeeded.", tone: "green", glyph: "st-done" };
+  return verdict;
+}
 
 /** Summarizes a report by what becomes of the dead letter. */
 export function letterVerdict(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const pick = (dry: string, real: string) => (dryRun ? dry : real);
+  if (outcome === "processed" && report.checks.some((check) => checkCodeOf(check) === "answer"))
+    return {
+      title: pick("Would record the answer", "Answer recorded"),
+      detail: "No service is called.",
+      tone: "green",
+      glyph: "st-done",
+    };
   if (outcome === "processed" && report.delivery) return sentVerdict(dryRun, report.delivery);
   if (runsCompensation(report) && (outcome === "retrying" || outcome === "processed"))
     return compensationVerdict(report);

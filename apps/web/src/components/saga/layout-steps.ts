@@ -5,7 +5,7 @@ import { textWidth } from "@/lib/text-width.ts";
 
 const NODE_HEIGHT = 48;
 const NODE_WIDTH_MIN = 108;
-const NODE_WIDTH_MAX = 240;
+const NODE_WIDTH_MAX = 400;
 /** The padding, border and icon around a step's name. */
 const NODE_CHROME = 42;
 const GAP = 18;
@@ -46,7 +46,7 @@ interface Stage {
 
 /** Place the steps from left to right. They wrap like text instead of shrinking, so they are legible at any width. */
 export function layoutSteps(steps: readonly Step[], width: number): StepLayout {
-  const room = Math.max(NODE_WIDTH_MAX + 2 * GROUP_PADDING, width - 2 * MARGIN);
+  const room = Math.max(NODE_WIDTH_MIN + 2 * GROUP_PADDING, width - 2 * MARGIN);
   const stages = [...groupBy(steps, ({ group, name }) => group ?? name)].map(([name, members]) =>
     stageOf(name, members, room),
   );
@@ -85,7 +85,7 @@ export function layoutSteps(steps: readonly Step[], width: number): StepLayout {
 function stageOf(name: string, steps: readonly Step[], room: number): Stage {
   const padding = steps[0]?.group === undefined ? 0 : GROUP_PADDING;
   const names = steps.map((step) => Math.ceil(textWidth(step.name, "name", 13)) + NODE_CHROME);
-  const node = Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, ...names));
+  const node = Math.min(NODE_WIDTH_MAX, room - 2 * padding, Math.max(NODE_WIDTH_MIN, ...names));
   const columns = Math.min(
     Math.ceil(steps.length / GROUP_ROWS_WANTED),
     Math.floor((room - 2 * padding + GROUP_GAP) / (node + GROUP_GAP)),

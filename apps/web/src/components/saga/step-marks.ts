@@ -16,15 +16,15 @@ export interface StepMark extends Style {
 
 export type StepMarks = ReadonlyMap<string, StepMark>;
 
-/** The effects that rest on an operator's word. */
+/** The effects that an operator settled without an answer. */
 const DECLARED = ["declaredUndone", "resolved", "declaredApplied"] as const;
 
-export function hasEffect({ effects }: StepRun, ...wanted: Effect[]): boolean {
+function hasEffect({ effects }: StepRun, ...wanted: Effect[]): boolean {
   return effects.some(({ effect }) => wanted.includes(effect));
 }
 
 /** Whether the saga is at this step, or ended there. */
-export function isCurrent({ status }: StepRun): boolean {
+function isCurrent({ status }: StepRun): boolean {
   return !["pending", "notRun", "skipped", "done"].includes(status);
 }
 
@@ -50,10 +50,8 @@ export function focusOf({ steps }: SagaRun): string | undefined {
 /** What the status of an ended saga leaves out: effects that it did not undo, or errors that it tolerated. */
 export function caveatOf({ steps, isAbandoned }: SagaRun): string | undefined {
   const has = (...effects: Effect[]): boolean => steps.some((step) => hasEffect(step, ...effects));
-  if (!isAbandoned) {
-    if (!steps.some(({ tolerated }) => tolerated)) return undefined;
-    return has("unknown") ? "Item outcome unknown" : "With item errors";
-  }
+  if (!isAbandoned)
+    return steps.some(({ tolerated }) => tolerated) ? "With item errors" : undefined;
   if (has("declaredUndone")) return "Compensation skipped";
   if (has("applied")) return "Not fully undone";
   return has("unknown", ...DECLARED) ? "Outcome unconfirmed" : undefined;
@@ -93,10 +91,12 @@ function styleOf(step: StepRun, isUndone: boolean): Style {
     return { label: "Undone", tone: "violet", glyph: "st-compensated" };
   if (["done", "failed", "stopped"].includes(step.status) && hasEffect(step, "unknown"))
     return { label: "Unknown", tone: "red", glyph: "alert" };
-  const declared = DECLARED.find((effect) => hasEffect(step, effect));
-  if (step.status === "done" && declared) {
+  const declared = [...DECLARED, "kept" as const, "undoneByHand" as const].find((effect) =>
+    hasEffect(step, effect),
+  );
+  if ((step.status === "done" && declared) || declared === "kept") {
     const { label, tone } = effectStyle(declared, false);
-    return { label, tone, glyph: "alert" };
+    return { label, tone, glyph: declared === "undoneByHand" ? "st-compensated" : "alert" };
   }
   return statusStyle(step);
 }

@@ -66,6 +66,21 @@ const EFFECTS: Record<Effect, EffectStyle> = {
     tone: "amber",
     meaning: "An operator resolved the unknown outcome without a replay. No service confirmed it.",
   },
+  kept: {
+    label: "Kept",
+    tone: "amber",
+    meaning: "An operator found that it took effect, and kept it.",
+  },
+  undoneByHand: {
+    label: "Undone by hand",
+    tone: "violet",
+    meaning: "An operator undid it in its service.",
+  },
+  declaredNone: {
+    label: "No effect found",
+    tone: "plain",
+    meaning: "An operator found that it had no effect.",
+  },
   undone: { label: "Undone", tone: "violet", meaning: "Its compensation succeeded." },
   assumed: {
     label: "No effect assumed",

@@ -1,3 +1,4 @@
+import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 
@@ -6,6 +7,11 @@ export function useSagaRun(machineId: string, subject: string) {
   return useLiveQuery(
     useTRPC().instances.saga.queryOptions({ machineId, subject }),
     { instances: [`${machineId}/${subject}`], deadLetters: true },
-    { intervalMs: 1_000, pollWhile: (run) => run?.isActive === true },
+    { intervalMs: 1_000, pollWhile: isMoving },
   );
+}
+
+function isMoving(run: SagaRun | null): boolean {
+  const children = run?.steps.flatMap((step) => step.children ?? []) ?? [];
+  return run?.isActive === true || children.some(({ instance }) => instance?.isActive);
 }

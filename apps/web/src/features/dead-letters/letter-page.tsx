@@ -2,6 +2,7 @@
 
 import { labelsOf } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
+import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
@@ -19,10 +20,10 @@ import { Time } from "@/ui/time.tsx";
 import { ArchiveButton } from "./components/archive-button.tsx";
 import { CauseAssigneeAndNotes } from "./components/cause-assignee-and-notes.tsx";
 import { EnvelopeCard } from "./components/envelope-card.tsx";
+import { FamilyCard } from "./components/family-card.tsx";
 import { HistoryCard } from "./components/history-card.tsx";
 import { ReasonAdvice } from "./components/reason-advice.tsx";
-import { ReplayCard } from "./components/replay-card.tsx";
-import { ResumeCard } from "./components/resume-card.tsx";
+import { RepairCard } from "./components/repair-card.tsx";
 import { currentSend, SendChip } from "./components/send-status.tsx";
 import { WhatWentWrong } from "./components/what-went-wrong.tsx";
 import { WhereItFailed } from "./components/where-it-failed.tsx";
@@ -30,6 +31,7 @@ import { correlationPath } from "./correlation-path.ts";
 import type { LetterChart } from "./letter-chart.ts";
 import { deadLetterTitle, isBrokerMessage, letterMachineLabel } from "./letter-format.ts";
 import { useLetterChart } from "./use-letter-chart.ts";
+import { useLetterFamily } from "./use-letter-family.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
@@ -62,16 +64,32 @@ function LetterDetails(props: {
   const { letter, renderChart } = props;
   const me = useMe();
   const permissions = me.data?.permissions;
-  const ActionCard = letter.source === "state" ? ResumeCard : ReplayCard;
+  const family = useLetterFamily(letter);
   return (
     <>
-      <LetterTitle letter={letter} mayArchive={permissions?.includes("resolve") ?? false} />
+      <LetterTitle
+        letter={letter}
+        subject={family.root?.subject ?? letter.subject}
+        mayArchive={permissions?.includes("resolve") ?? false}
+      />
       <ReasonAdvice letter={letter} mayOperate={permissions?.includes("operate") ?? false} />
-      <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]">
+      <div
+        className={cx(
+          "grid grid-cols-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_380px] wide:grid-cols-[minmax(0,1fr)_440px]",
+          // A saga's steps do not shrink to fit the screen, as a chart does.
+          letter.sagaStep ? "flex-none items-start pb-4" : "min-h-0 flex-1",
+        )}
+      >
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <WhatWentWrong letter={letter} />
+          {letter.sagaStep && <FamilyCard letterId={letter.id} family={family} />}
           {!isBrokerMessage(letter) && <WhereItFailed letter={letter} renderChart={renderChart} />}
-          <div className="grid min-h-56 flex-[4.5] grid-cols-1 gap-3.5 narrow:grid-cols-2">
+          <div
+            className={cx(
+              "grid min-h-56 grid-cols-1 gap-3.5 narrow:grid-cols-2",
+              letter.sagaStep ? "narrow:h-120" : "flex-[4.5]",
+            )}
+          >
             <EnvelopeCard letter={letter} mayUnseal={permissions?.includes("unseal") ?? false} />
             <div className="flex min-h-0 flex-col gap-3.5">
               <HistoryCard letter={letter} />
@@ -82,7 +100,8 @@ function LetterDetails(props: {
             </div>
           </div>
         </div>
-        <ActionCard
+        <RepairCard
+          family={family}
           key={letter.id}
           letter={letter}
           permissions={permissions}
@@ -93,9 +112,14 @@ function LetterDetails(props: {
   );
 }
 
-function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: boolean }) {
-  const { letter, mayArchive } = props;
-  const { subject, eventType, capturedAt, resolvedAt, correlationId } = letter;
+function LetterTitle(props: {
+  readonly letter: Letter;
+  /** For a child saga, the subject of its family. */
+  readonly subject: string;
+  readonly mayArchive: boolean;
+}) {
+  const { letter, subject, mayArchive } = props;
+  const { eventType, capturedAt, resolvedAt, correlationId } = letter;
   const labels = labelsOf(useLetterChart(letter));
   const send = currentSend(letter);
   return (
@@ -123,13 +147,17 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
       }
     >
       {subject !== "" && (
-        <Link href={paths.subject(subject)}>
-          <Chip mono outlined>
-            {subject}
+        <Link href={paths.subject(subject)} className="max-w-full">
+          <Chip mono outlined className="max-w-full">
+            <span className="truncate">{subject}</span>
           </Chip>
         </Link>
       )}
-      {eventType !== "" && <Chip mono>{labels.event(eventType)}</Chip>}
+      {eventType !== "" && (
+        <Chip mono className="max-w-full">
+          <span className="truncate">{labels.event(eventType)}</span>
+        </Chip>
+      )}
       {letter.archivedAt && <Chip>archived</Chip>}
       {send && <SendChip send={send} />}
       {resolvedAt && !send && (

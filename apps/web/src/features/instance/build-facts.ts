@@ -3,6 +3,8 @@ import { pastTimers } from "./build-past-timers.ts";
 import { type Call, lastErrorOf, type Moment, stateOfCall } from "./instance.ts";
 import { restartOf } from "./restart-of.ts";
 
+type Undoing = "undone" | "byHand" | "kept" | "skipped" | "incomplete";
+
 /** The data needed to draw an instance on its chart, as of the viewed step. */
 export interface ChartFacts {
   readonly graph: ChartGraph;
@@ -28,7 +30,7 @@ export interface ChartFacts {
   readonly letters: readonly string[];
   /** Whether a step may have taken effect without being compensated. */
   readonly hasUnknownOutcome?: boolean;
-  readonly notUndone?: ReadonlyMap<string, "skipped" | "incomplete">;
+  readonly undoings?: ReadonlyMap<string, Undoing>;
   readonly now: Date;
 }
 
@@ -56,19 +58,22 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
     effects: calls.flatMap((call) => effectFact(graph, call)),
     letters: isLive ? deadLetterStates(moment) : [],
     hasUnknownOutcome: instance.phaseDetail === "outcomeUnknown",
-    notUndone: isLive ? notUndoneOf(instance) : undefined,
+    undoings: isLive ? undoingsOf(instance) : undefined,
     now,
   };
 }
 
-/** The compensation states whose step may still be in effect. A resolved dead letter counts as settled, as in the status. */
-function notUndoneOf({ stepRemainders = [], phase }: Moment["instance"]): ChartFacts["notUndone"] {
-  if (phase === "running" || phase === "completed") return undefined;
+/** What the ledger says about the step of each compensation state. A step that has no effect to report is left out. */
+function undoingsOf({ stepRemainders, phase }: Moment["instance"]): ChartFacts["undoings"] {
+  if (stepRemainders === undefined || phase === "running" || phase === "completed")
+    return undefined;
   return new Map(
-    stepRemainders.flatMap(({ compensationState, remainders }) => {
-      const isSettled = remainders.every((one) => one === "compensated" || one === "resolved");
-      if (compensationState === undefined || isSettled) return [];
-      return [[compensationState, remainders.join() === "skipped" ? "skipped" : "incomplete"]];
+    stepRemainders.flatMap(({ compensationState, remainders, isInEffect }): [string, Undoing][] => {
+      if (compensationState === undefined || remainders.length === 0) return [];
+      if (!isInEffect)
+        return [[compensationState, remainders.includes("undoneByHand") ? "byHand" : "undone"]];
+      const only = remainders.length === 1 ? remainders[0] : undefined;
+      return [[compensationState, only === "skipped" || only === "kept" ? only : "incomplete"]];
     }),
   );
 }

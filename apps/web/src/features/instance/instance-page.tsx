@@ -229,7 +229,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
     <>
       {header}
       {wanted !== undefined && <StepNotice revision={wanted} story={story} />}
-      {moment.isLive && <InstanceDiagnosis {...props.diagnosis} />}
+      {moment.isLive && <InstanceDiagnosis {...props.diagnosis} isBrief={isSaga} />}
       {notices}
       <Answers label="Summary" answers={answersOf(moment, instance.readAt)} />
       <ChildChoice

@@ -1,3 +1,8 @@
+interface Position {
+  readonly machineId?: string;
+  readonly subject: string;
+}
+
 interface Candidate {
   readonly machineId: string;
   readonly subject: string;
@@ -11,12 +16,15 @@ interface Candidate {
  */
 export function chartedInstance<Instance extends Candidate>(
   instances: readonly Instance[],
-  causes: readonly { readonly machineId?: string; readonly subject: string }[],
+  causes: readonly (Position & { readonly path?: readonly Position[] })[],
   chosen: string | undefined,
 ): Instance | undefined {
-  const atRoot = causes.flatMap((cause) =>
-    instances.filter((it) => it.machineId === cause.machineId && it.subject === cause.subject),
-  );
+  // A cause in a child saga is shown at the top of its family.
+  const atRoot = causes
+    .map((cause) => cause.path?.[0] ?? cause)
+    .flatMap((cause) =>
+      instances.filter((it) => it.machineId === cause.machineId && it.subject === cause.subject),
+    );
   const latestFirst = instances.toSorted((a, b) => b.updatedAt.getTime() - a.updatedAt.getTime());
   return (
     instances.find(({ machineId }) => machineId === chosen) ??

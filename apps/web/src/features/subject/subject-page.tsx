@@ -2,7 +2,7 @@
 
 import { mostUrgentRemains } from "@sagascope/core/internal/status";
 import { type ReactNode, useState } from "react";
-import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
+import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { paths } from "@/lib/paths.ts";
@@ -68,10 +68,10 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
                 }
               />
             ) : (
-              !shown && <DiagnosisBanner diagnosis={diagnosis} />
+              !shown && <DiagnosisPanel diagnosis={diagnosis} />
             )}
             {section === "dead-letters" ? (
-              <OpenLettersCard letters={letters} />
+              <OpenLettersCard letters={letters} diagnosis={diagnosis} />
             ) : (
               <TimelineCard subject={subject} />
             )}

@@ -20,6 +20,8 @@ export interface Ending {
   readonly failedAt: readonly PathLevel[];
   /** The error of the last level of `failedAt`. */
   readonly error?: string | undefined;
+  /** If that level is a `forEach`, whose `error` is a summary: its first failed item. */
+  readonly failedItem?: { readonly item: number; readonly error: string } | undefined;
   /** The step whose compensation failed. Its error is that of the cause's problem. */
   readonly failedCompensation?: string | undefined;
   readonly effects?: LedgerSummary | undefined;
@@ -35,6 +37,8 @@ export interface Situation {
   readonly states: readonly string[];
   /** The steps that a saga is at or is compensating; undefined for any other machine. */
   readonly steps?: readonly string[] | undefined;
+  /** For a saga at a `waitFor`: the events that end it, as they were declared. */
+  readonly awaitedEvents?: readonly string[] | undefined;
   readonly isCompensating?: true | undefined;
   /** For an active saga that has accepted a cancellation: what its compensation waits for. */
   readonly cancellation?: "compensating" | "pivot" | "request" | "calls" | undefined;

@@ -46,6 +46,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
   const { machineId, subject, states, status, chart } = instance;
   const progress = sagaModelOf(chart)?.steps.map((step) => ({
     name: step.name,
+    events: step.kind === "wait" ? step.events : undefined,
     ...progressOf(step, { status, states, snapshot: undefined }),
   }));
   const current = progress?.filter((one) => one.isAtStep || one.isAtCompensation);
@@ -55,6 +56,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
     isStarted: true,
     states,
     steps: current?.map(({ name }) => name),
+    awaitedEvents: current?.[0]?.events,
     isCompensating: current?.some(({ isAtCompensation }) => isAtCompensation) || undefined,
     cancellation: cancellationOf(instance),
     ending: status === "active" ? undefined : endingOf(facts, instance),
@@ -106,7 +108,7 @@ function endingKindOf(instance: InstanceFacts): Ending["kind"] {
 export function originOf(
   facts: SubjectFacts,
   instance: InstanceFacts,
-): Pick<Ending, "failedAt" | "error"> {
+): Pick<Ending, "failedAt" | "error" | "failedItem"> {
   const { machineId, subject, failure, ledger } = instance;
   if (failure?.step === undefined) return { failedAt: [] };
   const { step, error } = failure;
@@ -117,7 +119,12 @@ export function originOf(
       one.step === step && one.instance.failure?.step !== undefined && isCurrent(one.instance),
   );
   const own: PathLevel = { machineId, subject, step, item: failed?.item };
-  if (failed === undefined) return { failedAt: [own], error };
+  if (failed === undefined) {
+    const { item, error: thrown } =
+      ledger?.find((one) => one.step === step && one.error && !one.isSuperseded) ?? {};
+    const failedItem = item !== undefined && thrown ? { item, error: thrown.message } : undefined;
+    return { failedAt: [own], error, failedItem };
+  }
   const below = originOf(facts, failed.instance);
   return { ...below, failedAt: [own, ...below.failedAt] };
 }

@@ -3,6 +3,7 @@ import type { CheckName } from "../../dead-letters/check-codes.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
 import { awaitedEvents } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -111,7 +112,9 @@ function openWorkFindings(
       : []),
     ...work.calls
       .filter(({ status }) => status === "pending")
-      .map(({ src }) => refuse("Running call", `'${src}' of the failed run has not finished`)),
+      .map(({ src }) =>
+        refuse("Running call", `'${callLabel(src)}' of the failed run has not finished`),
+      ),
   ];
 }
 

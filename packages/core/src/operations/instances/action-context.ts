@@ -7,6 +7,7 @@ import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { CommandRecord, InstanceRecord, InstanceWork } from "../../ports/records.ts";
 import { type AuditEntry, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
+import { quotedStates } from "../../sagas/saga-labels.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { type Finding, finding, statusText, summarizeFindings } from "../findings.ts";
 import type { Family } from "./family.ts";
@@ -59,11 +60,19 @@ export function commonFindings({ command, action, instance }: ActionContext): re
   ];
 }
 
+/** States of the instance for a finding. A saga's have the names of its steps. */
+export function statesText(
+  { lookup }: Pick<ActionContext, "lookup">,
+  states: readonly string[],
+): string {
+  return quotedStates(states, lookup.kind === "found" ? lookup.runtime.saga : undefined);
+}
+
 /** Check that the instance is still active. */
-export function activeFinding({ instance }: ActionContext): Finding {
-  const { status, states } = instance;
+export function activeFinding(situation: ActionContext): Finding {
+  const { status, states } = situation.instance;
   return status === "active"
-    ? finding("Instance", "fine", `the instance is in '${states.join("', '")}'`)
+    ? finding("Instance", "fine", `the instance is in ${statesText(situation, states)}`)
     : finding("Instance", "refusal", statusText(status));
 }
 

@@ -5,6 +5,7 @@ import { takesEvent } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
 import type { SagaRecords } from "../../ports/records.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { findStep, isIrreversible } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -127,9 +128,13 @@ function sagaFindings(
         ? finding(
             "Running call",
             "warning",
-            `'${ref}' is dead-lettered: compensation starts once it is skipped or replayed`,
+            `'${callLabel(ref)}' is dead-lettered: compensation starts once it is skipped or replayed`,
           )
-        : finding("Running call", "fine", `compensation starts once '${ref}' has settled`),
+        : finding(
+            "Running call",
+            "fine",
+            `compensation starts once '${callLabel(ref)}' has settled`,
+          ),
     ),
     ...awaited.map(({ command, service }) =>
       finding(

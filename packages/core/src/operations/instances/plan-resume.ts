@@ -8,6 +8,7 @@ import { pausedRequestIdOf, RESEND_EVENT, resendStep } from "../../planner/saga/
 import type { SagaRecords } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { describeStep } from "../describe-step.ts";
 import type { ChildRestart } from "../failures/child-restart.ts";
@@ -100,7 +101,11 @@ function planCallAgain(
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),
     versionFinding(lookup),
-    finding("Service call", "fine", `'${call.src}' had stopped retrying and is called again`),
+    finding(
+      "Service call",
+      "fine",
+      `'${callLabel(call.src)}' had stopped retrying and is called again`,
+    ),
     ...repeatedSuccessFindings(letter, call.src),
     ...(child?.findings ?? []),
     ...(cancelling.length > 0 ? [] : pauseFindings(pauses, letter)),

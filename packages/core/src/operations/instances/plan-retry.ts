@@ -3,6 +3,7 @@ import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import { willRetry } from "../../planner/saga/saga-events.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import { attemptField } from "../../sagas/saga-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
@@ -97,7 +98,9 @@ function callBackoffs({ work }: ActionContext): readonly Backoff[] {
 }
 
 function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): Finding {
-  const last = backoffs.filter(({ isLast }) => isLast).map(({ call }) => `'${call.ref}'`);
+  const last = backoffs
+    .filter(({ isLast }) => isLast)
+    .map(({ call }) => `'${callLabel(call.ref)}'`);
   if (last.length > 0)
     return finding("Retry", "warning", `this starts the last attempt of ${last.join(", ")}`);
   return backoffs.length === 0
@@ -114,7 +117,8 @@ function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionCo
   const exhausted = steps?.find(({ retryTimer }) => timers.some(({ ref }) => ref === retryTimer));
   if (exhausted !== undefined) return `step '${exhausted.name}' has no attempt left`;
   const dead = calls.find(({ status }) => status === "dead");
-  if (dead !== undefined) return `'${dead.ref}' has stopped retrying: resume the instance`;
+  if (dead !== undefined)
+    return `'${callLabel(dead.ref)}' has stopped retrying: resume the instance`;
   const paused = lookup.kind === "found" && findPausedRequest(lookup.runtime, instance)?.request;
   if (paused) return `'${paused.step}' has stopped retrying: resume the instance`;
   const [child] = calls.flatMap(({ call }) => awaitedChildOf(call.progress) ?? []);
@@ -123,5 +127,5 @@ function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionCo
   const pending = calls.find(({ kind }) => kind === "invoke");
   return pending === undefined
     ? "no call is waiting for a retry"
-    : `'${pending.ref}' is already running or due`;
+    : `'${callLabel(pending.ref)}' is already running or due`;
 }

@@ -10,6 +10,7 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
+  statesText,
   versionFinding,
 } from "./action-context.ts";
 import type { RewindAction } from "./instance-action.ts";
@@ -74,7 +75,7 @@ export function planRewind(
 
 /** Check that the instance can be restored to the given revision. */
 export function revisionFinding(
-  { instance }: ActionContext,
+  { instance, lookup }: ActionContext,
   wanted: number,
   record: RevisionRecord | undefined,
 ): Finding {
@@ -86,7 +87,11 @@ export function revisionFinding(
   if (record.phase === "cancelled") {
     return refuse(`the instance was cancelled at revision ${wanted}: choose an earlier one`);
   }
-  return finding("Step", "fine", `back to revision ${wanted}, in '${record.states.join("', '")}'`);
+  return finding(
+    "Step",
+    "fine",
+    `back to revision ${wanted}, in ${statesText({ lookup }, record.states)}`,
+  );
 }
 
 /** The refusal for a revision with a call that cannot be made again. */

@@ -19,6 +19,7 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
+  statesText,
   versionFinding,
 } from "./action-context.ts";
 import type { SendAction } from "./instance-action.ts";
@@ -64,7 +65,7 @@ export function planEvent(
       ...(payload === undefined ? {} : { payload: env.capture.redact(payload, machineId).value }),
     };
     if (step.transitions.length === 0) {
-      const warning = `no transition handles '${type}' in '${instance.states.join("', '")}': nothing changes`;
+      const warning = `no transition handles '${type}' in ${statesText(situation, instance.states)}: nothing changes`;
       const ignored = { ...report, ...story, outcome: "ignored" as const, warnings: [warning] };
       return donePlan(command, ignored, settleOnly(instance, []), detail);
     }

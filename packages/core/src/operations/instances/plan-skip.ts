@@ -10,6 +10,7 @@ import { withoutCompensated } from "../../planner/saga/saga-events.ts";
 import type { SkipAnswers } from "../../planner/saga/skip-answers.ts";
 import type { EffectRecord, InstanceWork, OpenCall, SagaRecords } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import {
@@ -132,8 +133,12 @@ function failedCallFinding(
   if (ref !== call.ref)
     return refusal(`the compensation that failed is '${call.ref}', not '${ref}'`);
   if (answer !== undefined && answer !== "kept")
-    return finding("Service call", "fine", `'${ref}' has failed`);
-  return finding("Service call", "warning", `whatever '${ref}' has failed to undo stays in effect`);
+    return finding("Service call", "fine", `'${callLabel(ref)}' has failed`);
+  return finding(
+    "Service call",
+    "warning",
+    `whatever '${callLabel(ref)}' has failed to undo stays in effect`,
+  );
 }
 
 /** A call to skip, the snapshot that waits for it, and the writes that end it. */
@@ -257,11 +262,11 @@ function callFinding(
     lookup.kind === "found" &&
     itemGroupOf(lookup.runtime, call.src)
   ) {
-    const advice = `'${call.ref}' is a forEach that is still running: skip one of its items, or cancel the saga`;
+    const advice = `'${callLabel(call.ref)}' is a forEach that is still running: skip one of its items, or cancel the saga`;
     return finding("Service call", "refusal", advice);
   }
   const state = call.status === "dead" ? "is dead-lettered" : "is open";
-  return finding("Service call", "fine", `'${call.src}' ${state}`);
+  return finding("Service call", "fine", `'${callLabel(call.src)}' ${state}`);
 }
 
 function consequenceFindings(

@@ -7,6 +7,7 @@ import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { groupKeyOf } from "../../ports/item-groups.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
@@ -123,12 +124,12 @@ function resultOf(
   isDryRun: boolean,
 ): Finding {
   const advice = isDryRun ? ": check first whether the call took effect" : "";
-  const without = `so '${src}' runs without ${isItem(call) ? "a result" : `context.results.${step}`}`;
+  const without = `so '${callLabel(src)}' runs without ${isItem(call) ? "a result" : `context.results.${step}`}`;
   if (call.lateOutput !== undefined) {
     return finding(
       "Compensation",
       "fine",
-      `the call succeeded late, and '${src}' receives its result`,
+      `the call succeeded late, and '${callLabel(src)}' receives its result`,
     );
   }
   const detail = call.hasSucceededLate

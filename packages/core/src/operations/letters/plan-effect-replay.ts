@@ -10,6 +10,7 @@ import type {
   LetterRecord,
 } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
+import { callLabel } from "../../sagas/saga-labels.ts";
 import type { ChildRestart } from "../failures/child-restart.ts";
 import {
   type Finding,
@@ -104,7 +105,7 @@ function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {
     check(
       "Service call",
       waits,
-      `'${effect?.src}' has stopped retrying and is still open`,
+      `'${callLabel(effect?.src ?? "")}' has stopped retrying and is still open`,
       effect === undefined
         ? "the service call no longer exists"
         : `the service call is ${effect.status}`,

@@ -71,8 +71,8 @@ export interface InstanceFacts {
    * compensated.
    */
   readonly hasUnknownOutcome?: boolean;
-  /** The compensation states whose step the saga's ledger does not show as undone. Known only for the latest step. */
-  readonly notUndone?: ReadonlyMap<string, "skipped" | "incomplete">;
+  /** What a saga's ledger says about the step of each compensation state. Known only for the latest step. */
+  readonly undoings?: ReadonlyMap<string, "undone" | "byHand" | "kept" | "skipped" | "incomplete">;
   /** The current time. Without it, live timers are never marked as overdue. */
   readonly now?: Date;
 }

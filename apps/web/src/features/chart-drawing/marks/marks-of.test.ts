@@ -412,7 +412,7 @@ it.each([
   ["its ledger", "effect", new Map([["compensating.a", "skipped" as const]])],
 ])(
   "does not mark a saga as compensated if %s shows a skipped compensation",
-  (_source, causeKind, notUndone) => {
+  (_source, causeKind, undoings) => {
     const saga = sagaBuilder("order")
       .step("a", { invoke: "a", compensate: "undoA" })
       .step("b", { invoke: "b" });
@@ -424,7 +424,7 @@ it.each([
       activeStates: ["failed"],
       status: "done",
       history,
-      notUndone,
+      undoings,
     });
     expect(states).toMatchObject({
       "compensating.a": { mark: "visited", fact: { text: "skipped" } },
@@ -432,3 +432,22 @@ it.each([
     });
   },
 );
+
+it.each([
+  ["byHand", "compensated", "compensated"],
+  ["kept", "visited", "failed"],
+] as const)("marks a skipped compensation by its answer: %s", (undoing, mark, ending) => {
+  const saga = sagaBuilder("order")
+    .step("a", { invoke: "a", compensate: "undoA" })
+    .step("b", { invoke: "b" });
+  const { states } = marksIn(parseChart(saga.build()), {
+    activeStates: ["failed"],
+    status: "done",
+    history: [
+      step(1, "steps.b", "error.platform.b", "compensating.a"),
+      { ...step(2, "compensating.a", "done.invoke.compensate_a", "failed"), causeKind: "command" },
+    ],
+    undoings: new Map([["compensating.a", undoing]]),
+  });
+  expect(states).toMatchObject({ "compensating.a": { mark }, failed: { mark: ending } });
+});

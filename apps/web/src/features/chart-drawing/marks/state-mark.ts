@@ -86,8 +86,7 @@ function finalMarkName(view: InstanceView, path: string): StateName {
   const state = view.index.state(path);
   if (state?.tags.includes("dead-letter")) return "dead";
   if (state?.name !== "failed") return "done";
-  const isLeft = (at: string): boolean =>
-    view.facts.notUndone?.has(at) === true || shortfallOf(view, at) === "skipped";
+  const isLeft = (at: string): boolean => remains(view, at) || shortfallOf(view, at) === "skipped";
   const isUndone =
     hasCompensated(view.index, view.steps) &&
     !view.facts.hasUnknownOutcome &&
@@ -102,21 +101,31 @@ const SHORTFALLS = {
   items: "not for all items",
   skipped: "skipped",
   incomplete: "not fully undone",
+  kept: "kept by an operator",
+  byHand: "undone by hand",
 } as const;
 
 /** Why a compensation state that the saga has left did not undo its step. The history covers earlier steps, which have no ledger. */
 function shortfallOf(view: InstanceView, path: string): keyof typeof SHORTFALLS | undefined {
   const exit = view.steps.lastExit.get(path);
+  const recorded = view.steps.visits.has(path) ? view.facts.undoings?.get(path) : undefined;
+  if (recorded === "kept" || recorded === "byHand") return recorded;
   if (exit?.isSkipped && view.isCompensation(path)) return "skipped";
-  const recorded = view.steps.visits.has(path) ? view.facts.notUndone?.get(path) : undefined;
-  return (exit && bypassOf(exit.transition)) ?? recorded;
+  return (exit && bypassOf(exit.transition)) ?? (recorded === "undone" ? undefined : recorded);
+}
+
+/** Whether the ledger shows that a compensation state's step is, or may be, still in effect. */
+function remains({ facts }: InstanceView, path: string): boolean {
+  const recorded = facts.undoings?.get(path);
+  return recorded !== undefined && recorded !== "undone" && recorded !== "byHand";
 }
 
 /**
- * Whether a visited compensation state actually undid its step. For a request step, sending the compensating command is
- * not enough; the reply must have arrived.
+ * Whether the step of a visited compensation state is undone. The ledger decides that. Without one, as for an earlier
+ * step of the history, a request's reply must have arrived.
  */
 function hasUndone(view: InstanceView, path: string): boolean {
+  if (view.facts.undoings?.has(path)) return !remains(view, path);
   const sends = (at: string) => view.index.from(at).some(({ publishes }) => publishes?.dataFrom);
   if (sends(path) || shortfallOf(view, path) !== undefined) return false;
   const children = view.index.childrenOf(path).map((child) => child.path);
@@ -173,7 +182,7 @@ function factOf(view: InstanceView, path: string, mark: StateName): Fact | undef
   if (shortfall !== undefined) {
     const isOpen =
       shortfall === "skipped" ||
-      view.facts.notUndone?.has(path) ||
+      remains(view, path) ||
       (shortfall === "items" && view.facts.hasUnknownOutcome);
     return { kind: "text", text: SHORTFALLS[shortfall], tone: isOpen ? "amber" : undefined };
   }

@@ -9,6 +9,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
+import type { LetterFamily } from "../use-letter-family.ts";
 import { Resolved } from "./replay-notes.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -24,11 +25,13 @@ export interface LetterCardProps {
   /** The user's permissions; undefined while they load. */
   readonly permissions: readonly string[] | undefined;
   readonly roleName: string | undefined;
+  readonly family?: LetterFamily | undefined;
 }
 
 /** A dead letter's dry run, which starts when the page opens, above the form that confirms it. */
 export function CommandCard(props: {
   readonly letter: Letter;
+  readonly family: LetterFamily | undefined;
   readonly command: OperatorCommand;
   readonly verb: "replay" | "resume";
   /** What the dry run predicts, whichever action is selected; undefined if no dry run is offered. */
@@ -87,7 +90,7 @@ export function CommandCard(props: {
       <ScrollArea className="min-h-0 flex-1 overflow-y-auto -outline-offset-2">
         {denial ||
           (showsResolution ? (
-            <Resolved letter={letter} />
+            <Resolved letter={letter} family={props.family} />
           ) : (
             <RunView command={command} run="dry" waiting={letter.waiting} />
           ))}

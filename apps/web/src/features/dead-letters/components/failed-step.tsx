@@ -47,7 +47,7 @@ export function FailedStep({
                 run ? paths.instance(machineId, subject, { step }) : paths.machine(machineId),
               )
             }
-            className="min-h-0 flex-1"
+            className="min-h-0 flex-auto"
           />
           <div className="flex flex-none flex-wrap gap-x-2 border-t border-line px-3.5 py-1.5 text-12 text-ink-2">
             {sagaStep && (

@@ -17,6 +17,13 @@ export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOpera
   const { replay } = reasonTextsOf(reason);
   // A failed instance has its own card for resuming.
   if (resolvedAt !== null || advice === null || reason === "dead_letter_state") return null;
+  if (reason === "unknown_outcome")
+    return (
+      <Note kind="warn" title="The step may have taken effect.">
+        Look it up in its service first. If it took effect, keep it or undo it. If it did not,
+        record that.
+      </Note>
+    );
   if (["unused_event", "instance_done"].includes(reason) && instance?.status === "active")
     return <Note kind="info" title="A replay delivers the event to the instance again." />;
   return (

@@ -1,4 +1,6 @@
+import type { Answer } from "@sagascope/core";
 import { type Ref, useState } from "react";
+import { AnswerField } from "@/components/command/answer-field.tsx";
 import { CommandPanel, CommandResult } from "@/components/command/command-panel.tsx";
 import type { Order } from "@/components/command/order.ts";
 import { type CommandAnswer, isForcible } from "@/components/command/report-format.ts";
@@ -20,17 +22,18 @@ import { CommandCard, type LetterCardProps } from "./command-card.tsx";
 import { EditDialog } from "./edit-dialog.tsx";
 
 /** Replays, resolves or puts back a dead letter. */
-export function ReplayCard({ letter, permissions, roleName }: LetterCardProps) {
+export function ReplayCard({ letter, permissions, roleName, family }: LetterCardProps) {
   const may = (permission: string) => permissions?.includes(permission) ?? false;
   const [chosen, setAction] = useState<LetterAction>();
   const action = chosen ?? (letter.reason === "too_late" && may("resolve") ? "resolve" : "replay");
   const [force, setForce] = useState(false);
+  const [found, setFound] = useState<Answer>();
   const [isEditing, setIsEditing] = useState(false);
   const replay = { kind: "replay", id: letter.id, force } satisfies Order;
-  const command = useLetterCommand(
-    letter,
-    action === "replay" ? replay : { kind: action, id: letter.id },
-  );
+  const resolve = { kind: "resolve", id: letter.id, answer: found } satisfies Order;
+  const orders = { replay, resolve, "put-back": { kind: "put-back", id: letter.id } } as const;
+  const command = useLetterCommand(letter, orders[action]);
+  const isAnswering = action === "resolve" && found !== undefined;
   const report = command.dry.answer?.report;
   const { order, answer } = command.real;
   const hasFailedAgain =
@@ -40,7 +43,7 @@ export function ReplayCard({ letter, permissions, roleName }: LetterCardProps) {
     letter.replay?.state === "failed-again" &&
     letter.replay.sentAt >= answer.requestedAt;
   const isOpen = letter.resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
-  const warning = action === "resolve" && resolutionWarning(letter.reason);
+  const warning = action === "resolve" && !isAnswering && resolutionWarning(letter.reason);
   const renderForm = (reasonRef: Ref<HTMLTextAreaElement>) => (
     <>
       {hasFailedAgain ? (
@@ -75,6 +78,15 @@ export function ReplayCard({ letter, permissions, roleName }: LetterCardProps) {
               }}
             />
           )}
+          {action === "resolve" && letter.reason === "unknown_outcome" && (
+            <AnswerField
+              value={found}
+              onChange={(next) => {
+                setFound(next);
+                command.dryRun({ ...resolve, answer: next });
+              }}
+            />
+          )}
           {warning && <Note kind="warn">{warning}</Note>}
         </CommandPanel>
       )}
@@ -84,9 +96,10 @@ export function ReplayCard({ letter, permissions, roleName }: LetterCardProps) {
     <>
       <CommandCard
         letter={letter}
+        family={family}
         command={command}
         verb="replay"
-        predicted={may("dryRun") ? replay : undefined}
+        predicted={isAnswering ? resolve : may("dryRun") ? replay : undefined}
         sub={<DryRunSub answer={command.dry.answer} />}
         denial={
           permissions &&

@@ -28,7 +28,7 @@ const ACTIONS = [
  * Replaces the replay card for a dead letter captured from a chart state, which has no envelope to replay. Its instance
  * is resumed instead, from just before the failure or from an earlier step.
  */
-export function ResumeCard({ letter, permissions, roleName }: LetterCardProps) {
+export function ResumeCard({ letter, permissions, roleName, family }: LetterCardProps) {
   const may = (permission: string) => permissions?.includes(permission) ?? false;
   const { id, subject, instance } = letter;
   const machineId = letter.machineId ?? letter.consumer;
@@ -81,6 +81,7 @@ export function ResumeCard({ letter, permissions, roleName }: LetterCardProps) {
   return (
     <CommandCard
       letter={letter}
+      family={family}
       command={command}
       verb="resume"
       predicted={mayAct ? resume : undefined}

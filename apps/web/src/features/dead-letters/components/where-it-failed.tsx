@@ -2,6 +2,7 @@ import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
 import { type SagaViewName, ViewSwitch } from "@/components/saga/view-switch.tsx";
+import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -34,7 +35,12 @@ export function WhereItFailed({ letter, renderChart }: WhereProps) {
   return (
     <Card
       label={title}
-      className="flex min-h-64 flex-[5] flex-col overflow-hidden max-drawer:h-88 max-drawer:flex-none"
+      className={cx(
+        "flex flex-col overflow-hidden",
+        letter.sagaStep
+          ? view === "statechart" && "h-88"
+          : "min-h-64 flex-[5] max-drawer:h-88 max-drawer:flex-none",
+      )}
     >
       <CardHeader
         title={title}

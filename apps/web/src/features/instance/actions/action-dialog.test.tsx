@@ -131,7 +131,7 @@ describe("ActionDialog", () => {
       before: { revision: 7, states },
       after: { states: ["compensating.pay"], status: "active" },
       effects: [{ src: "forEach_compensate_pay" }],
-      warnings: ["whatever 'compensate_book' has failed to undo stays in effect"],
+      warnings: ["whatever 'undo book' has failed to undo stays in effect"],
     };
     const { callsOf } = renderWithMockServer(
       <ActionDialog
@@ -153,10 +153,17 @@ describe("ActionDialog", () => {
     expect(document.body.textContent).not.toMatch(
       /forEach_|compensate_|compensating\.|compensationFailed/,
     );
+    fireEvent.click(screen.getByLabelText("Yes, and it was undone by hand"));
+    await waitFor(() => expect(callsOf("operations.skip")).toHaveLength(2));
+    await screen.findByText("undo pay for each item");
     fireEvent.change(screen.getByLabelText(/Reason/), { target: { value: "booked by hand" } });
     fireEvent.click(button("Skip the compensation"));
     await screen.findByText("Done");
-    expect(callsOf("operations.skip")[1]?.input).toMatchObject({ dryRun: false, ifRevision: 7 });
+    expect(callsOf("operations.skip")[2]?.input).toMatchObject({
+      dryRun: false,
+      ifRevision: 7,
+      answer: "undone",
+    });
   });
 
   it("keeps a typed event name such as PAYMENT when its prefix PAY is a listed event", () => {

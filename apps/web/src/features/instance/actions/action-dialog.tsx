@@ -190,6 +190,9 @@ function listedEvent(moment: Moment, { event }: ActionForm): string {
  * run is recorded.
  */
 function useAutoDryRun(kind: ActionKind, form: ActionForm, run: () => void) {
-  const { event, failure, call, revision, version, abandonPivot } = form;
-  useOnceFor([kind, event, failure, call, revision, version, abandonPivot].join("\u0000"), run);
+  const { event, failure, call, revision, version, abandonPivot, answer } = form;
+  useOnceFor(
+    [kind, event, failure, call, revision, version, abandonPivot, answer].join("\u0000"),
+    run,
+  );
 }

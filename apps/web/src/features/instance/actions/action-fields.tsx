@@ -1,8 +1,9 @@
-import { labelsOf } from "@sagascope/core/internal/sagas";
+import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, type SelectHTMLAttributes, useId, useState } from "react";
 import type { ActionForm } from "@/components/command/action-form.ts";
 import type { ActionKind } from "@/components/command/actions.ts";
+import { AnswerField } from "@/components/command/answer-field.tsx";
 import { RepeatSteps } from "@/components/repeat-steps.tsx";
 import { eventWords } from "@/lib/event-words.ts";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -130,7 +131,11 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
 function ResumeFields({ moment, form, onChange }: FieldsProps) {
   const failures = resumableFailures(moment.instance);
   if (failures.length === 0) {
-    return <Note kind="info" title="This instance has no failures." />;
+    return (
+      <Note kind="info" title="This instance has no failures of its own.">
+        A resume acts on the child saga that has stopped, if there is one.
+      </Note>
+    );
   }
   return (
     <SelectField
@@ -149,12 +154,18 @@ function ResumeFields({ moment, form, onChange }: FieldsProps) {
 }
 
 function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
+  const answerField = (
+    <AnswerField value={form.answer} onChange={(answer) => onChange({ answer })} />
+  );
   if (hasFailedCompensation(moment)) {
     return (
-      <Note kind="warn" title="Skipping undoes nothing.">
-        Whatever the compensation failed to undo stays in effect, so settle it in the service
-        yourself. The ledger records the skip. To retry instead, choose Resume.
-      </Note>
+      <>
+        <Note kind="warn" title="Skipping undoes nothing.">
+          Settle the step in its service yourself, and say what became of it. A restart needs that
+          answer. To retry instead, choose Resume.
+        </Note>
+        {answerField}
+      </>
     );
   }
   const calls = openCalls(moment.instance);
@@ -182,6 +193,7 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
         error={errors.output}
         onChange={(event) => onChange({ output: event.target.value })}
       />
+      {moment.instance.phase === "compensating" && sagaModelOf(moment.chart) && answerField}
     </>
   );
 }

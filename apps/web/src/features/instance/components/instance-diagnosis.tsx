@@ -1,5 +1,6 @@
 import type { Diagnosis } from "@sagascope/core/internal";
-import { DiagnosisBanner } from "@/components/diagnosis-banner.tsx";
+import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
+import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { Note } from "@/ui/note.tsx";
@@ -23,7 +24,13 @@ export function useInstanceDiagnosis(scope: DiagnosisScope): FoundDiagnosis {
 }
 
 /** Explains why the instance is in its current state, tracing the cause across machines. */
-export function InstanceDiagnosis({ machineId, diagnosis, error }: FoundDiagnosis) {
+export function InstanceDiagnosis({
+  machineId,
+  diagnosis,
+  error,
+  run,
+  isBrief,
+}: FoundDiagnosis & { readonly run?: SagaRun; readonly isBrief?: boolean }) {
   if (error) {
     return (
       <Note kind="warn" title="The diagnosis could not be loaded.">
@@ -34,5 +41,5 @@ export function InstanceDiagnosis({ machineId, diagnosis, error }: FoundDiagnosi
   // Reserve the banner's space so that the chart does not shift when the diagnosis loads.
   if (diagnosis === undefined)
     return <div className="h-[50px] flex-none rounded-3 border border-line bg-surface" />;
-  return <DiagnosisBanner diagnosis={diagnosis} machineId={machineId} />;
+  return <DiagnosisPanel diagnosis={diagnosis} machineId={machineId} run={run} isBrief={isBrief} />;
 }

@@ -1,24 +1,36 @@
 import type { ModelStep } from "@sagascope/core/internal/sagas";
+import { useState } from "react";
 import { isProminent } from "@/components/saga/step-marks.ts";
 import { kindStyle, statusStyle } from "@/components/saga/step-styles.ts";
+import { useSagaRun } from "@/components/saga/use-saga-run.ts";
 import { cx } from "@/lib/cx.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
 import { PIVOT_LABEL } from "@/lib/step-options.ts";
-import type { Activity, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
+import type { Activity, ChildRun, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
+import { QueryView } from "@/trpc/query-view.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
+import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";
 import { RelatedLink } from "../components/related-link.tsx";
 import type { InstanceKey } from "../use-instance.ts";
 import { EffectChip } from "./effect-chip.tsx";
 import { StepDetails } from "./step-details.tsx";
-import { TimeBar, TimeLegend } from "./time-bar.tsx";
+import { type TimeAxis, TimeBar, TimeLegend } from "./time-bar.tsx";
 
 const COLUMNS =
-  "grid grid-cols-2 items-center gap-x-3 px-3.5 max-narrow:px-2.5 drawer:grid-cols-[minmax(0,21fr)_172px_minmax(0,27fr)_minmax(0,48fr)]";
+  "grid grid-cols-2 items-center gap-x-3 px-3.5 max-narrow:px-2.5 drawer:grid-cols-[minmax(0,10fr)_160px_minmax(0,4fr)_minmax(0,10fr)]";
 
-const NOTE = "-mt-0.5 flex flex-wrap gap-x-3 pr-3.5 pb-1.5 pl-8 text-12 max-narrow:pl-7";
+/** `--indent` shifts a child's names and notes, while its other columns stay under the parent's. */
+const NOTE =
+  "-mt-0.5 flex flex-wrap gap-x-3 pr-3.5 pb-1.5 pl-[calc(var(--indent)+32px)] text-12 max-narrow:pl-[calc(var(--indent)+28px)]";
+
+const INDENT_PX = 18;
+/** How many children of a `forEach` are listed at first. */
+const CHILDREN_SHOWN = 3;
 
 const TINTS: Partial<Record<Tone, string>> = {
   red: "bg-red-tint/50",
@@ -33,8 +45,14 @@ interface StepListProps {
   readonly run: SagaRun;
   readonly open: string | undefined;
   readonly onToggle: (step: string) => void;
-  /** The banner's text. A row does not repeat an error that is in it. */
-  readonly banner: string;
+  /** The errors that the diagnosis shows, which no row repeats. */
+  readonly statedErrors: readonly string[];
+}
+
+interface RowsProps extends StepListProps {
+  readonly axis: TimeAxis;
+  /** 0 for the page's own saga. */
+  readonly depth: number;
 }
 
 /** The steps with their statuses and effects, and a waterfall of their times. */
@@ -51,22 +69,36 @@ export function StepList(props: StepListProps) {
           <span className="ml-auto text-ink-2">Total {formatDuration(durationMs)}</span>
         </span>
       </div>
-      <ol aria-label="Step list">
-        {steps.map((step) => (
-          <StepRow key={step.name} {...props} step={step} />
-        ))}
-      </ol>
+      <StepRows {...props} axis={{ offsetMs: 0, lengthMs: durationMs }} depth={0} />
     </>
   );
 }
 
-function StepRow(props: StepListProps & { readonly step: StepRun }) {
-  const { instance, run, step, open, onToggle, banner } = props;
+function StepRows(props: RowsProps) {
+  const { run, instance, depth } = props;
+  return (
+    <ol
+      aria-label={depth === 0 ? "Step list" : `Steps of ${instance.machineId}`}
+      style={{ "--indent": `${depth * INDENT_PX}px` } as React.CSSProperties}
+    >
+      {run.steps.map((step) => (
+        <StepRow key={step.name} {...props} step={step} />
+      ))}
+    </ol>
+  );
+}
+
+function StepRow(props: RowsProps & { readonly step: StepRun }) {
+  const { instance, run, step, open, onToggle, axis } = props;
   const { name, effects, durationMs, compensation } = step;
   const declared = run.declared.find((one) => one.name === name);
   const { label, tone, glyph } = statusStyle(step);
   const { attempts } = compensation ?? step;
   const isOpen = open === name;
+  // A child's rows show its errors, which the parent only quotes.
+  const isQuoting = step.children?.some((child) => child.instance && child.hasProblem);
+  const isStated = (error: string): boolean =>
+    isQuoting === true || props.statedErrors.some((one) => error.startsWith(one));
   const isBare = effects.length === 0 && step.spans.length === 0;
   return (
     <li className="border-t border-line">
@@ -81,17 +113,16 @@ function StepRow(props: StepListProps & { readonly step: StepRun }) {
             "w-full scroll-my-40 py-1.5 text-left -outline-offset-2 hover:bg-surface-3/40",
           )}
         >
-          <span className="flex min-w-0 items-center gap-1.5">
+          <span className="flex min-w-0 items-center gap-1.5 pl-(--indent) max-narrow:col-span-2">
             <Glyph name={isOpen ? "down" : "right"} size="xs" className="text-ink-3" />
-            <span
-              title={name}
-              className={cx("truncate font-strong", tone === "faint" && "text-ink-3")}
-            >
-              {name}
-            </span>{" "}
-            <span className="flex-1 truncate text-11 text-ink-3">{hintOf(declared, step)}</span>
+            <span className="flex min-w-0 flex-wrap items-baseline gap-x-1.5">
+              <span className={cx("font-strong wrap-anywhere", tone === "faint" && "text-ink-3")}>
+                {name}
+              </span>{" "}
+              <span className="text-11 text-ink-3">{hintOf(declared, step)}</span>
+            </span>
           </span>
-          <span className="flex flex-wrap items-center gap-x-1.5 text-12">
+          <span className="flex flex-wrap items-center gap-x-1.5 text-12 max-narrow:pl-[calc(var(--indent)+18px)]">
             <Glyph name={glyph} size="sm" className={TONE_TEXT[tone]} />
             <span className={cx("font-medium", TONE_TEXT[tone])}>{label}</span>{" "}
             {attempts > 1 && (
@@ -99,7 +130,10 @@ function StepRow(props: StepListProps & { readonly step: StepRun }) {
             )}
           </span>
           <span
-            className={cx("flex flex-wrap gap-1 max-drawer:pl-4.5", isBare && "max-drawer:hidden")}
+            className={cx(
+              "flex flex-wrap gap-1 narrow:max-drawer:pl-[calc(var(--indent)+18px)]",
+              isBare && "max-drawer:hidden",
+            )}
           >
             {effects.map(({ effect, count }) => (
               <EffectChip
@@ -110,8 +144,13 @@ function StepRow(props: StepListProps & { readonly step: StepRun }) {
               />
             ))}
           </span>
-          <span className={cx("flex items-center gap-2", isBare && "max-drawer:hidden")}>
-            <TimeBar step={step} runMs={run.durationMs} />
+          <span
+            className={cx(
+              "flex items-center gap-2 max-narrow:col-span-2 max-narrow:pl-4.5",
+              isBare && "max-drawer:hidden",
+            )}
+          >
+            <TimeBar step={step} axis={axis} />
             <span className="w-16 flex-none text-right text-12 whitespace-nowrap text-ink-2">
               {durationMs !== undefined && formatDuration(durationMs)}
             </span>
@@ -124,24 +163,119 @@ function StepRow(props: StepListProps & { readonly step: StepRun }) {
               ? `Tolerated errors in ${formatPlural(step.tolerated, "item")}${step.tolerated > 1 ? ", such as" : ""}: `
               : compensation && "The step failed: "
           }
-          banner={banner}
+          isStated={isStated}
           timerText={timerTextOf(declared)}
         />
         {step.endedBy && <p className={cx(NOTE, "text-ink-2")}>Received {step.endedBy}</p>}
         {step.hasTimedOut && (
           <p className={cx(NOTE, "text-ink-2")}>No event arrived in time, so the saga continued</p>
         )}
-        {step.child !== undefined && !isOpen && (
-          <p className={NOTE}>
-            <RelatedLink label="Child saga" to={step.child} />
-          </p>
-        )}
         {compensation && (
-          <ActivityNote activity={compensation} banner={banner} lead="Undoing it failed: " />
+          <ActivityNote activity={compensation} isStated={isStated} lead="Undoing it failed: " />
         )}
       </div>
       {isOpen && <StepDetails {...instance} run={run} step={step} declared={declared} />}
+      {step.children && <Children {...props} />}
     </li>
+  );
+}
+
+function Children({ step, ...parent }: RowsProps & { readonly step: StepRun }) {
+  const { children = [], childCount = 0 } = step;
+  const [showsAll, setShowsAll] = useState(false);
+  const problems = children.filter(({ hasProblem }) => hasProblem).length;
+  const shown = showsAll ? children : children.slice(0, Math.max(CHILDREN_SHOWN, problems));
+  return (
+    <>
+      {shown.map((child, at) => (
+        <Child key={child.key} child={child} parent={parent} opens={at === 0 && child.hasProblem} />
+      ))}
+      {shown.length < childCount && (
+        <p className={cx(NOTE, "pt-1.5 text-ink-2")}>
+          {shown.length < children.length ? (
+            <button type="button" className="link" onClick={() => setShowsAll(true)}>
+              Show {formatCount(children.length - shown.length)} more
+            </button>
+          ) : (
+            `The step’s details list all ${formatCount(childCount)} child sagas.`
+          )}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Child(props: {
+  readonly child: ChildRun;
+  readonly parent: RowsProps;
+  /** Whether its steps are shown until the user decides. */
+  readonly opens: boolean;
+}) {
+  const { item, instance } = props.child;
+  const [chosen, setChosen] = useState<boolean>();
+  const isOpen = chosen ?? props.opens;
+  const line = cx(NOTE, "mt-0! items-center border-t border-line bg-surface-2 pt-1.5");
+  if (instance === null)
+    return (
+      <p className={line}>
+        <RelatedLink label="Child saga" to={null} />
+      </p>
+    );
+  const { machineId, subject } = instance;
+  const name = item === undefined ? machineId : `${machineId}, item ${item}`;
+  return (
+    <>
+      <p className={line}>
+        <button
+          type="button"
+          aria-expanded={isOpen}
+          onClick={() => setChosen(!isOpen)}
+          className="flex min-h-6 min-w-0 items-center gap-1.5 text-left font-strong wrap-anywhere"
+        >
+          <Glyph name={isOpen ? "down" : "right"} size="xs" className="text-ink-3" />
+          <span className="sr-only">Steps of</span> {name}
+        </button>
+        <StatusBadge status={instance.displayStatus} remains={instance.remains} />
+        <Link
+          href={paths.instance(machineId, subject)}
+          className="link"
+          aria-label={`Open ${name}`}
+        >
+          Open
+        </Link>
+      </p>
+      {isOpen && <ChildSteps instance={{ machineId, subject }} parent={props.parent} />}
+    </>
+  );
+}
+
+function ChildSteps({
+  instance,
+  parent,
+}: {
+  readonly instance: InstanceKey;
+  readonly parent: RowsProps;
+}) {
+  const query = useSagaRun(instance.machineId, instance.subject);
+  const [open, setOpen] = useState<string>();
+  const { axis, depth, statedErrors } = parent;
+  const axisStartMs = parent.run.startedAt.getTime() - axis.offsetMs;
+  return (
+    <QueryView query={query} what="its steps" consequence="The saga is unaffected." rows={2}>
+      {(run) =>
+        run && (
+          <StepRows
+            instance={instance}
+            run={run}
+            open={open}
+            onToggle={(step) => setOpen(step === open ? undefined : step)}
+            statedErrors={statedErrors}
+            axis={{ ...axis, offsetMs: run.startedAt.getTime() - axisStartMs }}
+            depth={depth + 1}
+          />
+        )
+      }
+    </QueryView>
   );
 }
 
@@ -163,12 +297,12 @@ function timerTextOf(step: ModelStep | undefined): string | undefined {
 /** The error of a step or compensation, and when it moves on. */
 function ActivityNote(props: {
   readonly activity: Activity;
-  readonly banner: string;
+  readonly isStated: (error: string) => boolean;
   readonly lead?: string | undefined;
   readonly timerText?: string | undefined;
 }) {
   const { status, attempts, error, dueAt } = props.activity;
-  const isNew = error !== undefined && !props.banner.includes(`(${error})`);
+  const isNew = error !== undefined && !props.isStated(error);
   if (!isNew && dueAt === undefined) return null;
   const next = { retrying: `Attempt ${attempts + 1} is due`, failed: "No attempts left; moves on" }[
     status as string

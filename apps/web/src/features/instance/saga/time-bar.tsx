@@ -27,9 +27,17 @@ export function timingText({
   return parts.flatMap(([what, ms]) => (ms > 0 ? `${formatDuration(ms)} ${what}` : [])).join(", ");
 }
 
-/** A step's row of the waterfall. The full width is the duration of the run. */
-export function TimeBar({ step, runMs }: { readonly step: StepTiming; readonly runMs: number }) {
-  const percent = (ms: number): string => `${(100 * ms) / Math.max(1, runMs)}%`;
+/** A run's place on the time axis, which a saga shares with its children. */
+export interface TimeAxis {
+  /** How long after the axis begins the run started. */
+  readonly offsetMs: number;
+  readonly lengthMs: number;
+}
+
+/** A step's row of the waterfall. What a child did outside the axis is drawn at its edge. */
+export function TimeBar({ step, axis }: { readonly step: StepTiming; readonly axis: TimeAxis }) {
+  const percent = (ms: number): number =>
+    Math.min(100, Math.max(0, (100 * (ms + axis.offsetMs)) / Math.max(1, axis.lengthMs)));
   return (
     <span title={timingText(step)} className="relative flex h-5 min-w-0 flex-1 items-center">
       <span className="h-px w-full bg-line" />
@@ -37,7 +45,7 @@ export function TimeBar({ step, runMs }: { readonly step: StepTiming; readonly r
         <span
           key={`${kind} ${fromMs}`}
           className={cx("absolute min-w-[3px] rounded-[2px]", SPANS[kind].style)}
-          style={{ left: percent(fromMs), width: percent(toMs - fromMs) }}
+          style={{ left: `${percent(fromMs)}%`, width: `${percent(toMs) - percent(fromMs)}%` }}
         />
       ))}
     </span>

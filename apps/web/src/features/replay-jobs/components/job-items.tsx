@@ -48,7 +48,7 @@ export function JobItems({ job }: { readonly job: Job }) {
   const after = Math.max(0, Math.trunc(Number(url.get("after") ?? 0)) || 0);
   const query = useLiveQuery(
     trpc.replayJobs.items.queryOptions(
-      { id: job.id, which, afterOrdinal: after, limit: PAGE_ROWS, labelled: true },
+      { id: job.id, which, afterOrdinal: after, limit: PAGE_ROWS },
       { placeholderData: (old) => old },
     ),
     { deadLetters: true },

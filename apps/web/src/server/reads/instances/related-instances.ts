@@ -1,5 +1,5 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
@@ -10,7 +10,11 @@ interface Key {
 
 /** A child saga or its parent; null if it does not exist, or the caller's role cannot see it. */
 export type RelatedInstance =
-  | (Key & { readonly displayStatus: DisplayStatus; readonly isActive: boolean })
+  | (Key & {
+      readonly displayStatus: DisplayStatus;
+      readonly remains?: Remains | undefined;
+      readonly isActive: boolean;
+    })
   | null;
 
 /** Read these instances, and return a lookup for them. The lookup returns undefined if it is given no key. */
@@ -32,7 +36,13 @@ export async function readRelated(
     const { machineId, subject } = key;
     const row = rows.find((one) => one.machineId === machineId && one.subject === subject);
     return row
-      ? { machineId, subject, displayStatus: row.displayStatus, isActive: row.status === "active" }
+      ? {
+          machineId,
+          subject,
+          displayStatus: row.displayStatus,
+          remains: row.remains,
+          isActive: row.status === "active",
+        }
       : null;
   };
 }

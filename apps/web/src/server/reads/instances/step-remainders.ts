@@ -1,4 +1,4 @@
-import { type Remainder, readLedger, remainderOf } from "@sagascope/core/internal";
+import { type Remainder, readLedger, remainderOf, remainsInEffect } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Instance, PrismaClient } from "@sagascope/database";
@@ -10,6 +10,8 @@ export interface StepRemainders {
   /** The state that compensates the step, if it has one. */
   readonly compensationState?: string | undefined;
   readonly remainders: readonly Remainder[];
+  /** Whether any of its keys is, or may be, in effect. */
+  readonly isInEffect?: boolean;
 }
 
 /** Read a saga's ledger by step. Undefined for a saga that has only run forwards, because no page needs it then. */
@@ -23,6 +25,13 @@ export async function readStepRemainders(
   const { ledger = [] } = (await readLedger(fromPrisma(prisma), instance)) ?? {};
   return saga.steps.map(({ name: step, state, compensation }) => {
     const all = ledger.flatMap((entry) => (entry.step === step && remainderOf(entry)) || []);
-    return { step, state, compensationState: compensation?.state, remainders: [...new Set(all)] };
+    const isInEffect = ledger.some((entry) => entry.step === step && remainsInEffect(entry));
+    return {
+      step,
+      state,
+      compensationState: compensation?.state,
+      remainders: [...new Set(all)],
+      isInEffect,
+    };
   });
 }

@@ -69,6 +69,7 @@ export function buildSagaRun(records: RunRecords, mask: (error: string) => strin
     isTerminated: isTerminated(instance, true),
     isCancelled: hasAcceptedCancellation(instance.snapshot),
     wasCompleted,
+    startedAt,
     durationMs: Math.max(0, until.getTime() - startedAt.getTime()),
   };
 }

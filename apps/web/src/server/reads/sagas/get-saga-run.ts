@@ -3,17 +3,17 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { itemCountsOf } from "../instances/list-calls.ts";
-import { readRelated } from "../instances/related-instances.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
+import { findRoot, readChildren } from "./read-family.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
-import { type CallRecord, childKeyOf } from "./run-records.ts";
-import type { SagaRun } from "./saga-run.ts";
+import type { CallRecord } from "./run-records.ts";
+import type { FamilyRun } from "./saga-run.ts";
 
 const HISTORY_MAX = 5_000;
 
 /** The latest run of a saga; null if the instance does not exist or is not a saga. */
-export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<SagaRun | null> {
+export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<FamilyRun | null> {
   const stored = await readSaga(prisma, key);
   if (stored === undefined) return null;
   const { saga, instance, redactor } = stored;
@@ -61,14 +61,12 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Sa
     // An operator can edit the context, so the message of its error need not be text.
     (error) => redactor.redactErrorText(String(error), instance.snapshot),
   );
-  const children = saga.steps.map((step) => {
-    const entry = stored.ledger.findLast((one) => one.step === step.name && !one.isSuperseded);
-    return step.kind === "call" ? childKeyOf(step, entry?.key) : undefined;
-  });
-  const related = await readRelated(prisma, children);
+  const children = await readChildren(prisma, saga, stored.ledger);
   const run = {
     ...built,
-    steps: built.steps.map((step, at) => ({ ...step, child: related(children[at]) })),
+    chartId: stored.chartId,
+    root: await findRoot(prisma, key, instance.snapshot),
+    steps: built.steps.map((step) => ({ ...step, ...children.get(step.name) })),
   };
   if (!run.isCancelled) return run;
   const context = shownContext(instance.snapshot, redactor).value as {

@@ -9,10 +9,10 @@ import { createDerivedMask } from "./mask-derived.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
 import { childKeyOf } from "./run-records.ts";
 import type { Effect } from "./saga-run.ts";
-import { effectOf } from "./step-effects.ts";
+import { effectOf, problemsFirst } from "./step-effects.ts";
 
 /** A ledger entry with the data of its calls. */
-interface EntryView extends LedgerEntry {
+interface EntryView extends Omit<LedgerEntry, "child"> {
   readonly effect: Effect;
   readonly childSaga: RelatedInstance | undefined;
   /** Set for the item of a `forEach`. */
@@ -53,9 +53,9 @@ export async function getSagaStep(
   if (stored === undefined) return null;
   const { saga, instance, ledger, redactor } = stored;
   const step = findStep(saga, name);
-  const own = ledger
-    .filter((entry) => entry.step === name && (item === undefined || entry.item === item))
-    .sort((one, other) => rankOf(one) - rankOf(other));
+  const own = problemsFirst(
+    ledger.filter((entry) => entry.step === name && (item === undefined || entry.item === item)),
+  );
   const page = own.slice(skip, skip + limit);
   const newestFirst = await prisma.effect.findMany({
     where: {
@@ -82,8 +82,10 @@ export async function getSagaStep(
   const entries = maskLedger(page, redactor, context).map((entry): EntryView => {
     const calls = newestFirst.filter((call) => call.idempotencyKey === entry.key).reverse();
     const ofItem = entry.item === undefined ? undefined : calls.at(-1);
+    // The child's ledger is masked by its own machine's rules, when its steps are read.
+    const { child: _child, ...own } = entry;
     return {
-      ...entry,
+      ...own,
       effect: effectOf(entry),
       childSaga: related(childKeyOf(step, entry.key)),
       input: shownIfSet((ofItem?.call as JsonObject | undefined)?.input),
@@ -105,10 +107,4 @@ export async function getSagaStep(
     entries,
     entryCount: own.length,
   };
-}
-
-function rankOf({ state, error, compensation, isSuperseded }: LedgerEntry): number {
-  if (state === "unknown") return 0;
-  if (isSuperseded) return 3;
-  return error || compensation?.error ? 1 : 2;
 }

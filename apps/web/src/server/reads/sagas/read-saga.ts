@@ -13,6 +13,7 @@ export interface SagaKey {
 }
 
 interface StoredSaga extends Pick<RunRecords, "saga" | "instance" | "ledger" | "startedAt"> {
+  readonly chartId: number;
   readonly finishedAt: Date | null;
   readonly redactor: Redactor;
 }

@@ -15,7 +15,7 @@ export type StepStatus =
   | "failed"
   | "stopped";
 
-/** A ledger entry's state, split by what an operator declared. `pending`: unknown until a call or reply ends. */
+/** A ledger entry's standing, split by how it is known. `pending`: unknown until a call or reply ends. */
 export type Effect =
   | "unknown"
   | "applied"
@@ -23,6 +23,9 @@ export type Effect =
   | "declaredApplied"
   | "declaredUndone"
   | "resolved"
+  | "kept"
+  | "undoneByHand"
+  | "declaredNone"
   | "undone"
   | "assumed"
   | "refused"
@@ -71,8 +74,18 @@ export interface StepRun extends Activity, StepTiming {
   readonly endedBy?: string | undefined;
   /** Set for a wait that continued after its timeout. */
   readonly hasTimedOut?: true | undefined;
-  /** The child saga of a step that runs one. The children of a `forEach` are in its details. */
-  readonly child?: RelatedInstance | undefined;
+  /** The child sagas that the step ran, those with a problem first. A long list is cut. */
+  readonly children?: readonly ChildRun[] | undefined;
+  readonly childCount?: number | undefined;
+}
+
+export interface ChildRun {
+  readonly key: string;
+  /** The index of a `forEach` item. */
+  readonly item: number | undefined;
+  readonly instance: RelatedInstance;
+  /** Whether one of its steps or compensations has failed, or needs an operator. */
+  readonly hasProblem: boolean;
 }
 
 export interface ItemCounts {
@@ -97,5 +110,13 @@ export interface SagaRun {
   /** Whether the saga had completed before its parent undid it. */
   readonly wasCompleted?: boolean;
   readonly isTerminated: boolean;
+  readonly startedAt: Date;
   readonly durationMs: number;
+}
+
+/** A run, with its place in its family. */
+export interface FamilyRun extends SagaRun {
+  readonly chartId: number;
+  /** Its highest ancestor that the caller may see, or else the saga itself. */
+  readonly root: { readonly machineId: string; readonly subject: string };
 }

@@ -1,13 +1,9 @@
 import type { LedgerEntry } from "@sagascope/core";
-import { remainsInEffect } from "@sagascope/core/internal";
+import { leavesOf, remainsInEffect, standingOf } from "@sagascope/core/internal";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { Effect, StepRun } from "./saga-run.ts";
 
-const DECLARED = {
-  applied: "declaredApplied",
-  undone: "declaredUndone",
-  resolved: "resolved",
-} as const;
+const ANSWERED = { kept: "kept", undone: "undoneByHand", "no-effect": "declaredNone" } as const;
 
 /** Most urgent first. */
 const EFFECTS: readonly Effect[] = [
@@ -17,17 +13,52 @@ const EFFECTS: readonly Effect[] = [
   "declaredApplied",
   "declaredUndone",
   "resolved",
+  "kept",
+  "undoneByHand",
   "undone",
+  "declaredNone",
   "assumed",
   "refused",
   "readOnly",
 ];
 
 export function effectOf(entry: LedgerEntry): Effect {
-  const { state, declared = "resolved", isPending, deadLetterId } = entry;
-  if (entry.isReadOnly) return "readOnly";
-  if (state === "declared") return DECLARED[declared];
-  return state === "unknown" && isPending && deadLetterId === undefined ? "pending" : state;
+  const { state, declared, answer, isPending, deadLetterId, isReadOnly } = entry;
+  if (isReadOnly) return "readOnly";
+  if (state === "declared" && answer !== undefined) return ANSWERED[answer];
+  switch (standingOf(entry)) {
+    case "in-doubt":
+      return isPending && deadLetterId === undefined ? "pending" : "unknown";
+    case "unanswered":
+      return declared === "undone" ? "declaredUndone" : "resolved";
+    case "in-effect":
+      return state === "declared" ? "declaredApplied" : "applied";
+    case "assumed-cleared":
+      return "assumed";
+    case "cleared":
+      return state === "undone" ? "undone" : "refused";
+  }
+}
+
+/** The rank of an entry that has no error, in itself or in its child. */
+export const SOUND_RANK = 3;
+
+/** Orders a step's entries: open problems, unknown outcomes, errors, the rest, and then earlier keys. */
+export function rankOf(entry: LedgerEntry): number {
+  const family = [entry, ...leavesOf([entry]).map((leaf) => leaf.entry)];
+  if (family.some((one) => one.deadLetterId !== undefined && effectOf(one) === "unknown")) return 0;
+  if (entry.isSuperseded) return remainsInEffect(entry) ? 1 : SOUND_RANK + 1;
+  if (entry.child?.phase === "failed") return 0;
+  if (effectOf(entry) === "unknown") return 1;
+  return family.some(({ error, compensation }) => error || compensation?.error) ? 2 : SOUND_RANK;
+}
+
+/** A step's entries by {@link rankOf}. */
+export function problemsFirst(entries: readonly LedgerEntry[]): readonly LedgerEntry[] {
+  return entries
+    .map((entry) => ({ entry, rank: rankOf(entry) }))
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ entry }) => entry);
 }
 
 /** Count a step's entries by effect. A superseded key counts only while it may be in effect. */

@@ -9,18 +9,15 @@ interface Labelled {
   readonly instances: readonly { readonly machineId: string; readonly states: readonly string[] }[];
 }
 
-/** Add a copy of the summary and states for display, with steps in place of a saga's generated names. */
+/** Add the summary, and a copy of the states for display, with steps in place of a saga's generated names. */
 export async function labelDiagnosis(
   prisma: PrismaClient,
   found: Diagnosed,
 ): Promise<Diagnosed & { readonly labelled: Labelled }> {
   const { diagnosis, instances } = found;
   const labels = await readInstanceLabels(prisma, instances);
-  // One explanation can pass through several machines.
-  const label = (text: string): string =>
-    instances.reduce((result, one) => labels(one).prose(result), text);
   const labelled: Labelled = {
-    summary: diagnosis && label(diagnosis.summary),
+    summary: diagnosis?.summary,
     instances: instances.map((one) => ({
       machineId: one.machineId,
       states: one.states.map(labels(one).state),

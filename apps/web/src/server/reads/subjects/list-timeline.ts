@@ -1,4 +1,5 @@
 import type { DisplayRedaction } from "@sagascope/core/internal";
+import { workLabel } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
@@ -184,7 +185,8 @@ async function listLetters(
     take,
   });
   return rows.flatMap((row): TimelineEntry[] => {
-    const { id, consumer: actor, eventType, capturedAt, resolvedAt, resolution } = row;
+    const { id, consumer: actor, capturedAt, resolvedAt, resolution } = row;
+    const eventType = workLabel(row.eventType);
     const shared = { actor, href: paths.deadLetter(id) };
     // Describe each failure from its own occurrence row, because the dead letter's row holds only the latest error.
     const failures =

@@ -16,7 +16,6 @@ import {
   startJob,
   startResolution,
 } from "../../operations/replay-job.ts";
-import { labelJobItems } from "../../reads/charts/label-job-items.ts";
 import { letterFilterSchema } from "../../reads/dead-letters/letter-filter.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 import { filterText, id, optionalReason, reason } from "../input-schemas.ts";
@@ -83,14 +82,9 @@ export const replayJobsRouter = router({
           .default("notThrough"),
         afterOrdinal: z.int().min(0).default(0),
         limit: z.int().min(1).max(PAGE_MAX).default(100),
-        /** Whether `why` and `notes` name a saga's steps instead of its generated states and services. */
-        labelled: z.boolean().optional(),
       }),
     )
-    .query(async ({ ctx, input: { id: jobId, labelled, ...page } }) => {
-      const items = await listJobItems(ctx.pool, { jobId, ...page });
-      return labelled ? labelJobItems(ctx.prisma, items) : items;
-    }),
+    .query(({ ctx, input: { id: jobId, ...page } }) => listJobItems(ctx.pool, { jobId, ...page })),
 
   /** A frozen selection and a summary of its contents. */
   selection: readProcedure()

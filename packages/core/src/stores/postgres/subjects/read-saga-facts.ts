@@ -96,7 +96,10 @@ async function readEffects(
       rows[effects.findIndex((one) => one.machineId === machineId && one.subject === subject)] ??
       {};
     const { result: ofStep } = progressOf({ name: step }, { status: "", states: [], snapshot });
-    const ofItem = item !== undefined && Array.isArray(ofStep) ? ofStep[item] : undefined;
+    // In place of an item's unknown outcome, the step's result holds the error that it tolerated.
+    const isUnknown = effect.standing === "in-doubt" || effect.declared === "resolved";
+    const ofItem =
+      item !== undefined && !isUnknown && Array.isArray(ofStep) ? ofStep[item] : undefined;
     const result =
       rows[at]?.output ?? (isSuperseded ? undefined : item === undefined ? ofStep : ofItem);
     if (result === undefined || result === null) return effect;

@@ -143,7 +143,6 @@ function FailureReasons({ job, count }: { readonly job: Job; readonly count: num
       id: job.id,
       which: "notThrough",
       limit: ITEMS_SAMPLED,
-      labelled: true,
     }),
     { deadLetters: true },
     { intervalMs: REFRESH_MS },

@@ -1,0 +1,111 @@
+import type { Diagnosis } from "@sagascope/core/internal";
+import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
+import { afterEach, expect, it, vi } from "vitest";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import { DiagnosisPanel } from "./diagnosis-panel.tsx";
+
+afterEach(cleanup);
+vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
+
+const AT = { machineId: "payout", subject: "p-1", isStarted: true, states: [], steps: [] };
+const MARKUP = "<b>hang up</b> in steps.pay";
+
+const unknownItem = (item: number) => ({
+  status: "blocked",
+  root: `letter l-${item}`,
+  letterId: `l-${item}`,
+  links: [],
+  at: AT,
+  path: [AT],
+  problem: { kind: "unknown-outcome", step: "pay", item, key: `key-${item}`, error: MARKUP },
+  actions: [
+    {
+      kind: "resolve",
+      request: { kind: "resolve", target: { letterId: `l-${item}` } },
+      answers: ["no-effect", "kept", "undone"],
+    },
+    {
+      kind: "replay",
+      request: { kind: "replay", target: { letterId: `l-${item}` } },
+      onlyIf: "took-effect",
+    },
+  ],
+});
+const DIAGNOSIS = {
+  status: "blocked",
+  causes: [1, 3].map(unknownItem),
+  inEffect: [],
+  inEffectCount: 0,
+} as unknown as Diagnosis;
+
+const answer = (dryRun: boolean, repair?: object) => ({
+  commandId: "c-1",
+  dryRun,
+  status: "done",
+  requestedAt: new Date(0),
+  repair,
+  report: {
+    dryRun,
+    outcome: "processed",
+    ...Object.fromEntries(
+      "refusals warnings checks transitions effects publications timers contextChanges branches"
+        .split(" ")
+        .map((name) => [name, []]),
+    ),
+  },
+});
+
+function renderPanel(permissions: readonly string[], answers = {}) {
+  return renderWithMockServer(<DiagnosisPanel diagnosis={DIAGNOSIS} machineId="payout" />, {
+    "instances.saga": () => null,
+    "session.me": () => ({ role: "tester", permissions }),
+    "deadLetters.dryRunResolve": () => answer(true),
+    "deadLetters.dryRun": () => answer(true),
+    ...answers,
+  });
+}
+
+async function confirm(choice: string, verb: string): Promise<void> {
+  fireEvent.click(await screen.findByLabelText(choice));
+  fireEvent.change(screen.getByLabelText(/^Reason/), { target: { value: "asked the bank" } });
+  const button = screen.getByRole<HTMLButtonElement>("button", { name: verb });
+  await waitFor(() => expect(button.disabled).toBe(false));
+  fireEvent.click(button);
+}
+
+it("shows every unknown item with its error unchanged, and records the answer for the chosen one", async () => {
+  const { callsOf } = renderPanel(["resolve"], { "deadLetters.resolve": () => answer(false) });
+  screen.getByText(`pay[1] may have taken effect (${MARKUP}).`);
+  fireEvent.click(await screen.findByLabelText("No, it had no effect"));
+  fireEvent.click(screen.getByRole("button", { name: "Repair pay[3] in payout" }));
+  expect(screen.queryByRole("radio", { checked: true })).toBeNull();
+  expect(screen.queryByLabelText("Yes, undo it")).toBeNull();
+  await confirm("Yes, keep it", "Record the answer");
+  await screen.findByText("Recorded.");
+  expect(callsOf("deadLetters.resolve").map(({ input }) => input)).toEqual([
+    { id: "l-3", answer: "kept", reason: "asked the bank" },
+  ]);
+});
+
+it("follows a repair's work, and offers the choices again only once it has failed", async () => {
+  let repair: object = { status: "running" };
+  const { hint } = renderPanel(["resolve", "replay"], {
+    "deadLetters.replay": () => answer(false, repair),
+    "deadLetters.command": () => answer(false, repair),
+  });
+  await confirm("Yes, undo it", "Run the compensation");
+  await screen.findByText("In progress.");
+  expect(screen.queryByRole("radio")).toBeNull();
+  repair = { status: "failed", error: "disputed" };
+  await hint({ anyInstance: true });
+  expect((await screen.findByText("Did not succeed.")).parentElement?.textContent).toContain(
+    "disputed",
+  );
+  await screen.findByLabelText("Yes, keep it");
+});
+
+it("offers a viewer no repair", async () => {
+  renderPanel(["view"]);
+  await screen.findByText("The role tester may not repair sagas.");
+  expect(screen.queryByRole("radio")).toBeNull();
+});

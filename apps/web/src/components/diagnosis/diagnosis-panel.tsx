@@ -1,0 +1,213 @@
+import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
+import { type ReactNode, useState } from "react";
+import { cx } from "@/lib/cx.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
+import { Button, ButtonLink } from "@/ui/button.tsx";
+import { Glyph } from "@/ui/glyph.tsx";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import { Link } from "@/ui/link.tsx";
+import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+import { backgroundOf, headlineOf, isInSaga, pathText, stepName } from "./cause-words.ts";
+import { InEffectList } from "./in-effect-list.tsx";
+import { choicesOf } from "./repair-choices.ts";
+import { RepairForm } from "./repair-form.tsx";
+import { useRepair } from "./use-repair.ts";
+
+const RED = "border-red-line bg-red-tint";
+const AMBER = "border-amber-line bg-amber-tint";
+const PLAIN = "border-line bg-surface";
+
+/** The styles include no text label, because the page shows the status above the diagnosis. */
+const APPEARANCES = {
+  blocked: { tone: "red", glyph: "alert", box: RED },
+  retrying: { tone: "amber", glyph: "replay", box: AMBER },
+  unknown: { tone: "amber", glyph: "st-stuck", box: AMBER },
+  running: { tone: "blue", glyph: "st-active", box: PLAIN },
+  waiting: { tone: "teal", glyph: "st-waiting", box: PLAIN },
+  finished: { tone: "plain", glyph: "st-visited", box: PLAIN },
+} as const satisfies Record<Diagnosis["status"], { tone: Tone; glyph: GlyphName; box: string }>;
+
+/** The style for a failed saga. Its status is `finished`, but it must not look like a success. */
+const SAGA_FAILED = { tone: "amber", glyph: "st-failed", box: AMBER } as const;
+
+const CAUSES_SHOWN = 4;
+
+interface DiagnosisPanelProps {
+  readonly diagnosis: Diagnosis;
+  /** The machine whose instance page shows the diagnosis, so that it does not link to that same page. */
+  readonly machineId?: string;
+  /** The saga that the page shows. */
+  readonly run?: SagaRun | undefined;
+  /** Leaves out the effects and the repair, to make room for a statechart. */
+  readonly isBrief?: boolean | undefined;
+}
+
+/** What went wrong, what is still in effect, and what to do. Where all is well, it is one sentence. */
+export function DiagnosisPanel(props: DiagnosisPanelProps) {
+  const { diagnosis, run, isBrief = false } = props;
+  const { status, causes, inEffect } = diagnosis;
+  const repair = useRepair();
+  const [chosenRoot, setChosenRoot] = useState<string>();
+  const [showsAll, setShowsAll] = useState(false);
+  const repairable = isBrief
+    ? []
+    : causes.filter((one) => isInSaga(one) && choicesOf(one).length > 0);
+  const chosen = repairable.find(({ root }) => root === chosenRoot) ?? repairable[0];
+  const hasFailed = causes.some(({ isFailedSaga }) => isFailedSaga);
+  const { tone, glyph, box } =
+    hasFailed && status === "finished" ? SAGA_FAILED : APPEARANCES[status];
+  const isRolledBack =
+    status === "finished" &&
+    (hasFailed || causes.some((one) => isInSaga(one) && one.at.ending?.kind === "cancelled"));
+  const hasEffects = !isBrief && (chosen !== undefined || isRolledBack || inEffect.length > 0);
+  const hasForm = chosen !== undefined || repair.run.order !== undefined;
+  const hasHeadings = chosen !== undefined || (hasEffects && inEffect.length > 0);
+  const shown = showsAll ? causes : causes.slice(0, CAUSES_SHOWN);
+  const background = causes[0] && backgroundOf(causes[0], run);
+  return (
+    <div
+      className={cx(
+        "grid flex-none grid-cols-1 overflow-hidden rounded-3 border",
+        box,
+        chosen && "drawer:grid-cols-2",
+      )}
+    >
+      <section aria-label="Diagnosis" className="flex min-w-0 flex-col">
+        <div className="flex gap-2.5 px-3.5 py-2">
+          <Glyph
+            name={glyph}
+            className={cx("max-narrow:hidden", hasHeadings ? "mt-1" : "mt-[7px]", TONE_TEXT[tone])}
+          />
+          <div className="grid min-w-0 flex-1 grid-cols-1 gap-1">
+            {hasHeadings && (
+              <Heading>
+                {tone === "red" || tone === "amber" ? "What went wrong" : "What happened"}
+              </Heading>
+            )}
+            {causes.length > 1 && repairable.length === 0 && (
+              <b className="pt-1.5 font-strong">There are {causes.length} possible causes.</b>
+            )}
+            {shown.map((cause) => (
+              <CauseRow
+                key={cause.root}
+                {...props}
+                cause={cause}
+                hasForm={repairable.includes(cause)}
+                isChosen={repairable.length > 1 && cause === chosen}
+              >
+                {repairable.length > 1 && repairable.includes(cause) && (
+                  <Button
+                    size="sm"
+                    aria-pressed={cause === chosen}
+                    aria-label={`Repair ${stepName(cause.problem)} in ${pathText(cause.path)}`}
+                    kind={cause === chosen ? "solid" : "plain"}
+                    onClick={() => setChosenRoot(cause.root)}
+                  >
+                    Repair
+                  </Button>
+                )}
+              </CauseRow>
+            ))}
+            {shown.length < causes.length && (
+              <button
+                type="button"
+                className="link min-h-6 justify-self-start text-12"
+                onClick={() => setShowsAll(true)}
+              >
+                Show {formatPlural(causes.length - shown.length, "more problem")}
+              </button>
+            )}
+            {background && <p className="text-12 text-ink-2 wrap-anywhere">{background}</p>}
+            {hasEffects && !hasHeadings && (
+              <p className="pb-1 text-12 text-ink-2">No step is still in effect.</p>
+            )}
+          </div>
+        </div>
+        {hasEffects && hasHeadings && (
+          <div className="flex-1 border-t border-line bg-surface px-3.5 py-2 narrow:pl-10">
+            <Heading>What is still in effect</Heading>
+            <InEffectList {...diagnosis} />
+          </div>
+        )}
+      </section>
+      {hasForm && (
+        <section
+          aria-label="What to do"
+          className={cx(
+            "min-w-0 border-t border-line bg-surface-2 px-3.5 py-2.5",
+            chosen && "pt-2 drawer:border-t-0 drawer:border-l",
+          )}
+        >
+          {chosen && <Heading>What to do</Heading>}
+          <RepairForm cause={chosen} inEffect={inEffect} repair={repair} />
+        </section>
+      )}
+    </div>
+  );
+}
+
+function Heading({ children }: { readonly children: ReactNode }) {
+  return <h2 className="py-0.5 text-12 leading-5 font-strong text-ink-2">{children}</h2>;
+}
+
+function CauseRow(
+  props: DiagnosisPanelProps & {
+    readonly cause: DiagnosedCause;
+    /** Whether the page has a form that repairs it. */
+    readonly hasForm: boolean;
+    readonly isChosen: boolean;
+    readonly children: ReactNode;
+  },
+) {
+  const { cause, run, hasForm } = props;
+  const { letterId, machineId, subject, isFailedSaga, canRetryNow, status, path, actions } = cause;
+  const isElsewhere = machineId !== undefined && machineId !== props.machineId;
+  return (
+    <div className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2">
+      <div className={cx("min-w-0", hasForm ? "flex-1" : "flex-[1_1_20rem]")}>
+        <p className={cx("text-14 wrap-anywhere", props.isChosen && "font-medium")}>
+          {headlineOf(cause, run)}
+        </p>
+        <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">
+          {path.length > 1 && <span>{pathText(path)}</span>}
+          {hasForm && letterId !== undefined && (
+            <Link href={paths.deadLetter(letterId)} className="link">
+              Open dead letter
+            </Link>
+          )}
+        </div>
+      </div>
+      {props.children}
+      {!hasForm && letterId !== undefined && (
+        <ButtonLink kind="solid" glyph="flask" href={paths.deadLetter(letterId)}>
+          Open dry run
+        </ButtonLink>
+      )}
+      {!hasForm &&
+        letterId === undefined &&
+        isElsewhere &&
+        (status !== "finished" || isFailedSaga) && (
+          <ButtonLink href={paths.instance(machineId, subject)}>Open instance</ButtonLink>
+        )}
+      {canRetryNow && machineId !== undefined && (
+        <ButtonLink
+          kind="solid"
+          glyph="replay"
+          href={paths.instance(machineId, subject, { act: "retry" })}
+        >
+          Retry now
+        </ButtonLink>
+      )}
+      {actions.some(({ kind }) => kind === "restart") && machineId !== undefined && (
+        <ButtonLink glyph="replay" href={paths.instance(machineId, subject, { act: "restart" })}>
+          Restart…
+        </ButtonLink>
+      )}
+      {isFailedSaga && status === "finished" && !hasForm && (
+        <ButtonLink href={paths.failedSagas({ machine: machineId })}>Step failures</ButtonLink>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,223 @@
+import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
+import { useRef, useState } from "react";
+import { useKeys } from "@/lib/keys/use-keys.ts";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
+import { useOnceFor } from "@/lib/use-once-for.ts";
+import { useMe } from "@/trpc/use-me.ts";
+import { Button } from "@/ui/button.tsx";
+import { CheckItem } from "@/ui/check-item.tsx";
+import { TextField } from "@/ui/field.tsx";
+import { IdText } from "@/ui/id-text.tsx";
+import { RadioGroup } from "@/ui/radio-group.tsx";
+import type { Verdict } from "@/ui/verdict-banner.tsx";
+import { VerdictBanner } from "@/ui/verdict-banner.tsx";
+import { readJson } from "../command/action-form.ts";
+import { CommandPanel, CommandResult } from "../command/command-panel.tsx";
+import type { Order, OrderRequest } from "../command/order.ts";
+import { checksOf, type Report } from "../command/report-format.ts";
+import { ReportView } from "../command/report-view.tsx";
+import { RunView } from "../command/run-view.tsx";
+import { type OperatorCommand, useOperatorCommand } from "../command/use-operator-command.ts";
+import { instanceVerdict } from "../command/verdict.ts";
+import { MissingPermission } from "../missing-permission.tsx";
+import { useSagaChart } from "../saga/use-saga-chart.ts";
+import { stepName } from "./cause-words.ts";
+import { asksForFinding, type Choice, choicesOf, withResult } from "./repair-choices.ts";
+import type { Repair } from "./use-repair.ts";
+
+interface RepairFormProps extends Pick<Diagnosis, "inEffect"> {
+  /** Undefined once nothing is left to repair. */
+  readonly cause: DiagnosedCause | undefined;
+  readonly repair: Repair;
+  /** For a dead letter's page: adds its shortcuts, and starts a dry run even before the operator has answered. */
+  readonly isOnLetterPage?: boolean;
+}
+
+/** How the last repair ended, and the choices for a cause with the dry run and reason of the selected one. */
+export function RepairForm({ cause, repair: { run, isBusy }, ...props }: RepairFormProps) {
+  const me = useMe().data;
+  const [outcomeProps, focusOutcome] = useFocusFallback<HTMLDivElement>();
+  const all = cause && !isBusy && me ? choicesOf(cause) : [];
+  const [first, ...others] = all.filter(({ permission }) => me?.permissions.includes(permission));
+  return (
+    <div {...outcomeProps} className="grid grid-cols-1 gap-2.5">
+      <CommandResult command={{ real: run, verdictOf: outcomeVerdict }} resolvedTitle="Recorded." />
+      {all.length > 0 && first === undefined && (
+        <MissingPermission roleName={me?.role} action="repair sagas" className="mt-1" />
+      )}
+      {cause && first && (
+        <Choices
+          {...props}
+          key={`${cause.root} ${JSON.stringify(first.order)}`}
+          cause={cause}
+          choices={[first, ...others]}
+          submit={(request) => {
+            focusOutcome();
+            run.submit(request);
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+function outcomeVerdict(report: Report): Verdict {
+  const verdict = instanceVerdict(report);
+  if (report.outcome === "dead_lettered") return { ...verdict, title: "Did not succeed" };
+  if (verdict.tone === "green") return { ...verdict, title: "Succeeded", detail: "" };
+  return verdict.tone === "teal"
+    ? { ...verdict, title: "In progress", detail: "The outcome appears here." }
+    : verdict;
+}
+
+function Choices(
+  props: Omit<RepairFormProps, "repair"> & {
+    readonly cause: DiagnosedCause;
+    readonly choices: readonly [Choice, ...Choice[]];
+    readonly submit: (request: OrderRequest) => void;
+  },
+) {
+  const { cause, choices, inEffect, isOnLetterPage = false, submit } = props;
+  const [first] = choices;
+  const [value, setValue] = useState(first.isFinding ? undefined : first.value);
+  const [result, setResult] = useState("");
+  const reason = useRef<HTMLTextAreaElement>(null);
+  const chosen = choices.find((choice) => choice.value === value);
+  const predicted = chosen ?? (isOnLetterPage ? first : undefined);
+  const json = readJson(result);
+  const orderOf = ({ order, needsResult }: Choice): Order | string => {
+    if (!needsResult) return order;
+    return json.kind === "json" ? withResult(order, json.value) : json.why;
+  };
+  const command = useOperatorCommand(chosen ? orderOf(chosen) : "Choose an answer.", {
+    verdictOf: instanceVerdict,
+    chart: useSagaChart(cause.at),
+    staleHint: "Run the dry run with this result first.",
+    submit,
+  });
+  const dryRun = (): void => predicted && command.dryRun(orderOf(predicted));
+  useOnceFor(predicted?.value, dryRun);
+  useKeys(
+    isOnLetterPage
+      ? [
+          { keys: "d", label: "dry run", group: "Dead letter", run: dryRun },
+          { keys: "r", label: "repair…", group: "Dead letter", run: () => reason.current?.focus() },
+        ]
+      : [],
+  );
+  const { order } = first;
+  const asked =
+    inEffect.find(({ letterId }) => "id" in order && letterId === order.id) ?? cause.problem;
+  const isQuestion = asksForFinding(cause);
+  return (
+    <>
+      {choices.length > 1 && (
+        <RadioGroup
+          label={
+            isQuestion ? (
+              <>
+                Did it take effect?{" "}
+                <span className="block text-12 font-normal text-ink-2">
+                  Look up {stepName(asked)} in its service
+                  {asked.key && (
+                    <>
+                      , by the key <IdText id={asked.key} lengthMax={asked.key.length} />
+                    </>
+                  )}
+                </span>
+              </>
+            ) : (
+              "Fix the cause first, or settle the step in its service."
+            )
+          }
+          value={value}
+          options={choices}
+          onChange={setValue}
+        />
+      )}
+      {chosen?.needsResult && (
+        <TextField
+          label="Result"
+          hint="JSON, as the service would have returned it; null if left empty"
+          spellCheck={false}
+          autoComplete="off"
+          className="[&>input]:font-mono [&>input]:text-12"
+          value={result}
+          onChange={(event) => setResult(event.target.value)}
+        />
+      )}
+      {predicted && (
+        <section
+          aria-label="Dry run of the repair"
+          className="overflow-hidden rounded-2 border border-line bg-surface"
+        >
+          <div className="flex items-center justify-between gap-2 border-b border-line pr-1 pl-3 text-12">
+            <h3 className="font-strong text-ink-2">
+              Dry run{chosen ? "" : ` of “${first.label}”`}
+            </h3>
+            <Button
+              size="sm"
+              kind="ghost"
+              glyph="flask"
+              onClick={dryRun}
+              disabled={command.dry.isRunning && !command.dry.answer}
+            >
+              Run again
+            </Button>
+          </div>
+          <Prediction command={command} choice={predicted} />
+        </section>
+      )}
+      <CommandPanel
+        command={command}
+        confirmation={(chosen ?? UNANSWERED).confirmation}
+        reasonRef={reason}
+      />
+    </>
+  );
+}
+
+const UNANSWERED = { confirmation: { verb: "Confirm", glyph: "check" } } as const;
+
+function Prediction({
+  command,
+  choice,
+}: {
+  readonly command: OperatorCommand;
+  readonly choice: Choice;
+}) {
+  const [isOpen, setIsOpen] = useState(false);
+  const { dry } = command;
+  const report = dry.answer?.report;
+  if (dry.order === undefined || (dry.isRunning && !dry.answer))
+    return (
+      <div className="px-3 py-4.5 text-12 text-ink-3">
+        {dry.order ? "Running the dry run…" : "Nothing to predict."}
+      </div>
+    );
+  if (report === undefined) return <RunView command={command} run="dry" />;
+  const verdict = instanceVerdict(report);
+  const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");
+  const detail = calls ? `Calls ${calls}.` : "Calls no service now.";
+  const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
+  const warnings = checksOf(report).filter(({ kind }) => kind === "warning");
+  return (
+    <>
+      <VerdictBanner
+        className="px-3 py-1.5!"
+        verdict={isAccepted ? { ...verdict, title: `Would ${choice.effect}`, detail } : verdict}
+      />
+      {warnings.length > 0 && !isOpen && (
+        <ul className="px-3 pt-1.5 text-12 wrap-anywhere">
+          {warnings.map((line) => (
+            <CheckItem key={line.text} line={line} />
+          ))}
+        </ul>
+      )}
+      <details open={isOpen} onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
+        <summary className="cursor-pointer px-3 py-1 text-12 text-ink-2">Full report</summary>
+        {isOpen && <ReportView report={report} />}
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+import type { DiagnosedCause } from "@sagascope/core/internal";
+import { useState } from "react";
+import { isInSaga } from "@/components/diagnosis/cause-words.ts";
+import { choicesOf } from "@/components/diagnosis/repair-choices.ts";
+import { RepairForm } from "@/components/diagnosis/repair-form.tsx";
+import { useRepair } from "@/components/diagnosis/use-repair.ts";
+import { Button } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { LoadingState } from "@/ui/loading-state.tsx";
+import type { LetterFamily } from "../use-letter-family.ts";
+import type { LetterCardProps } from "./command-card.tsx";
+import { ReplayCard } from "./replay-card.tsx";
+import { Resolved } from "./replay-notes.tsx";
+import { ResumeCard } from "./resume-card.tsx";
+
+/**
+ * What to do about a dead letter: the repair that its saga's diagnosis suggests, or else the general form, which can
+ * also force a replay or resume from another revision.
+ */
+export function RepairCard(props: LetterCardProps & { readonly family: LetterFamily }) {
+  const { letter, family } = props;
+  const repair = useRepair();
+  const [isGeneral, setIsGeneral] = useState(false);
+  const cause = family.diagnosis?.causes.find((one) => isRepairOf(one, letter.id));
+  const hasRepaired = repair.run.order !== undefined;
+  const isWaiting = letter.sagaStep !== undefined && family.isLoading;
+  // The general form stays once it is shown, because it may hold a reason or a result.
+  if (!isGeneral && !isWaiting && cause === undefined && !hasRepaired) setIsGeneral(true);
+  if (isGeneral)
+    return letter.source === "state" ? <ResumeCard {...props} /> : <ReplayCard {...props} />;
+  return (
+    <Card
+      label="What to do"
+      className="flex min-h-0 flex-col self-start overflow-hidden max-drawer:order-first"
+    >
+      <CardHeader title="What to do">
+        {cause && !repair.isBusy && (
+          <Button size="sm" kind="ghost" onClick={() => setIsGeneral(true)}>
+            Other actions
+          </Button>
+        )}
+      </CardHeader>
+      {!repair.isBusy && <Resolved letter={letter} family={family} />}
+      <div className="bg-surface-2 px-3.5 py-3">
+        {isWaiting ? (
+          <LoadingState label="Loading the diagnosis" rows={6} />
+        ) : (
+          <RepairForm
+            cause={cause}
+            inEffect={family.diagnosis?.inEffect ?? []}
+            repair={repair}
+            isOnLetterPage
+          />
+        )}
+      </div>
+    </Card>
+  );
+}
+
+function isRepairOf(cause: DiagnosedCause, letterId: string): boolean {
+  if (!isInSaga(cause) || cause.problem.kind === "dead-letter") return false;
+  const [first] = choicesOf(cause);
+  return (
+    first !== undefined && ("id" in first.order ? first.order.id : cause.letterId) === letterId
+  );
+}

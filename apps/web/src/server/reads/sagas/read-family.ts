@@ -1,0 +1,57 @@
+import type { JsonValue, LedgerEntry } from "@sagascope/core";
+import { parentOf } from "@sagascope/core/internal";
+import type { SagaModel } from "@sagascope/core/internal/sagas";
+import type { PrismaClient } from "@sagascope/database";
+import { readRelated } from "../instances/related-instances.ts";
+import type { SagaKey } from "./read-saga.ts";
+import { childKeyOf } from "./run-records.ts";
+import type { StepRun } from "./saga-run.ts";
+import { problemsFirst, rankOf, SOUND_RANK } from "./step-effects.ts";
+
+/** How many children of one step are listed. */
+const CHILDREN_MAX = 25;
+
+/** The children of each declared step that has run one, by the step's name. */
+export async function readChildren(
+  prisma: PrismaClient,
+  saga: SagaModel,
+  ledger: readonly LedgerEntry[],
+): Promise<ReadonlyMap<string, Pick<StepRun, "children" | "childCount">>> {
+  const steps = saga.steps.flatMap((step) => {
+    if (step.child === undefined) return [];
+    const entries = ledger.filter((one) => one.step === step.name && one.key && !one.isSuperseded);
+    const listed = problemsFirst(entries).slice(0, CHILDREN_MAX);
+    return entries.length === 0 ? [] : { step, listed, childCount: entries.length };
+  });
+  const related = await readRelated(
+    prisma,
+    steps.flatMap(({ step, listed }) => listed.map(({ key }) => childKeyOf(step, key))),
+  );
+  return new Map(
+    steps.map(({ step, listed, childCount }) => {
+      const children = listed.map((entry) => ({
+        key: entry.key ?? "",
+        item: entry.item,
+        instance: related(childKeyOf(step, entry.key)) ?? null,
+        hasProblem: rankOf(entry) < SOUND_RANK,
+      }));
+      return [step.name, { children, childCount }];
+    }),
+  );
+}
+
+/** The highest ancestor of an instance that exists and that the caller may see, or else the instance itself. */
+export async function findRoot(
+  prisma: PrismaClient,
+  key: SagaKey,
+  snapshot: unknown,
+): Promise<SagaKey> {
+  const parent = parentOf(snapshot as JsonValue);
+  if (parent === undefined) return key;
+  const above = { machineId: parent.machineId, subject: parent.subject };
+  const row = await prisma.instance.findUnique({
+    where: { machineId_subject: above },
+    select: { snapshot: true },
+  });
+  return row === null ? key : findRoot(prisma, above, row.snapshot);
+}

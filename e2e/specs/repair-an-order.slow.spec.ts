@@ -1,0 +1,164 @@
+import { chmodSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, type Page, test } from "@playwright/test";
+import { seriousViolations } from "../fixtures/axe.ts";
+import type { Faults } from "../fixtures/bank-market.ts";
+import { ADMIN } from "../fixtures/people.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
+import { createFolder } from "../installed/folder.ts";
+
+const ALL = [
+  "carrier",
+  "duties",
+  "packing",
+  "payment",
+  "transfer/anna",
+  "transfer/ben",
+  "transfer/cleo",
+];
+
+const folder = createFolder();
+let page: Page;
+const diagnosis = () => page.getByRole("region", { name: "Diagnosis" });
+const form = () => page.getByRole("region", { name: "What to do" });
+const setFaults = (faults: Faults) => folder.write("bank/faults", JSON.stringify(faults));
+
+/** An order's bookings, each as often as the bank has carried it out. */
+function books(order: string): string[] {
+  const bank = path.join(folder.dir, "bank");
+  return readdirSync(bank)
+    .sort()
+    .flatMap((file) => {
+      const [owner, name = ""] = decodeURIComponent(file).split(" ");
+      return owner === order
+        ? readFileSync(path.join(bank, file), "utf8")
+            .split("\n")
+            .map(() => name)
+        : [];
+    });
+}
+
+async function place(order: string, faults: Faults): Promise<void> {
+  setFaults(faults);
+  await page.request.post("/api/events/commands", {
+    headers: {
+      authorization: `Bearer ${folder.read("data/ingest.token").trim()}`,
+      "content-type": "application/cloudevents+json",
+    },
+    data: {
+      specversion: "1.0",
+      id: order,
+      source: "/desk",
+      type: "order.requested",
+      subject: order,
+      data: { order },
+    },
+    failOnStatusCode: true,
+  });
+  await page.goto(`/subjects/${order}`);
+}
+
+async function confirm(verb: string): Promise<void> {
+  await form()
+    .getByLabel(/^Reason/)
+    .fill("checked with the bank");
+  await form().getByRole("button", { name: verb }).click();
+}
+
+test.beforeAll(async ({ browser }) => {
+  setFaults({});
+  folder.write("data/.keep", "");
+  chmodSync(path.join(folder.dir, "data"), 0o711); // under root, PostgreSQL runs as another user
+  const stack = folder.start(
+    `"${process.execPath}" apps/worker/bin/sagascope.mjs up --json --port 0 --project e2e/fixtures/bank-market.ts --data "${folder.dir}/data"`,
+    { cwd: ROOT, env: { ...process.env, BANK_DIR: path.join(folder.dir, "bank") } },
+  );
+  const { url, welcomeUrl } = JSON.parse(await stack.waitFor(/\{.*welcomeUrl.*\}/));
+  page = await browser.newPage({ baseURL: url, storageState: undefined });
+  const token = new URL(welcomeUrl).searchParams.get("token");
+  const options = { headers: { origin: url }, failOnStatusCode: true };
+  await page.request.post("/api/trpc/welcome.createAdmin", {
+    ...options,
+    data: { json: { token, ...ADMIN } },
+  });
+  await page.request.post("/api/auth/sign-in/email", {
+    ...options,
+    data: { email: ADMIN.email, password: ADMIN.password },
+  });
+});
+
+test.afterAll(async () => {
+  await page?.close();
+  await folder.remove();
+});
+
+test("a grandchild's failed refund is repaired from the order, and shown when it fails again", async () => {
+  await place("refund-1", { carrier: "refused", "undo duties": "refused" });
+  await expect(diagnosis()).toContainText(
+    "Undoing prepayImportDutiesAndTaxes failed (the bank refused to refund it).",
+  );
+  await expect(diagnosis()).toContainText("order › shipment › customs");
+  await expect(diagnosis()).toContainText(/prepayImportDutiesAndTaxes.*customs\/.*"bk_6"/);
+  await expect(page.getByRole("list", { name: "Steps of customs" })).toContainText("Undo failed");
+  await expect(form()).toContainText("Calls undo prepayImportDutiesAndTaxes.");
+  await expect(form().getByRole("button", { name: "Resume 1 instance" })).toBeInViewport({
+    ratio: 1,
+  });
+  await expect(page.getByRole("main").getByText("the bank refused to refund it")).toHaveCount(1);
+  await expect(page.getByRole("navigation", { name: "Subject" })).toContainText("Dead letters 1");
+  expect(await seriousViolations(page)).toEqual([]);
+
+  await diagnosis().getByRole("link", { name: "Open dead letter" }).click();
+  await expect(page.getByRole("main")).toContainText(
+    "This dead letter is in order › shipment › customs.",
+  );
+  await confirm("Resume 1 instance");
+  await expect(form()).toContainText("Did not succeed. the bank refused to refund it");
+  await page.reload();
+  await expect(page.getByRole("main")).toContainText("order still needs an operator");
+
+  await page.getByRole("link", { name: "Open order" }).click();
+  await expect(diagnosis()).toBeVisible();
+  setFaults({});
+  await confirm("Resume 1 instance");
+  await expect(form()).toContainText("Succeeded.");
+  await expect(diagnosis()).toContainText("No step is still in effect.");
+  expect(books("refund-1")).toEqual([]);
+});
+
+test("of two unknown transfers, the one that arrived is kept", async () => {
+  await place("items-1", { "transfer/anna": "lost", "transfer/cleo": "dropped" });
+  await expect(page.getByRole("main").getByText("In doubt", { exact: true })).toBeVisible();
+  await expect(diagnosis()).toContainText(
+    /Sellers\[0\] may have taken effect.*Sellers\[2\] may have/,
+  );
+  await expect(form().getByRole("radio", { checked: true })).toHaveCount(0);
+  await form().getByLabel("Yes, keep it").check();
+  await confirm("Record the answer");
+  await expect(form()).toContainText("Look up transferToMarketplaceSellers[2]");
+  await form().getByLabel("No, it had no effect").check();
+  await confirm("Record the answer");
+  await expect(diagnosis()).toContainText("order completed");
+  await expect(page.locator("[data-row=transferToMarketplaceSellers]")).toContainText(
+    /Kept 1.*No effect found 1/,
+  );
+  expect(books("items-1")).toEqual(ALL.filter((name) => name !== "transfer/cleo"));
+});
+
+for (const [fault, choice, verb, ending, expected] of [
+  ["lost", "Not sure: retry with the same key", "Resume 1 instance", "order completed", ALL],
+  ["lost", "Yes, continue with its result", "Continue with this result", "order completed", ALL],
+  ["dropped", "No, cancel and compensate", "Cancel and compensate", "order was cancelled", []],
+] as const) {
+  test(`a paused pivot is settled with '${choice}'`, async () => {
+    const order = `pivot-${verb.split(" ")[0]}`;
+    await place(order, { carrier: fault });
+    await expect(diagnosis()).toContainText("order is paused at handOverParcelToCarrier");
+    setFaults({});
+    await form().getByLabel(choice).check();
+    await confirm(verb);
+    await expect(diagnosis()).toContainText(ending);
+    await expect(form()).toContainText("Succeeded.");
+    expect(books(order)).toEqual(expected);
+  });
+}
