@@ -280,7 +280,7 @@ describe("the display status of an instance", () => {
     const lines = (await cli("instances", "list"))
       .trim()
       .split("\n")
-      .map((line) => line.split(/ +/));
+      .map((line) => line.split(/ {2,}/));
     expect(Object.fromEntries(lines.map((cells) => [cells[1], cells[3]]))).toEqual({
       ...EXPECTED,
       SUBJECT: "STATUS",
