@@ -68,8 +68,9 @@ test("an operator follows the Overview page to the sagas that failed during an o
 
   await instances.open("?machine=fulfil&phase=completed&q=outage");
   await expect(instances.rows).toHaveCount(ORDERS.length + 1, { timeout: 30_000 });
-  for (const order of ORDERS)
-    expect(await carriedOut(order)).toEqual([...failedRun, reserve, charge, "carrier/shipments"]);
+  // Calls are listed by their key's first request, and a step keeps its key after a 503.
+  const bothRuns = [...failedRun.toSpliced(2, 0, "carrier/shipments"), reserve, charge];
+  for (const order of ORDERS) expect(await carriedOut(order)).toEqual(bothRuns);
   await page
     .getByRole("navigation", { name: "Main" })
     .getByRole("link", { name: "Failures" })

@@ -3,7 +3,7 @@ import type { CheckName } from "../../dead-letters/check-codes.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
-import { callLabel } from "../../sagas/saga-labels.ts";
+import { callLabel, quotedStates } from "../../sagas/saga-labels.ts";
 import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
 import { awaitedEvents } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -128,7 +128,7 @@ function parentFinding(parent: Parent): Finding {
     const detail = `machine '${machineId}' consumes this saga's events and is not rewound`;
     return finding("Parent", "warning", detail);
   }
-  const where = `'${instance.states.join("', '")}'`;
+  const where = quotedStates(instance.states, runtime?.saga);
   if (instance.status !== "active") {
     const why = `machine '${machineId}' has ended in ${where} and cannot take the saga's result: rewind it first`;
     return refuse("Parent", why);
