@@ -1,4 +1,13 @@
-import type { InstanceFilter } from "@/server/reads/instances/instance-filter.ts";
+type FilterName =
+  | "machine"
+  | "is"
+  | "phase"
+  | "attention"
+  | "value"
+  | "preview"
+  | "failure"
+  | "retrying"
+  | "q";
 
 /** The statuses that need no operator. A child saga in any other status is listed, because its root may look healthy. */
 export const CALM_STATUSES: readonly string[] = [
@@ -11,7 +20,9 @@ export const CALM_STATUSES: readonly string[] = [
 ];
 
 /** Whether a filter asks for particular instances, so that it lists child sagas even with `children: "hide"`. */
-export function selectsChildren(filter: InstanceFilter): boolean {
+export function selectsChildren(
+  filter: Readonly<Partial<Record<FilterName, string | undefined>>>,
+): boolean {
   const { machine, is, phase, attention, value, preview, failure, retrying, q } = filter;
   const isUrgent = phase === "failed" || (is !== undefined && !CALM_STATUSES.includes(is));
   const isKey = q !== undefined && (q.includes("/") || q.startsWith("sha256-"));
