@@ -200,10 +200,20 @@ function CauseRow(
           Retry now
         </ButtonLink>
       )}
-      {actions.some(({ kind }) => kind === "restart") && machineId !== undefined && (
-        <ButtonLink glyph="replay" href={paths.instance(machineId, subject, { act: "restart" })}>
-          Restart…
-        </ButtonLink>
+      {actions.map(
+        ({ kind, request }) =>
+          kind === "restart" &&
+          request.kind === "instance" && (
+            <ButtonLink
+              key={request.target.subject}
+              glyph="replay"
+              href={paths.instance(request.target.machineId, request.target.subject, {
+                act: "restart",
+              })}
+            >
+              Restart…
+            </ButtonLink>
+          ),
       )}
       {isFailedSaga && status === "finished" && !hasForm && (
         <ButtonLink href={paths.failedSagas({ machine: machineId })}>Step failures</ButtonLink>
