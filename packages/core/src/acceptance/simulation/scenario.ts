@@ -362,6 +362,7 @@ function buildRareOrders(dice: Dice, copies: number): readonly Order[] {
     "late-cancel": { send: ["succeedsLate"] },
     "lost-quote": { quote: ["losesAnswer"] },
     "hidden-charge": { charge: ["failsAfterEffect"] },
+    "unstorable-charge": { charge: ["returnsUnstorable"] },
   };
   return Object.entries(scripts).flatMap(([name, script]) =>
     times(copies, (at): Order => {
@@ -376,6 +377,7 @@ function buildRareOrders(dice: Dice, copies: number): readonly Order[] {
         script,
         faultRate: 0,
         isSlow: false,
+        isWatched: order.isWatched && name !== "unstorable-charge",
         messages: name === "late-cancel" ? [cancel] : [],
       };
     }),

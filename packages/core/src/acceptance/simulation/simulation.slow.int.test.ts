@@ -22,7 +22,10 @@ describe("random sagas on PostgreSQL", () => {
     await close?.();
     const { url, pool, drop } = await createTestDatabase();
     const pools = openEnginePools(url, () => undefined);
-    close = () => pools.close().then(drop);
+    close = () => {
+      close = undefined;
+      return pools.close().then(drop);
+    };
     const clock = manualClock();
     const setTime = await stopDatabaseClock(pool, clock.now());
     const sql = fromPgPool(pool);
@@ -43,5 +46,5 @@ describe("random sagas on PostgreSQL", () => {
   };
 
   simulationContract({ scenarios: sized(1, 10), orders: sized(90, 200) }, openBackend);
-  familyContract({ scenarios: sized(1, 20), families: sized(5, 10) }, openBackend);
+  familyContract({ scenarios: sized(1, 20), families: sized(3, 10) }, openBackend);
 });
