@@ -70,7 +70,7 @@ async function reportOnce(
       ? await outcomeOfItem(store, step, effect, stored?.status)
       : outcomeOfStep(runtime, step, instance, effect);
   if (outcome === undefined) return;
-  const { subject, revision } = effect;
+  const { subject, revision } = instance;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
   // Reopening a dead letter discards its answer, which a replay needs to know of.
   const wasUndone = (await lanes.findLedger?.(instance))?.some(
@@ -78,7 +78,7 @@ async function reportOnce(
   );
   const evidence = wasUndone ? ({ kind: "late-after-undo" } as const) : outcome.evidence;
   const deadLetters = reportUnknownOutcome(env, runtime, position, { ...outcome, evidence });
-  const read = { machineId: instance.machineId, subject, revision: instance.revision };
+  const read = { machineId: instance.machineId, subject, revision };
   await lanes.commit([
     settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters }),
   ]);

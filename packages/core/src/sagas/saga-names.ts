@@ -43,3 +43,6 @@ export const BACKOFF_LABEL = "after.%RetryDelay";
 
 /** A PostgreSQL regular expression that captures the step's name in the path of its `retryState`. */
 export const STEP_OF_RETRY_STATE = `^${SAGA_STATES.steps}[.](?:[^.]+[.])?([^.]+)(?:Retrying|[.]retrying)$`;
+
+/** The cause of a restart in the history. */
+export const RESTART_EVENT = "operator.restart";

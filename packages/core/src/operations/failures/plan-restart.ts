@@ -1,9 +1,10 @@
 import { transitionEventType } from "../../charts/graph.ts";
 import { defaultEventName } from "../../envelope/event-names.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
-import { RESTART_EVENT, restartSaga } from "../../planner/saga/restart-saga.ts";
+import { restartSaga } from "../../planner/saga/restart-saga.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
+import { RESTART_EVENT } from "../../sagas/saga-names.ts";
 import { describeStep } from "../describe-step.ts";
 import { declaresType } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";

@@ -6,15 +6,13 @@ import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
+import { RESTART_EVENT } from "../../sagas/saga-names.ts";
 import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { takeStep } from "../take-step.ts";
 import { keysToReuse } from "./reused-keys.ts";
 import { type SkipAnswers, skipAnswersOf } from "./skip-answers.ts";
-
-/** The cause of a restart in the history. */
-export const RESTART_EVENT = "operator.restart";
 
 /** A saga that has ended, and what its next run starts from. */
 export interface SagaRestart {

@@ -4,10 +4,9 @@ import {
   failureIn,
   rootFailureIn,
 } from "../../../operations/failures/step-failure.ts";
-import { RESTART_EVENT } from "../../../planner/saga/restart-saga.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { SAGA_STATES } from "../../../sagas/saga-names.ts";
+import { RESTART_EVENT, SAGA_STATES } from "../../../sagas/saga-names.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { FAILED_FAMILY, type FailedSaga, readFailedSagas } from "./read-failed-sagas.ts";
