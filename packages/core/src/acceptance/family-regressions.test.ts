@@ -133,3 +133,21 @@ describe("a late success", () => {
     expect(await settle("replay", "order")).toMatchObject(expected);
   });
 });
+
+describe("a saga that cannot undo a failed child, whose result an operator supplied", () => {
+  it("is advised to skip that compensation, and then finishes", async () => {
+    const shipment = sagaBuilder("shipment")
+      .waitFor("packed", { event: "PACKED", timeoutMs: 1.5 * HOUR_MS })
+      .machine();
+    const order = sagaBuilder("order")
+      .step("ship", { invoke: shipment, input })
+      .waitFor("paid", { event: "PAID", timeoutMs: 0.75 * HOUR_MS })
+      .machine();
+    const { engine, act, summary } = await startFamily([order, shipment]);
+    await act({ kind: "skip", call: "ship" });
+    const actions = diagnoseInMemory(engine.database, "o-1").diagnosis?.causes[0]?.actions ?? [];
+    expect(actions.map(({ kind }) => kind)).toEqual(["skip"]);
+    await act({ kind: "skip" });
+    expect(await summary()).toEqual({ states: ["order: failed", "shipment: failed"], letters: [] });
+  });
+});

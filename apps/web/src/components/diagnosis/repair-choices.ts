@@ -110,6 +110,13 @@ function wordsOf(
         )
       : words(ANSWER_LABELS[answer], `record that ${finding}`, "Record the answer", "check");
   }
+  if (kind === "skip" && cause.problem.kind === "compensation-failed")
+    return words(
+      "Skip the compensation",
+      "skip the compensation",
+      "Skip the compensation",
+      "right",
+    );
   switch (kind) {
     case "replay":
       return onlyIf

@@ -118,6 +118,7 @@ function compensationActions(
   const { letterId, isInDoubt, confirmation, child } = problem;
   const resume = onInstance("resume", at, { kind: "resume", letterId });
   if (confirmation !== undefined || child === "settled") return [resume];
+  if (child === "failed") return [onInstance("skip", at, { kind: "skip" })];
   const skip = skipCompensation(at, undefined, isInDoubt);
   return child === "remains" ? [skip, resume] : [resume, skip];
 }

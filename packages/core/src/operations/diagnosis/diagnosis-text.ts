@@ -267,6 +267,7 @@ function endedSentences(
 
 function compensationAdvice({ confirmation, child }: ProblemOf<"compensation-failed">): string {
   if (confirmation !== undefined) return `Since then, ${confirmation}.`;
+  if (child === "failed") return "Skip the compensation.";
   if (child === "remains")
     return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
   return `${child === "settled" ? "Its child saga has been settled since. " : ""}Resume it to finish compensating.`;

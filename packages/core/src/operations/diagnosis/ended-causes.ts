@@ -116,7 +116,16 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
     ({ compensation, child }) =>
       compensation?.error && (child?.ledger.some(remainsInEffect) ?? true),
   );
-  const child = declared?.child === undefined ? undefined : isStuck ? "remains" : "settled";
+  // Only a child whose result an operator supplied is compensated although it has failed.
+  const hasFailed = ledger.some(
+    (one) =>
+      one.step === step &&
+      !one.isSuperseded &&
+      one.compensation?.error &&
+      one.child?.phase === "compensated",
+  );
+  const ofChild = isStuck ? "remains" : hasFailed ? "failed" : "settled";
+  const child = declared?.child === undefined ? undefined : ofChild;
   return {
     status: "blocked",
     root: letter === undefined ? `compensation ${machineId} ${subject}` : `letter ${letter.id}`,

@@ -110,8 +110,8 @@ interface CompensationFailed {
   readonly isInDoubt: boolean;
   /** The report that the service has confirmed the compensation since. */
   readonly confirmation?: string | undefined;
-  /** If the step ran a child saga: whether nothing of it remains, or it cannot be undone. */
-  readonly child?: "settled" | "remains" | undefined;
+  /** If the step ran a child saga: whether nothing of it remains, it cannot be undone, or it failed and has nothing to undo. */
+  readonly child?: "settled" | "remains" | "failed" | undefined;
 }
 
 /** An open dead letter that no other kind of problem describes. */

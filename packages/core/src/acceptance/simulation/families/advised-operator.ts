@@ -80,7 +80,8 @@ function follow(root: Report, advice: SuggestedAction): readonly Action[] {
     .flatMap(membersOf)
     .flatMap(currentRows)
     .some(({ declared, answer }) => declared === "undone" && answer === undefined);
-  if (onlyIf === "no-effect" && standing.length > 0) return [];
+  // If the pivot is a child, the question is about that child's own pivot.
+  if (onlyIf === "no-effect" && standing.some(({ step }) => step.isPivot)) return [];
   if (
     onlyIf === "took-effect" &&
     (standing.length === 0 || (advice.kind === "skip" && !isWhole && !isByHand))

@@ -123,7 +123,7 @@ export function wrappingChangesNothing(flatRoots: readonly Report[]): FamilyRule
     const isIrrevocable = entriesOf(root).some(
       ({ order, step }) => order.parent && isIrreversible(step),
     );
-    if (root.result !== "completed" && isIrrevocable) return;
+    if (isIrrevocable && [flat, root].some(({ result }) => result !== "completed")) return;
     const [was, is] = [flat, root].map((one) => `[${standingPlacesOf(one)}]`);
     if (was !== is) yield `flat it leaves ${was}, and nested ${is}`;
   };
