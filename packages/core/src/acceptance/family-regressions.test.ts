@@ -151,3 +151,37 @@ describe("a saga that cannot undo a failed child, whose result an operator suppl
     expect(await summary()).toEqual({ states: ["order: failed", "shipment: failed"], letters: [] });
   });
 });
+
+describe("a saga that is paused at a child, which failed after an irreversible step", () => {
+  const noticeOf = (bank: ReturnType<typeof createBank>) =>
+    sagaBuilder("notice")
+      .step("print", { invoke: bank.step("print").invoke })
+      .step("post", { invoke: bank.step("post").invoke })
+      .machine();
+
+  it("can abandon that child as its pivot", async () => {
+    const bank = createBank({ post: "refused" });
+    const notice = noticeOf(bank);
+    const order = sagaBuilder("order")
+      .step("charge", bank.step("charge"))
+      .step("notify", { invoke: notice, input, pivot: true })
+      .machine();
+    const { act } = await startFamily([order, notice]);
+    await act({ kind: "compensate", abandonPivot: true });
+    expect(bank.books()).toEqual(["print"]);
+  });
+
+  it("can repeat that step, although a dead letter between them was resolved without an answer", async () => {
+    const bank = createBank({ post: "refused" });
+    const notice = noticeOf(bank);
+    const mail = sagaBuilder("mail").step("write", { invoke: notice, input }).machine();
+    const order = sagaBuilder("order")
+      .step("notify", { invoke: mail, input, pauseOn: "any-error" })
+      .machine();
+    const { act, settle } = await startFamily([order, mail, notice]);
+    await settle("resolve", "mail");
+    bank.faults.clear();
+    await act({ kind: "restart", repeat: ["write"] }, "mail");
+    expect(bank.books()).toEqual(["post", "print"]);
+  });
+});

@@ -3,6 +3,7 @@ import { setup } from "xstate";
 import { fromXState } from "../projects/from-xstate.ts";
 import { fromSaga } from "../sagas/child-saga.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
 import { createBank, type Faults, startFamily } from "./family-shop.ts";
 
 const input = () => ({});
@@ -182,17 +183,54 @@ it("a restart keeps the key of a grandchild's step that is only assumed to have 
   expect((await summary()).states).toHaveLength(3);
 });
 
-it.each([1, 2, 3])(
-  "a saga that was refunded cannot resume from its revision %i",
-  async (revision) => {
-    const { bank, act } = await start({ send: "refused" });
+it.each([2, 3])("a saga that was refunded cannot resume from its revision %i", async (revision) => {
+  const { bank, act } = await start({ send: "refused" });
+  bank.faults.clear();
+  expect((await act({ kind: "resume", revision })).refusals).toEqual([
+    expect.stringContaining("could repeat or overlook"),
+  ]);
+  expect(bank.books()).toEqual([]);
+});
+
+it.each(["step", "child"])(
+  "a pivot %s whose client resent it and got a 429 pauses, and refunds nothing",
+  async (form) => {
+    const bank = createBank({ leave: "resent" });
+    const leave = { invoke: bank.step("leave").invoke };
+    const shipment = sagaBuilder("shipment").step("leave", bank.step("leave")).machine();
+    const charged = sagaBuilder("order", { unrecognizedErrors: "unknown" }).step(
+      "charge",
+      bank.step("charge"),
+    );
+    const order =
+      form === "step"
+        ? charged.step("ship", { ...leave, pivot: true }).machine()
+        : charged.step("ship", { invoke: shipment, input, pivot: true }).machine();
+    const { act, summary } = await startFamily([order, shipment]);
+    expect((await summary()).letters).toEqual(["order: paused"]);
     bank.faults.clear();
-    expect((await act({ kind: "resume", revision })).refusals).toEqual([
-      expect.stringContaining("could repeat or overlook"),
-    ]);
-    expect(bank.books()).toEqual([]);
+    await act({ kind: "resume" });
+    expect((await summary()).states).toContain("order: completed");
+    expect(bank.books()).toEqual(["charge", "leave"]);
   },
 );
+
+it("skipping a failed child is not advised, and its dry run says what that means", async () => {
+  const { engine, act, settle } = await start({ file: "lost" }, {}, { pauseOn: "any-error" });
+  await settle("resolve", "customs", "kept");
+  const actions = diagnoseInMemory(engine.database, "o-1").diagnosis?.causes[0]?.actions;
+  expect(actions?.map(({ kind }) => kind)).toEqual(["resume", "compensate"]);
+  expect((await act({ kind: "skip" }, "order", true)).warnings.join()).toContain(
+    "all of its steps by hand",
+  );
+});
+
+it("a saga that was refunded resumes from its first step with new keys", async () => {
+  const { bank, act } = await start({ send: "refused" });
+  bank.faults.clear();
+  await act({ kind: "resume", revision: 1 });
+  expect(bank.books()).toEqual(EVERYTHING);
+});
 
 it("client.result names the grandchild's failed step and its code", async () => {
   const { engine } = await start({ file: "refused" });
@@ -306,7 +344,9 @@ it.each(["kept", "undone"] as const)(
     const { act, summary } = await startFamily([order, shipment]);
     expect((await summary()).letters).toEqual(["order: dead_letter_state"]);
     if (answer === "undone") for (const step of ["pack", "leave"]) bank.reverseByHand(step);
-    await act({ kind: "skip", answer });
+    expect((await act({ kind: "skip", answer })).warnings.join()).toContain(
+      "covers several effects",
+    );
     bank.faults.clear();
     expect(await act({ kind: "restart" })).toMatchObject({ outcome: "processed" });
     expect(bank.books()).toEqual(["leave", "pack", "send"]);

@@ -9,11 +9,12 @@ import { HOUR_MS } from "./forward-shop.ts";
 
 type Call = { readonly idempotencyKey: string; readonly stepIdempotencyKey?: string };
 
-/** How the bank answers a step, or `undo <step>`. `lost` and `hidden` fail after taking effect. */
+/** How the bank answers a step, or `undo <step>`. `lost`, `resent` and `hidden` fail after taking effect. */
 const FAULTS = {
   refused: () => Object.assign(new NonRetryableError("declined"), { code: "DECLINED" }),
   dropped: () => Object.assign(new Error("socket hang up"), { code: "ECONNRESET" }),
   lost: () => Object.assign(new Error("socket hang up"), { code: "ECONNRESET" }),
+  resent: () => Object.assign(new Error("too many requests"), { status: 429 }),
   hidden: () => new Error("bad gateway"),
 };
 

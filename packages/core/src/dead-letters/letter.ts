@@ -68,6 +68,8 @@ export interface ChildReport {
   readonly failure?: ChildFailure;
   /** Whether the child's family accounts for every effect that remains, so that the parent needs no dead letter. */
   readonly isReported: boolean;
+  /** Set if a step of the child is only assumed to have had no effect. */
+  readonly isAssumed?: true;
 }
 
 /** A dead letter as captured: redacted for display, sealed for replay. */

@@ -26,6 +26,8 @@ export function outcomeOfChild(
   const { context } = child.snapshot as unknown as {
     readonly context: SagaContext<unknown, JsonValue>;
   };
+  const assumed = ledger?.filter((entry) => standingOf(entry) === "assumed-cleared") ?? [];
+  const isAssumed = assumed.length > 0;
   const fail = (
     problem: string,
     isUnknown: boolean | undefined,
@@ -35,7 +37,11 @@ export function outcomeOfChild(
     const error = new ChildSagaError(child.machineId, problem, isUnknown);
     return {
       kind: "failed",
-      error: withChildReport(error, { ...(failure && { failure }), isReported }),
+      error: withChildReport(error, {
+        ...(failure && { failure }),
+        isReported,
+        ...(isAssumed && { isAssumed }),
+      }),
     };
   };
   if (child.phase === "completed") {
@@ -50,12 +56,11 @@ export function outcomeOfChild(
     return fail("did not complete, and the store has no ledger to show its effects", true);
   const ending = endingOf(child, context);
   const left = ledger.filter(remainsInEffect);
-  const assumed = ledger.filter((entry) => standingOf(entry) === "assumed-cleared");
   const remain = (entries: readonly LedgerEntry[]): string =>
     `${ending}; ${[...new Set(entries.map(({ step }) => `'${step}'`))].join(", ")} may still be in effect`;
   if (child.phase === "failed") return fail(left.length > 0 ? remain(left) : ending, true, true);
   if (left.some(isUnreported)) return fail(remain(left), true);
-  if (isReplay && (assumed.length > 0 || left.some(awaitsOperator)))
+  if (isReplay && (isAssumed || left.some(awaitsOperator)))
     return fail(remain([...left, ...assumed]), true);
   // Only a skip lets a parent go on after its child has failed.
   if (isUndo && !isReplay && child.phase === "compensated")
@@ -67,7 +72,7 @@ export function outcomeOfChild(
   if (isUndo) return { kind: "answered", output: left.length > 0 ? PARTLY_UNDONE : null };
   if (left.length > 0) return fail(remain(left), true, true);
   // A child that has its parent's policy assumes nothing that the parent would doubt.
-  const isJudged = assumed.length === 0 || parentOf(child.snapshot)?.distrustsErrors;
+  const isJudged = !isAssumed || parentOf(child.snapshot)?.distrustsErrors;
   return fail(ending, isJudged ? false : undefined);
 }
 

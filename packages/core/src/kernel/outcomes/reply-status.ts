@@ -4,9 +4,11 @@ import { type Failure, fieldAt, matches, type Signal } from "./failure.ts";
 const HTTP_UNSUPPORTED: readonly number[] = [501, 505];
 /**
  * Sent before the idempotency key is looked up, for a cause that may have begun after an earlier request: expired
- * credentials, a lock, a rate limit, or a proxy that could not reach the origin (52x).
+ * credentials, a revoked permission, a lock, a rate limit, or a proxy that could not reach the origin (52x).
  */
-const HTTP_TRANSIENT: readonly number[] = [401, 407, 421, 423, 425, 429, 511, 521, 523, 525, 526];
+const HTTP_TRANSIENT: readonly number[] = [
+  401, 403, 407, 421, 423, 425, 429, 511, 521, 523, 525, 526,
+];
 /** A proxy can send 408 or 522 after forwarding, and 409 can mean that the same request is running or done. */
 const HTTP_DOUBTFUL: readonly number[] = [408, 409, 522];
 /** 303 points to the result of a processed request, and 499 reports one that was abandoned while it ran. */
@@ -14,9 +16,10 @@ const HTTP_UNDECIDED: readonly number[] = [303, 499];
 
 /** CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const GRPC_UNDECIDED: readonly number[] = [1, 2, 4, 13, 14, 15];
-/** INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED, FAILED_PRECONDITION and OUT_OF_RANGE. */
-const GRPC_REFUSED: readonly number[] = [3, 5, 7, 9, 11];
-const GRPC_UNAUTHENTICATED = 16;
+/** INVALID_ARGUMENT, NOT_FOUND, FAILED_PRECONDITION and OUT_OF_RANGE. */
+const GRPC_REFUSED: readonly number[] = [3, 5, 9, 11];
+/** PERMISSION_DENIED and UNAUTHENTICATED. */
+const GRPC_DENIED: readonly number[] = [7, 16];
 const GRPC_NOT_SENT = /^14 UNAVAILABLE: (\w+: )?(No connection established|Name resolution failed)/;
 /** gRPC itself uses these two statuses for a response that is too large, missing or unreadable. */
 const GRPC_UNREADABLE =
@@ -82,7 +85,7 @@ function grpcOutcome(failure: Failure): Signal | undefined {
   if (!isStatus && !matches(message, /^\d\d? [A-Z_]{7,}: /)) return undefined;
   const status = isStatus ? code : Number.parseInt(message, 10);
   if (GRPC_REFUSED.includes(status)) return isStatus ? "refused" : "assumed";
-  if (status === GRPC_UNAUTHENTICATED || matches(message, GRPC_NOT_SENT))
+  if (GRPC_DENIED.includes(status) || matches(message, GRPC_NOT_SENT))
     return isStatus ? "inconclusive" : "doubtful";
   return GRPC_UNDECIDED.includes(status) || matches(message, GRPC_UNREADABLE)
     ? "unknown"

@@ -90,7 +90,7 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
 
 function stoppedActions(
   at: Explanation["at"],
-  { call, request, step, pivot, isInDoubt, isCompensation }: ProblemOf<"stopped">,
+  { call, request, step, pivot, isInDoubt, isCompensation, thrownAt }: ProblemOf<"stopped">,
 ): readonly SuggestedAction[] {
   const ref = call === undefined ? step : call.ref;
   const resume = onInstance("resume", at, { kind: "resume", call: ref });
@@ -100,10 +100,12 @@ function stoppedActions(
       ? onInstance("skip", at, { kind: "skip", call: ref })
       : request.success && onInstance("send-reply", at, { kind: "send", event: request.success });
   const abandon = onInstance("abandon-pivot", at, { kind: "compensate", abandonPivot: true });
+  // A failed child has undone its other steps, so one of them that took effect is no reason to go on.
+  const mayBeDone = isInDoubt && (thrownAt === undefined || pivot === "at");
   const canCompensate = step !== undefined && pivot === undefined && at.cancellation === undefined;
   return [
     resume,
-    ...(confirm && (isInDoubt || pivot === "after")
+    ...(confirm && (mayBeDone || pivot === "after")
       ? [{ ...confirm, onlyIf: "took-effect", needsResult: true } as const]
       : []),
     ...(pivot === "at" ? [{ ...abandon, onlyIf: "no-effect" } as const] : []),

@@ -79,7 +79,9 @@ function findingsOf(
   if (standingOf(entry) === "in-effect" && !isExplained)
     return [refuse("would run again, although an operator supplied its result and that stays")];
   const isOwn =
-    standingOf(entry) === "unanswered" || awaitsOperator(entry) || entry.declared === "applied";
+    (standingOf(entry) === "unanswered" && !isExplained) ||
+    awaitsOperator(entry) ||
+    entry.declared === "applied";
   return isOwn ? [...ownFindings(entry, label, mayRepeat, path.length > 0), ...below] : below;
 }
 

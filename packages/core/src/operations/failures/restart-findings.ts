@@ -103,7 +103,7 @@ function openWorkFindings(
       if (step !== undefined && findStep(saga, step)?.compensation === undefined)
         return `check whether step '${step}' took effect, and resolve its dead letter first`;
       const lead = step === undefined ? "a step may have taken effect: " : "";
-      return `${lead}replay its dead letter to compensate the step first`;
+      return `${lead}first replay its dead letter to compensate the step, or resolve it with an answer`;
     });
   return [
     ...[...new Set(advice)].map((why) => refuse("Dead letter", why)),

@@ -133,7 +133,7 @@ describe("restarting a failed saga", () => {
     });
     expect((await restart()).refusals).toEqual([
       "step 'charge' may have taken effect and was not compensated",
-      "replay its dead letter to compensate the step first",
+      "first replay its dead letter to compensate the step, or resolve it with an answer",
     ]);
     expect(bank.held.size).toBe(1);
     await bench.replay();
@@ -308,10 +308,10 @@ describe("restarting a failed saga", () => {
       const limited = Object.assign(new Error("too many requests"), { statusCode: 429 });
 
       it.each([
-        ["a 429", limited],
-        ["a failure to connect", withCode("ECONNREFUSED")],
-        ["a NonRetryableError for a 429", new NonRetryableError("stop", { cause: limited })],
-      ])("keeps the key after %s, which needs no dead letter", async (_, error) => {
+        ["a 429", limited, "pivot" in options],
+        ["a failure to connect", withCode("ECONNREFUSED"), "pivot" in options],
+        ["a NonRetryableError for a 429", new NonRetryableError("stop", { cause: limited }), false],
+      ])("keeps the key after %s, which is no unknown outcome", async (_, error, pauses) => {
         const [bank, errors] = [fakeProvider(), [error]];
         const invoke = async (call: Call) => {
           const charge = await bank.take(call);
@@ -324,12 +324,12 @@ describe("restarting a failed saga", () => {
         );
         await bench.client.start("order", "o-1");
         await bench.advance(MINUTE_MS);
-        expect(await bench.openLetters()).toEqual([]);
+        expect(await bench.openLetters()).toMatchObject(pauses ? [{ reason: "paused" }] : []);
         expect((await bench.client.get("order", "o-1"))?.ledger).toMatchObject([
           { state: "assumed" },
         ]);
 
-        await bench.act(RESTART);
+        await bench.act(pauses ? { kind: "resume" } : RESTART);
         await bench.client.result("order", "o-1");
         expect(bank.held.size).toBe(1);
       });

@@ -105,6 +105,17 @@ export function orphanFindings(
   );
 }
 
+/** A warning that skipping the step of a failed child passes over all of the child's work. */
+export function failedChildFindings(
+  family: Family | undefined,
+  { id, call }: OpenCall,
+): readonly Finding[] {
+  const child = call.stepIdempotencyKey === undefined ? family?.children.get(id) : undefined;
+  if (child === undefined || child.isRunning || child.isCompleted) return [];
+  const detail = `the child saga '${child.machineId}' did not complete, and what it compensated stays undone: skip it only if you have done all of its steps by hand`;
+  return [finding("Child", "warning", detail)];
+}
+
 /** A warning that cancelling or terminating a child fails the call of its parent. */
 export function endingFindings(family: Family | undefined): readonly Finding[] {
   if (family?.parent?.stance !== "waiting") return [];

@@ -48,7 +48,9 @@ export function planAbandonPivot(
   const child = call && situation.family?.children.get(call.id);
   const hasSucceeded =
     child?.isCompleted === true ||
-    ledger.some(({ step, state }) => step === pivot && state === "applied") ||
+    ledger.some(
+      (one) => one.step === pivot && one.state === "applied" && one.child === undefined,
+    ) ||
     call?.errors.some(({ code }) => code === "UNSTORABLE_RESULT" || code === "STEP_FAILED") ===
       true;
   const report = reportOf(situation, [

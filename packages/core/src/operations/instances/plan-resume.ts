@@ -34,13 +34,13 @@ import {
   reportOf,
   versionFinding,
 } from "./action-context.ts";
+import { checkReturn } from "./check-return.ts";
 import { unawaitedFindings } from "./family.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { planRestoration, type WorkChanges } from "./plan-restoration.ts";
 import { type EarlierStep, isUndone, revisionFinding, unknownCall } from "./plan-rewind.ts";
 import type { ResumeTarget } from "./resume-target.ts";
-import { returnFindings } from "./return-findings.ts";
 import { unknownCalls, workChangesOfResume } from "./work-changes.ts";
 
 type Resume = ActionContext<ResumeAction>;
@@ -213,7 +213,9 @@ function planReturn(
     if (unknown !== undefined)
       return refusedPlan(command, { ...base, ...unknownCall(unknown.ref) });
     const changes = withReply(workChangesOfResume(work, target), confirmed);
+    const checked = past && checkReturn(situation, record, past);
     const starts = changes.starts.map((call) => {
+      if (checked?.renewed.has(call.ref)) return { ...call, keepsKey: false };
       const restartsChildAt = children.get(call.ref)?.revision;
       return restartsChildAt === undefined
         ? call
@@ -230,7 +232,7 @@ function planReturn(
       standing,
       event: "operator.resume",
       phase: record.phase,
-      findings: past && returnFindings(situation, record, past),
+      findings: checked?.findings,
       turnover,
       letters: work.letters.filter((one) => one.id === letter?.id || isUndone(one, wanted)),
       resolution: "resumed",

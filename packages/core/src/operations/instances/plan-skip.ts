@@ -27,7 +27,7 @@ import {
   versionFinding,
 } from "./action-context.ts";
 import { cutCalls } from "./cut-calls.ts";
-import { orphanFindings } from "./family.ts";
+import { failedChildFindings, orphanFindings } from "./family.ts";
 import type { SkipAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { type EarlierStep, isUndone } from "./plan-rewind.ts";
@@ -278,5 +278,6 @@ function consequenceFindings(
   return [
     ...(isPivot ? [finding("Pivot", "warning", detail)] : []),
     ...orphanFindings(family, [call], "warning"),
+    ...failedChildFindings(family, call),
   ];
 }

@@ -1,5 +1,5 @@
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import { awaitsOperator, leavesOf } from "../../ports/ledger-standing.ts";
+import { awaitsOperator, leavesOf, remainsInEffect } from "../../ports/ledger-standing.ts";
 import { type Finding, finding } from "../findings.ts";
 
 const MEANINGS = {
@@ -24,8 +24,16 @@ export function answerFindings(
   return [
     finding("Answer", "fine", `this records that step '${first.step}' ${MEANINGS[answer]}`),
     ...(keys.length === 0 ? [] : [finding("Original call", "fine", named)]),
+    ...severalFindings(entries),
     ...entries.flatMap((entry) => childRefusal(entry, answer) ?? []).slice(0, 1),
   ];
+}
+
+function severalFindings(entries: readonly LedgerEntry[]): readonly Finding[] {
+  const count = leavesOf(entries).filter(({ entry }) => remainsInEffect(entry)).length;
+  const detail =
+    "this one answer covers several effects, and must be true of each: if they differ, first undo the remaining ones by hand, and answer that they were undone";
+  return count > 1 ? [finding("Answer", "warning", detail)] : [];
 }
 
 /** An answer about a child covers its steps, but not those that are still its own to settle. */
@@ -43,8 +51,10 @@ function childRefusal({ child }: LedgerEntry, answer: Answer): Finding | undefin
     return refusal("has not ended: wait for it, or cancel it");
   if (leaves.some(({ entry }) => awaitsOperator(entry)))
     return refusal("has an unknown outcome: settle its dead letter first");
-  const isKeptThere = leaves.some(({ entry }) => entry.answer === "kept" && entry.deadLetterId);
-  return isKeptThere && answer !== "kept"
-    ? refusal("has a step that an operator kept: change that answer first")
+  const kept = leaves.find(({ entry }) => entry.answer === "kept" && entry.deadLetterId)?.entry;
+  return kept && answer !== "kept"
+    ? refusal(
+        `has a step that an operator kept: first resolve dead letter ${kept.deadLetterId} again, with the new answer`,
+      )
     : undefined;
 }

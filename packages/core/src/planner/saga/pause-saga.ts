@@ -1,4 +1,5 @@
 import type { StepResult } from "../../instances/step-result.ts";
+import { isNonRetryable } from "../../kernel/retry-errors.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/errors.ts";
@@ -27,9 +28,20 @@ export function pausesSaga(
   const declared = runtime.saga?.calls.get(effect.ref);
   // The items of a `forEach` pause individually.
   if (declared === undefined || error instanceof ItemsFailedError) return false;
-  if (declared.isPivot && unconfirmedBecause(effect) !== undefined) return true;
+  if (declared.isPivot && (unconfirmedBecause(effect) !== undefined || isUndecided(effect, error)))
+    return true;
   if (mustStop(runtime, instance, declared.name)) return false;
   return !willRetry(runtime, declared, step) && matchesPausePolicy(runtime, declared.name, error);
+}
+
+/**
+ * Whether the last attempt was turned away without a decision. Its client may have sent an earlier request unseen, which
+ * only the service's decision on the key rules out. The step's own code can still declare a refusal.
+ */
+function isUndecided({ errors }: EffectRecord, error: unknown): boolean {
+  const { refusal, child } = errors.at(-1) ?? {};
+  const isDeclared = isNonRetryable(error) || Object(error).outcomeUnknown === false;
+  return child?.isAssumed === true || (refusal === "inconclusive" && !isDeclared);
 }
 
 /**

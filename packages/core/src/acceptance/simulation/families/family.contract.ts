@@ -15,16 +15,17 @@ interface Size {
 
 /** What must each occur in some scenario. Otherwise the rules could pass vacuously. */
 const OF_ANY_OPERATOR = [
-  ...["resume", "replay", "resolve", "skip compensation", "compensate", "restart"].flatMap(
-    (name) => [`${name} at the root`, `${name} below`],
-  ),
-  ...["no-effect", "kept", "undone"].flatMap((answer) => [
-    `resolve ${answer}`,
-    `skip compensation ${answer}`,
+  ...["resume", "replay", "resolve", "skip compensation", "compensate"].flatMap((name) => [
+    `${name} at the root`,
+    `${name} below`,
   ]),
-  ...["skip", "skip child", "retry", "abandon pivot", "migrate"],
+  ...["kept", "undone"].flatMap((answer) => [`resolve ${answer}`, `skip compensation ${answer}`]),
+  ...["resolve no-effect", "restart at the root", "skip", "skip child", "migrate"],
   ...["grandchild", "item child", "invoked saga", "resendsUnseen"],
 ];
+/** These occur in a few families of a hundred, so only a run of {@link RARE_FAMILIES_MIN} requires them. */
+const RARE = ["restart below", "skip compensation no-effect", "retry", "abandon pivot"];
+const RARE_FAMILIES_MIN = 1_000;
 const OF_BOTH_FORMS = [
   "grandchild",
   "item child",
@@ -59,11 +60,14 @@ export function familyContract(
       const isLarge = (last - first + 1) * families >= 40;
       if (isLarge) expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
     };
+  const rare = (last - first + 1) * families >= RARE_FAMILIES_MIN ? RARE : [];
   const timeoutMs = 600_000 + (last - first) * families * 5_000;
 
   it(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
-    check(OF_ANY_OPERATOR, async (scenario) => simulateAnyOperator(scenario, await openBackend())),
+    check([...OF_ANY_OPERATOR, ...rare], async (scenario) =>
+      simulateAnyOperator(scenario, await openBackend()),
+    ),
     timeoutMs,
   );
   it(

@@ -8,17 +8,24 @@ import { ledgerOf } from "../ledger/ledger-of.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import type { ActionContext } from "./action-context.ts";
 
+/** What a return to a chosen revision means for a saga's effects. */
+interface CheckedReturn {
+  readonly findings: readonly Finding[];
+  /** The steps that the revision waits for, and that have been undone since. They need new keys. */
+  readonly renewed: ReadonlySet<string>;
+}
+
 /**
  * Check that a saga which resumes from a chosen revision loses track of no effect. A step or compensation that it has
  * started since would run again under a new key, and a result that it holds there may have been undone.
  */
-export function returnFindings(
+export function checkReturn(
   { instance, lookup }: ActionContext,
   record: RevisionRecord,
   records: SagaRecords,
-): readonly Finding[] {
+): CheckedReturn {
   const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
-  if (saga === undefined) return [];
+  if (saga === undefined) return { findings: [], renewed: new Set() };
   const then = { ...record, status: "active" };
   const isLost = (entry: LedgerEntry): boolean => {
     const step = findStep(saga, entry.step);
@@ -35,11 +42,15 @@ export function returnFindings(
       entry.compensation !== undefined || entry.state === "undone" || entry.answer === "undone"
     );
   };
-  const steps = new Set(
-    ledgerOf(saga, instance, records)
-      .filter(isLost)
-      .map(({ step }) => step),
+  const ledger = ledgerOf(saga, instance, records);
+  const lost = new Set(ledger.filter(isLost).map(({ step }) => step));
+  const renewed = new Set(
+    [...saga.calls.values()]
+      .filter((step) => lost.has(step.name) && progressOf(step, then).isAtStep)
+      .map(({ name }) => name)
+      .filter((name) => ledger.every((one) => one.step !== name || standingOf(one) === "cleared")),
   );
-  const why = `since revision ${record.revision}, the saga has run or compensated '${[...steps].join("', '")}', which a resume from there could repeat or overlook: resume without a revision, restart it, or rewind it if you accept that`;
-  return steps.size === 0 ? [] : [finding("Revision", "refusal", why)];
+  const steps = [...lost].filter((step) => !renewed.has(step));
+  const why = `since revision ${record.revision}, the saga has run or compensated '${steps.join("', '")}', which a resume from there could repeat or overlook: resume without a revision, restart it, or rewind it if you accept that`;
+  return { findings: steps.length === 0 ? [] : [finding("Revision", "refusal", why)], renewed };
 }
