@@ -99,7 +99,7 @@ describe("queries over many dead letters", () => {
 
     const statements = (await plansOf(measure)).split("\n");
     const looking = statements.filter((plan) => plan.includes("dead_letter"));
-    expect([statements.length, looking.length]).toEqual([5, 1]); // one statement reads the masking rules
+    expect([statements.length, looking.length]).toEqual([6, 1]); // two statements read the masking rules and names
     expect(looking[0]).not.toContain("Seq Scan on dead_letter");
   });
 
