@@ -12,7 +12,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { limitKeyOf } from "../projects/service-limits.ts";
-import { callLabel } from "../sagas/saga-labels.ts";
+import { callLabel } from "../sagas/call-labels.ts";
 import { stepOfCompensation } from "../sagas/saga-names.ts";
 import { findLimit } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";

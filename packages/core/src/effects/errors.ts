@@ -1,5 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
-import { callLabel } from "../sagas/saga-labels.ts";
+import { callLabel } from "../sagas/call-labels.ts";
 
 /** A service call timed out, so its outcome is unknown. */
 export class CallTimeoutError extends SagascopeError {

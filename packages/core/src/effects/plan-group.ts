@@ -23,7 +23,7 @@ import {
   type StepCommit,
   settleOnly,
 } from "../ports/step-commit.ts";
-import { callLabel } from "../sagas/saga-labels.ts";
+import { callLabel } from "../sagas/call-labels.ts";
 import { failuresMaxOf, type ItemOutcome, type Tolerance } from "../sagas/tolerance.ts";
 
 /** Maximum failed items named in their group's error. */

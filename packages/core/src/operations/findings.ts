@@ -2,7 +2,7 @@ import { type CheckName, checkCodeOf } from "../dead-letters/check-codes.ts";
 import { REASON_TEXTS } from "../dead-letters/reasons.ts";
 import type { PauseRule } from "../planner/saga/pause-saga.ts";
 import type { InstanceRecord, LetterRecord } from "../ports/records.ts";
-import { callLabel } from "../sagas/saga-labels.ts";
+import { callLabel } from "../sagas/call-labels.ts";
 import type { ReplayCheck } from "./letters/replay-report.ts";
 
 /** The result of one check: a pass, a warning, a refusal that `force` overrides, or an unconditional refusal. */

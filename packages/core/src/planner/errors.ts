@@ -1,7 +1,7 @@
 import type { ChildReport } from "../dead-letters/letter.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
-import { callLabel } from "../sagas/saga-labels.ts";
+import { callLabel } from "../sagas/call-labels.ts";
 import type { EffectOutcome } from "./work/work.ts";
 
 /**

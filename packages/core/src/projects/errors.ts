@@ -1,5 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
-import { callLabel } from "../sagas/saga-labels.ts";
+import { callLabel } from "../sagas/call-labels.ts";
 
 /** A project's definition is invalid. `field` is the path of the invalid setting. */
 export class InvalidProjectError extends SagascopeError {

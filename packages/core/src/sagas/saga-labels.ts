@@ -1,10 +1,11 @@
 // Display text for the names that the builder generates. Browser-safe.
 
 import type { Chart } from "../charts/chart.ts";
+import { callLabel, undoLabel } from "./call-labels.ts";
 import { commandField } from "./chart-requests.ts";
 import { guardWords } from "./saga-graph.ts";
 import { type SagaModel, sagaModelOf } from "./saga-model.ts";
-import { SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
+import { SAGA_STATES } from "./saga-names.ts";
 
 /** Translates a chart's names into those that its author wrote. Any other name is returned unchanged. */
 export interface Labels {
@@ -57,26 +58,10 @@ export function resendCounterOf(step: string, isCompensation: boolean): string {
   return `attempt_${commandField(step, isCompensation)}`;
 }
 
-/** `undo pay` for the id or service of a compensation. A name that the builder did not generate is returned unchanged. */
-export function callLabel(name: string): string {
-  return serviceOfGroup(name) === undefined ? undoLabel(name) : groupLabel(name);
-}
-
 /** Active states for a message, in quotes, and for a saga by the names of its steps. */
 export function quotedStates(states: readonly string[], saga: SagaModel | undefined): string {
   const names = saga ? states.map((path) => stateLabel(saga, path)) : states;
   return `'${[...new Set(names)].join("', '")}'`;
-}
-
-/** `undo pay for each item` for the service of a `forEach` group. Any other service keeps its name. */
-export function groupLabel(src: string): string {
-  const service = serviceOfGroup(src);
-  return service === undefined ? src : `${undoLabel(service)} for each item`;
-}
-
-function undoLabel(name: string): string {
-  const step = stepOfCompensation(name);
-  return step === undefined ? name : `undo ${step}`;
 }
 
 function stateLabel({ steps, compensations }: SagaModel, path: string): string {

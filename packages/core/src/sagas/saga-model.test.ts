@@ -2,9 +2,10 @@ import { describe, expect, it } from "vitest";
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { isJsonObject } from "../kernel/json.ts";
+import { callLabel } from "./call-labels.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
-import { callLabel, labelsOf, quotedStates, workLabel } from "./saga-labels.ts";
+import { labelsOf, quotedStates, workLabel } from "./saga-labels.ts";
 import { isIrreversible, sagaModelOf } from "./saga-model.ts";
 
 const retry = new RetryPolicy({ maxAttempts: 2 });

@@ -198,7 +198,12 @@ function Prediction({
   if (report === undefined) return <RunView command={command} run="dry" />;
   const verdict = instanceVerdict(report);
   const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");
-  const detail = calls ? `Calls ${calls}.` : "Calls no service now.";
+  const first = calls ? `Calls ${calls}.` : "Makes no call of its own.";
+  // The report covers one transition of one saga.
+  const movesSaga = "kind" in report && report.kind !== "retry";
+  const detail = movesSaga
+    ? `${first} The saga and its parents then continue with their remaining steps or compensations.`
+    : first;
   const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
   const warnings = checksOf(report).filter(({ kind }) => kind === "warning");
   return (

@@ -38,6 +38,7 @@ export async function readLetter(letter: LetterState): Promise<LetterView> {
   const prisma = {
     deadLetter: { findUnique: async (query: Query) => selected(row, query) },
     redactionRule: { findMany: nothing },
+    $queryRawUnsafe: nothing,
     subscription: { findFirst: none },
     delivery: { count: zero },
     instance: { findUnique: none },
@@ -75,10 +76,10 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
   // Only the lookup of the envelope itself, which has an `orderBy`, finds a row.
   const findFirst = async ({ orderBy }: { readonly orderBy?: unknown }) => (orderBy ? row : null);
   const prisma = {
-    $queryRawUnsafe: async () => [],
     $queryRaw: async () => [{ seq: row.seq, text: encodeEnvelope(envelope) }],
     event: { findFirst, findMany: nothing, count: zero },
     redactionRule: { findMany: nothing },
+    $queryRawUnsafe: nothing,
     history: { findMany: nothing },
     delivery: { findMany: nothing },
     deadLetter: { findMany: nothing },

@@ -5,7 +5,7 @@ import { takesEvent } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
 import type { SagaRecords } from "../../ports/records.ts";
-import { callLabel } from "../../sagas/saga-labels.ts";
+import { callLabel } from "../../sagas/call-labels.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { findStep, isIrreversible } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";

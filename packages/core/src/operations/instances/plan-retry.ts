@@ -3,7 +3,7 @@ import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import { willRetry } from "../../planner/saga/saga-events.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
-import { callLabel } from "../../sagas/saga-labels.ts";
+import { callLabel } from "../../sagas/call-labels.ts";
 import { attemptField } from "../../sagas/saga-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import { contextOf } from "../ledger/saga-progress.ts";

@@ -10,7 +10,7 @@ import { withoutCompensated } from "../../planner/saga/saga-events.ts";
 import type { SkipAnswers } from "../../planner/saga/skip-answers.ts";
 import type { EffectRecord, InstanceWork, OpenCall, SagaRecords } from "../../ports/records.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
-import { callLabel } from "../../sagas/saga-labels.ts";
+import { callLabel } from "../../sagas/call-labels.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import {

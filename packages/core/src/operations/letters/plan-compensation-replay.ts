@@ -7,7 +7,7 @@ import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { groupKeyOf } from "../../ports/item-groups.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
-import { callLabel } from "../../sagas/saga-labels.ts";
+import { callLabel } from "../../sagas/call-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";

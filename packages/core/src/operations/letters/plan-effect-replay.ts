@@ -10,7 +10,7 @@ import type {
   LetterRecord,
 } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
-import { callLabel } from "../../sagas/saga-labels.ts";
+import { callLabel } from "../../sagas/call-labels.ts";
 import type { ChildRestart } from "../failures/child-restart.ts";
 import {
   type Finding,
