@@ -8,7 +8,7 @@ import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { ItemsFailedError } from "../../planner/errors.ts";
 import { isCallFailure } from "../../planner/recorded-cause.ts";
 import { itemGroupOf } from "../../planner/saga/item-groups.ts";
-import { matchesPausePolicy } from "../../planner/saga/pause-saga.ts";
+import { matchesDeclaredPause } from "../../planner/saga/pause-saga.ts";
 import { publicationsOfStep } from "../../planner/saga/saga-events.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { withoutAttemptFields } from "../../sagas/saga-step.ts";
@@ -205,7 +205,7 @@ function evaluateFailure(
   const { compiled } = comparison.runtime;
   const isPaused = "reason" in closest.plan && closest.plan.reason === "paused";
   const use = (error: unknown): unknown => {
-    if (isPaused) return matchesPausePolicy(comparison.runtime, effect.ref, error);
+    if (isPaused) return matchesDeclaredPause(comparison.runtime, effect.ref, error);
     const event = { ...serviceFailed(effect.ref, record), thrown: error };
     return atEngineTime(recorded.timeMs, () => stepInstance(compiled, instance.snapshot, event));
   };

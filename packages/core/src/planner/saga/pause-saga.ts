@@ -48,12 +48,17 @@ function isUndecided({ errors }: EffectRecord, error: unknown): boolean {
  * Whether this error pauses a step: by the saga's `pauseOn`, by the step's own, or because it follows the pivot. A bug
  * in a function that prepares the call always does, as a bug in `when` stops the saga.
  */
-export function matchesPausePolicy(
+export function matchesPausePolicy(runtime: MachineRuntime, step: string, error: unknown): boolean {
+  const isPreparationBug = error instanceof ChildStartError || error instanceof LimitKeyError;
+  return isPreparationBug || matchesDeclaredPause(runtime, step, error);
+}
+
+/** The part of {@link matchesPausePolicy} that the saga's author declared. Only the author's functions read the error. */
+export function matchesDeclaredPause(
   { compiled, saga }: MachineRuntime,
   step: string,
   error: unknown,
 ): boolean {
-  if (error instanceof ChildStartError || error instanceof LimitKeyError) return true;
   const { isAfterPivot, tolerate } = saga?.calls.get(step) ?? {};
   if (isAfterPivot && tolerate === undefined) return true;
   const { pauseOn, steps } = compiled.logic;
