@@ -116,8 +116,11 @@ export const replayJobStart = defineCommand({
       const job = await waitForJob(client, invocation, started, deadline);
       show(invocation, job);
       if (wait === undefined) return;
-      throwUnlessSucceeded(job);
+      // The item that failed again names its error, which the job's counts do not.
+      const hasFailedAgain = job.state === "done" && job.outcomes.failed_again !== undefined;
+      if (!hasFailedAgain) throwUnlessSucceeded(job);
       await awaitJobItems({ client, deadline, signal: invocation.signal }, job);
+      throwUnlessSucceeded(job);
     });
   },
 });
