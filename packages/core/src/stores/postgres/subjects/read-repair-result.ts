@@ -27,7 +27,10 @@ interface LetterRow {
   readonly occurrencesSince: number;
 }
 
-/** How the work of an operator's command has ended, in the whole family; undefined for a dry run. */
+/**
+ * How the work of an operator's command has ended, in the whole family. Undefined for a dry run, and for an imported
+ * message that was sent, because only its consumer knows whether that worked.
+ */
 export async function readRepairResult(
   sql: Sql,
   command: CommandView,
@@ -43,6 +46,7 @@ export async function readRepairResult(
     const found = await explain(sql, instance);
     return { ...found, status: "failed", error: error ?? found.error };
   }
+  if ("delivery" in report && report.delivery !== undefined) return undefined;
   if (report.outcome === "requested") return judgeReply(await readLetter(sql, command));
   if (kind === "restart" || kind === "retry") {
     const [{ outcome } = { outcome: "lost" }] = (await JUDGES[kind]?.(sql, [id])) ?? [];
