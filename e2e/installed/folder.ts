@@ -19,7 +19,7 @@ export const ON_NEWER_NODE = { PATH: `${NEWER_NODE}:/usr/bin:/bin` };
 /** A long-running command. */
 export interface Running {
   /** Wait for matching output after the previous match. @throws if the command ends first */
-  waitFor(pattern: RegExp, timeoutMs?: number): Promise<string>;
+  waitFor(pattern: RegExp): Promise<string>;
   /** Signal the command's process group, as Ctrl-C does, and resolve to its exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>;
   /** Wait for the command to end, and resolve to its exit code. */
@@ -100,9 +100,9 @@ function start(command: string, options: SpawnOptions): Running {
     isClosed = true;
   });
   return {
-    async waitFor(pattern, timeoutMs = 90_000) {
+    async waitFor(pattern) {
       await expect(() => isClosed || expect(unread).toMatch(pattern)).toPass({
-        timeout: timeoutMs,
+        timeout: 90_000,
         intervals: [50],
       });
       const match = pattern.exec(unread);

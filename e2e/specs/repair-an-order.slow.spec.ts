@@ -65,11 +65,7 @@ async function confirm(verb: string): Promise<void> {
   await form().getByRole("button", { name: verb }).click();
 }
 
-/** Long enough to build the console again, which `up` does if a source file has changed during the run. */
-const START_MS = 600_000;
-
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(START_MS);
   setFaults({});
   folder.write("data/.keep", "");
   chmodSync(path.join(folder.dir, "data"), 0o711); // under root, PostgreSQL runs as another user
@@ -77,7 +73,7 @@ test.beforeAll(async ({ browser }) => {
     `"${process.execPath}" apps/worker/bin/sagascope.mjs up --json --port 0 --project e2e/fixtures/bank-market.ts --data "${folder.dir}/data"`,
     { cwd: ROOT, env: { ...process.env, BANK_DIR: path.join(folder.dir, "bank") } },
   );
-  const { url, welcomeUrl } = JSON.parse(await stack.waitFor(/\{.*welcomeUrl.*\}/, START_MS));
+  const { url, welcomeUrl } = JSON.parse(await stack.waitFor(/\{.*welcomeUrl.*\}/));
   page = await browser.newPage({ baseURL: url, storageState: undefined });
   const token = new URL(welcomeUrl).searchParams.get("token");
   const options = { headers: { origin: url }, failOnStatusCode: true };
