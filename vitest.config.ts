@@ -65,7 +65,11 @@ export default defineConfig({
         name: "int",
         include: [INT],
         exclude: [],
-        globalSetup: ["scripts/vitest/postgres-setup.ts", "scripts/vitest/rabbitmq-setup.ts"],
+        globalSetup: [
+          "scripts/vitest/postgres-setup.ts",
+          "scripts/vitest/rabbitmq-setup.ts",
+          "scripts/vitest/kafka-setup.ts",
+        ],
       }),
       project({
         name: "web",
