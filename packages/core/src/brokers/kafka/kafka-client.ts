@@ -102,6 +102,17 @@ export interface KafkaConsumer extends KafkaHandle {
   on(event: "partition.eof", hear: (end: KafkaOffset) => void): unknown;
 }
 
+/** A consumer's offset calls. They are not part of the public {@link KafkaPackage}, which a user's stand-in may implement. */
+export interface KafkaPositions {
+  /** A partition without a committed offset has no `offset`, and one that failed is returned as an error. */
+  committed(
+    partitions: readonly KafkaPartition[],
+    timeoutMs: number,
+    answer: Answer<readonly (Partial<KafkaOffset> | Error)[]>,
+  ): unknown;
+  seek(to: KafkaOffset, timeoutMs: number, done: Done): unknown;
+}
+
 export interface KafkaAdmin {
   createTopic(
     topic: {
@@ -122,11 +133,6 @@ export interface KafkaQueries {
     options: { readonly timeout: number; readonly isolationLevel: number },
     answer: Answer<KafkaOffsets>,
   ): void;
-  listConsumerGroupOffsets(
-    groups: readonly { readonly groupId: string; readonly partitions: readonly KafkaPartition[] }[],
-    options: { readonly timeout: number },
-    answer: Answer<readonly KafkaGroupOffsets[]>,
-  ): void;
   describeTopics(
     topics: readonly string[],
     options: { readonly timeout: number; readonly includeAuthorizedOperations: boolean },
@@ -140,10 +146,6 @@ export interface KafkaResult {
 }
 
 export type KafkaOffsets = readonly (KafkaResult & KafkaPartition & { readonly offset?: number })[];
-
-export interface KafkaGroupOffsets extends KafkaResult {
-  readonly partitions: KafkaOffsets;
-}
 
 export interface KafkaDescription extends KafkaResult {
   readonly authorizedOperations?: readonly number[];

@@ -1,7 +1,7 @@
+import { type GroupOffsets, openGroupOffsets } from "./group-offsets.ts";
 import { openAdmin } from "./kafka-admin.ts";
 import type {
   KafkaDescription,
-  KafkaGroupOffsets,
   KafkaOffsets,
   KafkaPackage,
   KafkaPartition,
@@ -19,7 +19,7 @@ export interface GroupOnTopic {
   readonly group: string;
   readonly topic: string;
   readonly partitions: number;
-  /** Whether the group skips the existing records of a partition for which it has no offset. */
+  /** Whether the group skips the records that exist when it first starts. */
   readonly startsAtEnd: boolean;
 }
 
@@ -30,6 +30,8 @@ export interface KafkaInspector {
    * compacted or transactional.
    */
   lag(of: GroupOnTopic): Promise<number>;
+  /** Commit the end of every partition, unless the group already has an offset on the topic. */
+  skipExisting(of: Omit<GroupOnTopic, "startsAtEnd">): Promise<void>;
   /** The codes of the ACL operations that the account has on a topic; undefined if the server does not report them. */
   operationsOn(topic: string): Promise<readonly number[] | undefined>;
   /**
@@ -46,47 +48,68 @@ export function openInspector(
   settings: KafkaSettings,
   timeout: number,
 ): KafkaInspector {
-  const { request, close } = openAdmin(
-    client,
-    { ...settings, "allow.auto.create.topics": false },
-    timeout,
-  );
-  const committedOf = async (groupId: string, partitions: readonly KafkaPartition[]) => {
-    const [found = { partitions: [] }] = await request<readonly KafkaGroupOffsets[]>(
-      (admin, answer) =>
-        admin.listConsumerGroupOffsets([{ groupId, partitions }], { timeout }, answer),
-    );
-    return byPartition(checked(found).partitions);
+  const own = { ...settings, "allow.auto.create.topics": false };
+  let admin = openAdmin(client, own, timeout);
+  const partitionCounts = new Map<string, number>();
+  const groups = new Map<string, GroupOffsets>();
+
+  const offsetsOf = (group: string): GroupOffsets => {
+    const offsets =
+      groups.get(group) ?? openGroupOffsets(client, own, { group, timeoutMs: timeout });
+    groups.set(group, offsets);
+    return offsets;
   };
+  /** List a topic's partitions. If their number has changed, replace the admin client, which caches it for minutes. */
+  const partitionsOf = (topic: string, count: number): readonly KafkaPartition[] => {
+    if ((partitionCounts.get(topic) ?? count) !== count) {
+      admin.close().catch(() => undefined);
+      admin = openAdmin(client, own, timeout);
+    }
+    partitionCounts.set(topic, count);
+    return Array.from({ length: count }, (_, partition) => ({ topic, partition }));
+  };
+  const offsetsAt = async (timestamp: number, partitions: readonly KafkaPartition[]) => {
+    const specs = partitions.map((partition) => ({ ...partition, offset: { timestamp } }));
+    const options = { timeout, isolationLevel: READ_COMMITTED };
+    return byPartition(
+      await admin.request<KafkaOffsets>((queries, answer) =>
+        queries.listOffsets(specs, options, answer),
+      ),
+    );
+  };
+
   return {
     async lag({ group, topic, partitions: count, startsAtEnd }) {
-      const partitions = Array.from({ length: count }, (_, partition) => ({ topic, partition }));
-      const offsetsAt = async (timestamp: number) => {
-        const specs = partitions.map((partition) => ({ ...partition, offset: { timestamp } }));
-        const options = { timeout, isolationLevel: READ_COMMITTED };
-        return byPartition(
-          await request<KafkaOffsets>((admin, answer) => admin.listOffsets(specs, options, answer)),
-        );
-      };
-      const committed = await committedOf(group, partitions);
-      const starts = await offsetsAt(EARLIEST);
+      const partitions = partitionsOf(topic, count);
+      const committed = await offsetsOf(group).read(partitions);
+      if (startsAtEnd && committed.size === 0) return 0;
+      const starts = await offsetsAt(EARLIEST, partitions);
       let lag = 0;
-      for (const [partition, end] of await offsetsAt(LATEST)) {
+      for (const [partition, end] of await offsetsAt(LATEST, partitions)) {
         const start = starts.get(partition) ?? 0;
         const offset = committed.get(partition) ?? -1;
-        const isValid = offset >= start && offset <= end;
-        if (isValid || !startsAtEnd) lag += Math.max(0, end - (isValid ? offset : start));
+        lag += Math.max(0, end - (offset >= start && offset <= end ? offset : start));
       }
       return lag;
     },
+    async skipExisting({ group, topic, partitions: count }) {
+      const partitions = partitionsOf(topic, count);
+      if ((await offsetsOf(group).read(partitions)).size > 0) return;
+      const ends = [...(await offsetsAt(LATEST, partitions))];
+      await offsetsOf(group).write(
+        ends.map(([partition, offset]) => ({ topic, partition, offset })),
+      );
+    },
     async operationsOn(topic) {
-      const [found = {}] = await request<readonly KafkaDescription[]>((admin, answer) =>
-        admin.describeTopics([topic], { timeout, includeAuthorizedOperations: true }, answer),
+      const [found = {}] = await admin.request<readonly KafkaDescription[]>((queries, answer) =>
+        queries.describeTopics([topic], { timeout, includeAuthorizedOperations: true }, answer),
       );
       return checked(found).authorizedOperations;
     },
-    checkGroup: async (group, topic) => void (await committedOf(group, [{ topic, partition: 0 }])),
-    close,
+    checkGroup: async (group, topic) =>
+      void (await offsetsOf(group).read([{ topic, partition: 0 }])),
+    close: async () =>
+      void (await Promise.all([admin, ...groups.values()].map(({ close }) => close()))),
   };
 }
 

@@ -1,0 +1,97 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type {
+  KafkaConsumer,
+  KafkaError,
+  KafkaOffset,
+  KafkaPackage,
+  KafkaPartition,
+  KafkaPositions,
+  KafkaSettings,
+} from "./kafka-client.ts";
+import { ask, call } from "./kafka-producer.ts";
+import { withSafeTokenRefresh } from "./token-refresh.ts";
+
+const COMMIT_POLL_INTERVAL_MS = 10;
+
+/** A consumer group's committed offsets, accessed without joining the group. Methods throw the client's own errors. */
+export interface GroupOffsets {
+  /** The committed offset of each of these partitions that has one. */
+  read(partitions: readonly KafkaPartition[]): Promise<ReadonlyMap<number, number>>;
+  /** Commit offsets. The server refuses this while the group has members. */
+  write(offsets: readonly KafkaOffset[]): Promise<void>;
+  close(): Promise<void>;
+}
+
+/**
+ * Open a consumer that never subscribes. The admin client's `listConsumerGroupOffsets` is not used, because it crashes
+ * the process if the group's coordinator has moved or is not elected yet. Calls are queued, because `committed` does
+ * not hold the client's lock, so closing meanwhile would free the client under it.
+ */
+export function openGroupOffsets(
+  { KafkaConsumer }: KafkaPackage,
+  settings: KafkaSettings,
+  { group, timeoutMs }: { readonly group: string; readonly timeoutMs: number },
+): GroupOffsets {
+  let commitResult: { readonly error: KafkaError | undefined } | undefined;
+  const consumer = new KafkaConsumer({
+    ...withSafeTokenRefresh(settings, timeoutMs, { onResult() {} }),
+    "group.id": group,
+    "enable.auto.commit": false,
+    offset_commit_cb(error: KafkaError | undefined) {
+      commitResult = { error };
+    },
+  }) as KafkaConsumer & KafkaPositions;
+  consumer.on("event.error", () => undefined); // the affected calls report the same errors
+  consumer.setDefaultConsumeTimeout(0);
+
+  let isConnected = false;
+  let last: Promise<unknown> = Promise.resolve();
+  const inTurn = <Result>(act: () => Promise<Result>): Promise<Result> => {
+    const result = last.then(act);
+    last = result.catch(() => undefined);
+    return result;
+  };
+  /** Serve the client's queued events. Errors among them are old, or are reported by the call that they affect. */
+  const poll = () => ask((answer) => consumer.consume(1, answer)).catch(() => undefined);
+  const request = <Result>(act: () => Promise<Result>): Promise<Result> =>
+    inTurn(async () => {
+      if (!isConnected)
+        await call((done) => consumer.connect({ timeout: timeoutMs, allTopics: false }, done));
+      isConnected = true;
+      await poll();
+      return act();
+    });
+
+  return {
+    read: (partitions) =>
+      request(async () => {
+        const found = await ask<readonly (Partial<KafkaOffset> | Error)[]>((answer) =>
+          consumer.committed(partitions, timeoutMs, answer),
+        );
+        const offsets = new Map<number, number>();
+        for (const one of found) {
+          if ("message" in one) throw one;
+          const { partition = 0, offset = -1 } = one;
+          if (offset >= 0) offsets.set(partition, offset);
+        }
+        return offsets;
+      }),
+    write: (offsets) =>
+      request(async () => {
+        const resultOf = () => commitResult;
+        const deadlineMs = performance.now() + timeoutMs;
+        commitResult = undefined;
+        consumer.commit(offsets);
+        while (resultOf() === undefined) {
+          if (performance.now() > deadlineMs)
+            throw new Error(`no answer to a commit within ${timeoutMs} ms`);
+          await delay(COMMIT_POLL_INTERVAL_MS);
+          await poll();
+        }
+        const error = resultOf()?.error;
+        if (error) throw error;
+      }),
+    close: () =>
+      inTurn(() => new Promise<void>((resolve) => void consumer.disconnect(() => resolve()))),
+  };
+}
