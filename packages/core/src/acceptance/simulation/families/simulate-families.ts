@@ -70,7 +70,7 @@ export async function simulateBothForms(
     const sagas = orders
       .filter(({ saga }) => !saga.isXState)
       .map((order) => ({ ...order, saga: formOf(order.saga) }));
-    const stack = await startStack(seed, sagas, await openBackend());
+    const stack = await startStack(seed, sagas, await openBackend(), TICK_MS / 2);
     for (let tick = 0; tick <= BUSY_TICKS; tick += 1) await stack.playTick();
     const paused = (await stack.rest()).filter(isPausedAtChild).map(({ order }) => order);
     const repaired = await settle(stack, advisedOperator);
@@ -113,10 +113,15 @@ function isPausedAtChild(root: Report): boolean {
   );
 }
 
+/**
+ * @param pollMs - how often the workers run. Timeouts fall on half ticks. With a longer interval, an answer can arrive
+ *   after a step's deadline but before its timer fires, so the step succeeds where a `forEach` item would time out.
+ */
 async function startStack(
   seed: number,
   orders: readonly Order[],
   backend: Backend,
+  pollMs = TICK_MS,
 ): Promise<Stack> {
   const world = createWorld({ seed, orders }, backend);
   const workers: Worker[] = [];
@@ -139,9 +144,12 @@ async function startStack(
     async playTick() {
       if (world.tickNow() > TICKS_MAX) throw new Error(`still busy after ${TICKS_MAX} ticks`);
       for (const order of orders) await playCustomer(world, order, world.tickNow());
-      const wasBusy = await runWorkers();
-      await backend.advance(TICK_MS);
-      for (const worker of workers) await worker.idle();
+      let wasBusy = false;
+      for (let elapsedMs = 0; elapsedMs < TICK_MS; elapsedMs += pollMs) {
+        wasBusy = (await runWorkers()) || wasBusy;
+        await backend.advance(pollMs);
+        for (const worker of workers) await worker.idle();
+      }
       return wasBusy;
     },
     async rest() {
