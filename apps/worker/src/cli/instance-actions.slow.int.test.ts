@@ -333,7 +333,7 @@ describe("operating on a saga from the CLI", () => {
     bank.isDown = false;
     const [, command = ""] =
       /^next +sagascope (.*)$/m.exec((await cli("dlq", "show", id)).stdout) ?? [];
-    expect(command).toBe("instances resume trip/t-4");
+    expect(command).toBe(`instances resume trip/t-4 --letter ${id}`);
 
     expect(await cli(...command.split(" "), ...REAL)).toMatchObject({
       code: 0,
@@ -365,7 +365,11 @@ describe("operating on a saga from the CLI", () => {
     expect(replayed.stdout).not.toContain("check first");
     const { stdout } = await cli("dlq", "show", id);
     expect(stdout).toContain("bank down (in undo book)");
-    expect(stdout).toContain("The step may still have taken effect");
+    expect(stdout).toContain("compensation 'undo book'. The step may still have taken effect");
+    expect(stdout).toMatch(/^step +book\nidempotency key +trip\/t-5\/book\/1$/m);
+    expect(stdout).toMatch(new RegExp(`^next +sagascope dlq replay ${id}$`, "m"));
+    expect(replayed.stderr).toContain("bank down");
+    expect((await cli("dlq", "list")).stdout).not.toContain("invoke.");
   });
 
   it("resolving an unknown outcome warns that nothing is compensated, and the diagnosis says who closed it", async () => {

@@ -74,7 +74,9 @@ export function instanceReportText(report: InstanceReport, names: StepNames): st
     ...ended.timers.map(({ label }) => ["ends timer", names.event(label)] as const),
     ...kept.calls.map(({ ref }) => ["keeps call", names.call(ref)] as const),
     ...kept.timers.map(({ label }) => ["keeps timer", names.event(label)] as const),
-    ...contextChanges.map((change) => ["context", changeText(change)] as const),
+    ...contextChanges
+      .filter(({ path }) => !names.isGeneratedField(path))
+      .map((change) => ["context", changeText(change)] as const),
     ...resolves.map((id) => ["resolves", `dead letter ${id}`] as const),
     ...terminationFields(report.kind, "instances compensate"),
     ...pendingCallFields(report),
@@ -134,7 +136,10 @@ function commonFields(
     ...report.publications.map(({ type }) => ["publishes", type] as const),
     ...distinctBranches(report).map(
       (branch) =>
-        [branch.when === "answers" ? "if it succeeds" : fails, states(branch.states)] as const,
+        [
+          branch.when === "answers" ? "if it succeeds" : fails,
+          names.outcome(branch.states),
+        ] as const,
     ),
     ...report.checks
       .filter((check) => check.ok && FOLLOW_UP_CHECKS.some((code) => code === checkCodeOf(check)))

@@ -34,7 +34,10 @@ function actionWords(action: InstanceAction, needsResult = false): readonly stri
     case "send":
       return [shellWord(action.event), "--payload", "JSON"];
     case "compensate":
-      return action.abandonPivot ? ["--abandon-pivot"] : [];
+      return [
+        ...(action.abandonPivot ? ["--abandon-pivot"] : []),
+        ...(action.answer ? ["--answer", action.answer] : []),
+      ];
     case "restart":
       return action.repeat?.length
         ? [

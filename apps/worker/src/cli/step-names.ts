@@ -2,15 +2,19 @@ import type { Labels } from "@sagascope/core/internal/sagas";
 import type { OperatorClient } from "./client/operator-client.ts";
 
 /** Translates a saga's generated names into those of its steps, for text output. JSON keeps the stored names. */
-export interface StepNames extends Pick<Labels, "call" | "event"> {
+export interface StepNames extends Pick<Labels, "call" | "event" | "isGeneratedField"> {
   readonly states: (paths: readonly string[]) => string;
+  /** The states that a call would lead to. */
+  readonly outcome: (paths: readonly string[]) => string;
 }
 
 /** The names of a machine that is not a saga. */
 export const STORED_NAMES: StepNames = {
   states: (paths) => paths.join(", "),
+  outcome: (paths) => paths.join(", "),
   call: String,
   event: String,
+  isGeneratedField: () => false,
 };
 
 /** A lookup of the names of these instances' charts, by chart id. */
@@ -19,19 +23,31 @@ export async function readStepNames(
   instances: readonly { readonly chartId: number }[],
 ): Promise<(chartId: number | undefined) => StepNames> {
   const { parseChart } = await import("@sagascope/core");
-  const { labelsOf } = await import("@sagascope/core/internal/sagas");
+  const { labelsOf, sagaModelOf } = await import("@sagascope/core/internal/sagas");
   // A console before 0.3 sends no chart ids.
   const ids = [...new Set(instances.flatMap(({ chartId }) => chartId ?? []))];
   const charts = ids.length === 0 ? [] : await client.listCharts(ids);
   const names = new Map(
     charts.map(({ id, chart }): [number | undefined, StepNames] => {
-      const { state, call, event } = labelsOf(parseChart(chart));
-      // The top-level states, such as `compensationFailed`, are documented.
-      const stateName = (path: string): string => (path.includes(".") ? state(path) : path);
-      return [id, { states: (paths) => paths.map(stateName).join(", "), call, event }];
+      const parsed = parseChart(chart);
+      return [id, sagaModelOf(parsed) ? namesOfSaga(labelsOf(parsed)) : STORED_NAMES];
     }),
   );
   return (chartId) => names.get(chartId) ?? STORED_NAMES;
+}
+
+function namesOfSaga({ state, call, event, isGeneratedField }: Labels): StepNames {
+  // The top-level states, such as `compensationFailed`, are documented.
+  const states = (paths: readonly string[]): string =>
+    paths.map((path) => (path.includes(".") ? state(path) : path)).join(", ");
+  return {
+    states,
+    outcome: (paths) =>
+      paths[0] === "failed" ? "failed, with nothing left to compensate" : states(paths),
+    call,
+    event,
+    isGeneratedField: (path) => isGeneratedField(path) || /^error(\.|$)/.test(path),
+  };
 }
 
 /** Like {@link readStepNames}, for a subject's instances and by machine. */

@@ -34,6 +34,25 @@ describe("an operator of a saga with a pivot", () => {
     expect(await operate({ kind: "rewind", revision: 3 })).toMatchObject({ status: "done" });
   });
 
+  it("is not asked again about a pivot that was abandoned with an answer", async () => {
+    const { operate, after, engine } = await start("ship", lostAnswer);
+    const abandon = { kind: "compensate", abandonPivot: true } as const;
+    expect(await operate({ ...abandon, answer: "kept" })).toMatchObject(refused("skip its call"));
+    await operate({ ...abandon, answer: "no-effect" });
+    expect(await after()).toMatchObject({ state: "failed", letters: [] });
+    expect((await engine.client.get("order", "o-1"))?.ledger).toMatchObject([
+      { step: "charge", state: "undone" },
+      { step: "ship", state: "declared", answer: "no-effect" },
+    ]);
+  });
+
+  it("is told the error of a resume that fails again", async () => {
+    const { operate } = await start("ship", lostAnswer);
+    expect(await operate({ kind: "resume" })).toMatchObject({
+      result: { outcome: "dead_lettered", error: { message: lostAnswer.message } },
+    });
+  });
+
   it("is not promised a compensation while the pivot is in doubt", async () => {
     const { operate } = await start("ship", lostAnswer);
     expect(await operate({ kind: "rewind", revision: 1 })).toMatchObject(

@@ -93,13 +93,15 @@ describe("an unanswered request that is the pivot", () => {
     ["sent", "completed", ["too_late"], ["charge"]],
     ["unsent", "failed", [], []],
     ["abandon", "failed", ["unknown_outcome"], []],
+    ["abandon with an answer", "failed", [], []],
   ])("waits despite a cancellation, until '%s'", async (answer, state, letters, books) => {
     const { shop, engine, reply, after, operate } = await start({ pivot: true });
     await after();
     await engine.client.cancel("order", "o-1");
     expect(await after()).toMatchObject({ state: "steps.ship.paused", letters: ["paused"] });
-    await (answer === "abandon"
-      ? operate({ kind: "compensate", abandonPivot: true })
+    const found = answer === "abandon" ? undefined : "no-effect";
+    await (answer.startsWith("abandon")
+      ? operate({ kind: "compensate", abandonPivot: true, answer: found })
       : reply(answer));
     expect(await after()).toMatchObject({ state, letters });
     expect(shop.books()).toEqual(books);

@@ -248,7 +248,7 @@ export function deadLetterCallPlan(
       effect,
       [
         { kind, effectId: effect.id, token: effect.token, errors },
-        ...concluded(effect, "dead_lettered"),
+        ...concluded(effect, "dead_lettered", errors.at(-1)),
       ],
       {
         deadLetters: [letter],

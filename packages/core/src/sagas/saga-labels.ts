@@ -83,13 +83,12 @@ function stateLabel({ steps, compensations }: SagaModel, path: string): string {
   return path;
 }
 
-/** `undo pay failed` for the event type of a compensation's call or result. Any other type is returned unchanged. */
+/** `pay` for the event type of a call, and `undo pay failed` for a compensation's result. Any other type is returned unchanged. */
 export function workLabel(type: string): string {
   const [, kind, name = ""] = /^(invoke|done\.invoke|error\.platform)\.(.+)$/.exec(type) ?? [];
+  if (kind === "invoke") return callLabel(name);
   if (callLabel(name) === name) return type;
-  return kind === "invoke"
-    ? callLabel(name)
-    : `${callLabel(name)} ${kind === "done.invoke" ? "done" : "failed"}`;
+  return `${callLabel(name)} ${kind === "done.invoke" ? "done" : "failed"}`;
 }
 
 function eventLabel({ steps }: SagaModel, event: string): string {

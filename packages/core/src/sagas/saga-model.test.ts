@@ -48,7 +48,7 @@ it("has a label without generated names for every state, call and event of a sag
   );
   expect(
     ["invoke.compensate_pay", "error.platform.compensate_pay", "invoke.pay"].map(workLabel),
-  ).toEqual(["undo pay", "undo pay failed", "invoke.pay"]);
+  ).toEqual(["undo pay", "undo pay failed", "pay"]);
   expect(callLabel("compensate_pay")).toBe("undo pay");
   expect(quotedStates(["steps.reserve.waiting"], sagaModelOf(parseChart(chart)))).toBe("'reserve'");
 });

@@ -60,7 +60,9 @@ export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
     case "skip":
       return readSkip(form);
     case "compensate":
-      return order(form.abandonPivot ? { kind, abandonPivot: true } : { kind });
+      return order(
+        form.abandonPivot ? { kind, abandonPivot: true, answer: form.answer } : { kind },
+      );
     case "retry":
     case "cancel":
       return order({ kind });

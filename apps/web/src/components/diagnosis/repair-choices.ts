@@ -108,7 +108,12 @@ function wordsOf(
           "Skip the compensation",
           "right",
         )
-      : words(ANSWER_LABELS[answer], `record that ${finding}`, "Record the answer", "check");
+      : words(
+          asksForFinding(cause) ? ANSWER_LABELS[answer] : `Resolve it: ${finding}`,
+          `record that ${finding}`,
+          "Record the answer",
+          "check",
+        );
   }
   if (kind === "skip" && cause.problem.kind === "compensation-failed")
     return words(
@@ -119,8 +124,13 @@ function wordsOf(
     );
   switch (kind) {
     case "replay":
-      return onlyIf
-        ? words("Yes, undo it", "run the step’s compensation", "Run the compensation", "replay")
+      return cause.problem.kind === "unknown-outcome"
+        ? words(
+            onlyIf ? "Yes, undo it" : "Retry the compensation",
+            "run the step’s compensation",
+            "Run the compensation",
+            "replay",
+          )
         : words(
             "Replay the dead letter",
             "replay the dead letter",

@@ -83,27 +83,29 @@ export function awaitsCancellation({ phase, phaseDetail }: Instance): boolean {
 }
 
 /** Where a running saga is relative to its pivot; undefined if it has none, or has not reached it. */
-export function pivotOf({
-  instance,
-  chart,
-}: Pick<Moment, "instance" | "chart">):
-  | { readonly name: string; readonly position: "open" | "paused" | "passed" }
+export function pivotOf({ instance, chart }: Pick<Moment, "instance" | "chart">):
+  | {
+      readonly name: string;
+      readonly isChild: boolean;
+      readonly position: "open" | "paused" | "passed";
+    }
   | undefined {
   const { pivot, steps = [] } = sagaModelOf(chart) ?? {};
   if (pivot === undefined || instance.status !== "active") return undefined;
   const isIn = (path: string): boolean =>
     instance.states.some((state) => `${state}.`.startsWith(`${path}.`));
   const { name } = pivot;
+  const isChild = pivot.child !== undefined;
   if (
     steps.some((one) => one.isAfterPivot && isIn(`${SAGA_STATES.steps}.${one.group ?? one.name}`))
   )
-    return { name, position: "passed" };
+    return { name, isChild, position: "passed" };
   if (!isIn(pivot.state)) return undefined;
   const isPaused =
     pivot.kind === "request"
       ? instance.states.some((state) => state === pivot.request.paused)
       : instance.calls.some(({ ref, status }) => ref === name && status === "dead");
-  return { name, position: isPaused ? "paused" : "open" };
+  return { name, isChild, position: isPaused ? "paused" : "open" };
 }
 
 /** The error of a call's last failed attempt. */

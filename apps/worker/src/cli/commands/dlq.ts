@@ -1,20 +1,15 @@
-import path from "node:path";
-import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
-import { adviceOf, reasonTextsOf } from "@sagascope/core/internal/reasons";
-import type { LetterSummary } from "@sagascope/core/postgres";
-import { ROOT } from "../../installation.ts";
-import { plural } from "../../services/plural.ts";
+import type { DiagnosedCause } from "@sagascope/core/internal";
+import { parseTagged } from "@sagascope/core/internal/json-text";
 import { ACT_OPTIONS, ANSWER, readConsent, throwUnlessDone } from "../ask-worker.ts";
 import { awaitReplay } from "../await-outcome.ts";
 import type { LetterAct, OperatorClient, ShownLetter } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { lettersText, letterText } from "../letter-text.ts";
 import { flag, parsed, rowLimit, text } from "../options.ts";
 import { reportText } from "../report-text.ts";
-import { shellWord } from "../request-text.ts";
-import { readStepNamesOf, type StepNames } from "../step-names.ts";
-import { fieldsText, tableText, timeText } from "../table-text.ts";
+import { readStepNamesOf } from "../step-names.ts";
 
 const LIST_LIMIT = 1_000;
 
@@ -46,7 +41,8 @@ export const dlqShow = defineCommand({
   run: async (invocation) => {
     await withClient(invocation, async (client) => {
       const letter = await getLetter(client, invocation.args.ID);
-      invocation.output.result(letter, letterText(letter, await readStepNamesOf(client, letter)));
+      const names = await readStepNamesOf(client, letter);
+      invocation.output.result(letter, letterText(letter, names, await findCause(client, letter)));
     });
   },
 });
@@ -88,6 +84,16 @@ export async function getLetter(client: OperatorClient, id: string): Promise<Sho
   return letter;
 }
 
+/** What the diagnosis of its subject says about an open dead letter of a machine. */
+async function findCause(
+  client: OperatorClient,
+  { id, subject, machineId, resolvedAt }: ShownLetter,
+): Promise<DiagnosedCause | undefined> {
+  if (machineId === null || resolvedAt !== null) return undefined;
+  const { diagnosis } = await client.diagnoseSubject(subject);
+  return diagnosis?.causes.find(({ letterId }) => letterId === id);
+}
+
 /** Send the operator command to a worker and print the report. Throws if the command was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
@@ -127,115 +133,4 @@ function parseEdit(name: string, json: string): LetterAct["edit"] {
   } catch (cause) {
     throw new UsageError(`${name} must be JSON`, { cause });
   }
-}
-
-function lettersText(letters: readonly LetterSummary[]): string {
-  const hasReplays = letters.some(({ replay }) => replay !== undefined);
-  return tableText(
-    [
-      "ID",
-      "REASON",
-      "MACHINE",
-      "SUBJECT",
-      "EVENT",
-      "ATTEMPTS",
-      "CAPTURED",
-      "RESOLVED",
-      ...(hasReplays ? ["REPLAY"] : []),
-    ],
-    letters.map((letter) => [
-      letter.id,
-      letter.reason,
-      letter.machineId ?? (letter.source === "external" ? letter.consumer : "-"),
-      letter.subject,
-      letter.eventType,
-      String(letter.attempts),
-      timeText(letter.capturedAt),
-      timeText(letter.resolvedAt),
-      ...(hasReplays ? [letter.replay?.label.toLowerCase() ?? "-"] : []),
-    ]),
-    "no dead letters",
-  );
-}
-
-function letterText(letter: ShownLetter, names: StepNames): string {
-  const fields = fieldsText([
-    ["id", letter.id],
-    ["reason", letter.reason],
-    ["cause", letter.causeTitle],
-    letter.source === "external"
-      ? ["source", letter.consumer]
-      : ["machine", `${letter.machineId ?? "-"} ${letter.machineVersion ?? ""}`.trim()],
-    ["subject", letter.subject],
-    ["event", names.event(letter.eventType)],
-    ["states", names.states(letter.states) || "-"],
-    ["attempts", String(letter.attempts)],
-    ["seen", `${plural(letter.occurrences, "time")}, last ${timeText(letter.lastSeenAt)}`],
-    ["captured", timeText(letter.capturedAt)],
-    ["resolved", timeText(letter.resolvedAt)],
-    ...(letter.replay
-      ? [["replay", `${letter.replay.label}. ${letter.replay.detail}`] as const]
-      : []),
-    ["original", letter.originalKept ? "kept, sealed" : "not kept"],
-    ...nextSteps(letter),
-    ["help", path.join(ROOT, "docs/reference/errors.md")],
-  ]);
-  const errors = letter.errors.flatMap((error) => [
-    `  ${error.attempt}. ${errorText(error)}${error.source ? ` (in ${names.call(error.source)})` : ""}`,
-    ...(error.causes ?? []).map((cause) => `     caused by ${errorText(cause)}`),
-  ]);
-  return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(
-    "\n",
-  );
-}
-
-function errorText({
-  name,
-  code,
-  message,
-}: Pick<ShownLetter["errors"][number], "name" | "code" | "message">): string {
-  return `${name}${code === undefined ? "" : ` [${code}]`}: ${message}`;
-}
-
-/** Advice on how to handle an open dead letter, for reasons that need more than a plain replay. */
-function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] {
-  const advice = adviceOf(letter.reason, letter.inDoubt);
-  const { replay } = reasonTextsOf(letter.reason);
-  if (letter.resolvedAt !== null || advice === null) return [];
-  const command = nextCommand(letter);
-  return [
-    ...(letter.reason === "unknown_outcome" ? compensationErrorNote(letter) : []),
-    ["note", `${advice.situation}: ${advice.action}`],
-    ...(replay === null ? [] : [["note", replay] as const]),
-    ...(command === undefined ? [] : [["next", `sagascope ${command}`] as const]),
-    ...(letter.reason === "unknown_outcome"
-      ? [["or", `sagascope dlq resolve ${letter.id} --answer no-effect|kept|undone`] as const]
-      : []),
-  ];
-}
-
-function nextCommand({ id, reason, machineId, subject, callId }: ShownLetter): string | undefined {
-  const key = shellWord(`${machineId}/${subject}`);
-  const call = callId ? ` --call ${shellWord(callId)}` : "";
-  return {
-    unstorable_result: `instances skip ${key}${call} --output JSON`,
-    dead_letter_state: `instances resume ${key}`,
-    unknown_outcome: `dlq replay ${id}`,
-  }[reason];
-}
-
-/** A failed replay replaces the step's error with the compensation's, which must not be read as the step's outcome. */
-function compensationErrorNote({
-  errors,
-  eventType,
-}: ShownLetter): readonly (readonly [string, string])[] {
-  const source = errors.at(-1)?.source;
-  if (source === undefined || eventType === `invoke.${source}` || !eventType.startsWith("invoke."))
-    return [];
-  return [
-    [
-      "note",
-      `the cause, attempts and errors are those of the compensation '${source}'. The step may still have taken effect`,
-    ],
-  ];
 }

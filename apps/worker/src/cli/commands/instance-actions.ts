@@ -81,18 +81,20 @@ export const instancesRetry = defineCommand({
 export const instancesCompensate = defineCommand({
   summary:
     "Cancel an instance with compensation: a saga lets running calls settle, then compensates in reverse.",
-  usage: `KEY [--abandon-pivot] ${CONSENT}`,
+  usage: `KEY [--abandon-pivot [--answer no-effect|undone]] ${CONSENT}`,
   arguments: ["KEY"],
   options: {
     ...OPTIONS,
     "abandon-pivot": flag(
       "declare that the paused pivot had no effect, and compensate the earlier steps",
     ),
+    answer: ANSWER,
   },
   run: (invocation) =>
     act(invocation, {
       kind: "compensate",
       ...(invocation.options["abandon-pivot"] && { abandonPivot: true }),
+      ...(invocation.options.answer && { answer: invocation.options.answer }),
     }),
 });
 

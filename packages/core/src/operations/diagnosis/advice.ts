@@ -99,7 +99,12 @@ function stoppedActions(
     request === undefined
       ? onInstance("skip", at, { kind: "skip", call: ref })
       : request.success && onInstance("send-reply", at, { kind: "send", event: request.success });
-  const abandon = onInstance("abandon-pivot", at, { kind: "compensate", abandonPivot: true });
+  const abandon = onInstance("abandon-pivot", at, {
+    kind: "compensate",
+    abandonPivot: true,
+    // The steps of a child take their own answers.
+    ...(thrownAt === undefined && { answer: "no-effect" }),
+  });
   // A failed child has undone its other steps, so one of them that took effect is no reason to go on.
   const mayBeDone = isInDoubt && (thrownAt === undefined || pivot === "at");
   const canCompensate = step !== undefined && pivot === undefined && at.cancellation === undefined;
@@ -135,12 +140,15 @@ function skipCompensation(
 }
 
 function unknownOutcomeActions(
-  { letterId, compensation }: ProblemOf<"unknown-outcome">,
+  { letterId, compensation, replayError }: ProblemOf<"unknown-outcome">,
   isWanted: boolean,
 ): readonly SuggestedAction[] {
   if (letterId === undefined) return [];
   const resolve = answerLetter(letterId);
   if (compensation === "none" || compensation === "owed") return [resolve];
+  // An operator has already decided to undo the step, and another replay repeats that call with its key.
+  if (replayError !== undefined && compensation === "available")
+    return [onLetter("replay", letterId), resolve];
   const replay = { ...onLetter("replay", letterId), onlyIf: "took-effect" } as const;
   return isWanted || compensation === "repeats" ? [resolve, replay] : [replay, resolve];
 }

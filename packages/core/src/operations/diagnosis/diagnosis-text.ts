@@ -321,7 +321,7 @@ function clauseOf(problem: Problem): string {
       const { src, report, replayError } = problem;
       const what =
         report ??
-        `${callName(src, problem)} may have taken effect, and its compensation failed (${replayError})`;
+        `${problem.item === undefined ? callName(src, problem) : stepText(problem)} may have taken effect, and its compensation failed (${replayError})`;
       return `${what}. ${unknownOutcomeAdvice(problem)}`;
     }
     case "dead-letter":

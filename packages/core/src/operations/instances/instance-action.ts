@@ -84,6 +84,8 @@ export interface CompensateAction extends Guarded {
   readonly kind: "compensate";
   /** For a saga that is paused at its pivot: declares that the pivot had no effect, so that the saga compensates. */
   readonly abandonPivot?: boolean;
+  /** With `abandonPivot`: what became of the pivot's call. Without an answer, the call gets an `unknown_outcome` dead letter. */
+  readonly answer?: Answer;
 }
 
 export interface RewindAction extends Guarded {
@@ -115,7 +117,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   resume: ["letterId", "call", "revision"],
   cancel: [],
   retry: [],
-  compensate: ["abandonPivot"],
+  compensate: ["abandonPivot", "answer"],
   rewind: ["revision"],
   restart: ["repeat"],
   migrate: ["version", "states"],
@@ -167,7 +169,14 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
     case "cancel":
       return { kind, ...guarded };
     case "compensate":
-      return { kind, ...optional("abandonPivot", readFlag), ...guarded };
+      if (fields.answer !== undefined && fields.abandonPivot !== true)
+        throw new OperationRefusedError(`${kind}: only an abandoned pivot takes an answer`);
+      return {
+        kind,
+        ...optional("abandonPivot", readFlag),
+        ...optional("answer", readAnswer),
+        ...guarded,
+      };
     case "rewind":
       return { kind, revision: readRevision(kind, "revision", fields.revision), ...guarded };
     case "restart":

@@ -6,9 +6,13 @@ import { joinSteps, type StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
+import { answersFor } from "../../planner/saga/skip-answers.ts";
+import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { SagaRecords } from "../../ports/records.ts";
 import { describeStep } from "../describe-step.ts";
+import { stepRefOfLetter } from "../diagnosis/letter-step.ts";
 import { type Finding, finding } from "../findings.ts";
+import { answerFindings } from "../ledger/answer-findings.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";
 import {
   type ActionContext,
@@ -23,6 +27,7 @@ import {
 } from "./action-context.ts";
 import { cutCalls } from "./cut-calls.ts";
 import { orphanFindings } from "./family.ts";
+import type { CompensateAction } from "./instance-action.ts";
 
 /** The cause of an {@link abandonStep} in the history. */
 export const ABANDON_EVENT = "operator.abandon";
@@ -31,14 +36,15 @@ const ABANDONED = "an operator declared that it had no effect";
 
 /**
  * Cancel a saga that is paused at its pivot, because an operator has found that the pivot had no effect. No service
- * confirmed that, so an unknown outcome still gets its dead letter.
+ * confirmed that, so the outcome still gets its dead letter unless the action has an answer.
  */
 export function planAbandonPivot(
-  situation: ActionContext,
+  situation: ActionContext<CompensateAction>,
   payload: JsonObject,
   records: SagaRecords,
 ): InstancePlan {
-  const { env, command, instance, lookup, work } = situation;
+  const { env, command, action, instance, lookup, work } = situation;
+  const { answer } = action;
   const runtime = lookup.kind === "found" ? lookup.runtime : undefined;
   const pivot = runtime?.saga?.pivot?.name;
   const call = work.calls.find(({ ref, status }) => ref === pivot && status === "dead");
@@ -53,12 +59,14 @@ export function planAbandonPivot(
     ) ||
     call?.errors.some(({ code }) => code === "UNSTORABLE_RESULT" || code === "STEP_FAILED") ===
       true;
+  const entries = ledger.filter((one) => one.step === pivot && !one.isSuperseded);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     activeFinding(situation),
     versionFinding(lookup),
     pivotFinding(isPaused ? pivot : undefined, hasSucceeded),
     ...orphanFindings(situation.family, work.calls, "refusal"),
+    ...(isPaused && answer ? abandonAnswerFindings(answer, entries) : []),
   ]);
   if (report.refusals.length > 0 || runtime === undefined) return refusedPlan(command, report);
   const { machineId, subject, snapshot } = instance;
@@ -67,10 +75,28 @@ export function planAbandonPivot(
   const cause = causeOf(situation, ABANDON_EVENT);
   const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements, {
     unconfirmed: call && { ref: call.ref, attempts: call.attempts, message: ABANDONED },
+    answers: answer && answersFor(entries, answer, instance.revision + 1),
   });
+  const deadLetters = commit.deadLetters.filter(
+    ({ workKey }) => answer === undefined || stepRefOfLetter(workKey) !== pivot,
+  );
   const story = describeStep(env, machineId, instance, { outcome: "processed", step });
   const done = { ...report, ...story, outcome: "processed" as const, resolves: cut.letters };
-  return donePlan(command, done, commit, { abandonPivot: true });
+  const detail = { abandonPivot: true, ...(answer && { answer }) };
+  return donePlan(command, done, { ...commit, deadLetters }, detail);
+}
+
+function abandonAnswerFindings(
+  answer: Answer,
+  entries: readonly LedgerEntry[],
+): readonly Finding[] {
+  const refuse = (why: string): readonly Finding[] => [finding("Answer", "refusal", why)];
+  if (answer === "kept") return refuse("a pivot that took effect is not abandoned: skip its call");
+  return entries.some(({ child }) => child !== undefined)
+    ? refuse(
+        "the pivot is a child saga, whose steps take their own answers: abandon it without one",
+      )
+    : answerFindings(answer, entries);
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { SkipAnswers } from "../../planner/saga/skip-answers.ts";
+import { answersFor, type SkipAnswers } from "../../planner/saga/skip-answers.ts";
 import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import type { SagaRecords } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -38,9 +38,8 @@ export function planSkipAnswer(
       remainsInEffect(entry) &&
       (entry.item === undefined || entry.compensation !== undefined),
   );
-  const recorded = { answer, revision: instance.revision + 1 };
   return {
     findings: answerFindings(answer, entries),
-    answers: Object.fromEntries(entries.map(({ key = step }) => [key, recorded])),
+    answers: answersFor(entries, answer, instance.revision + 1),
   };
 }

@@ -1,5 +1,5 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import type { Answer } from "../../ports/ledger-entry.ts";
+import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 
 /** An operator's answer. It holds until the saga calls the step with that key again, at a later revision. */
 export type RecordedAnswer = {
@@ -10,10 +10,19 @@ export type RecordedAnswer = {
 };
 
 /**
- * The answers that operators gave when they skipped compensations, by the key of the step's call, or by the name of a
- * step without one. Stored in the snapshot as `answers`.
+ * The answers that operators gave when they skipped compensations or abandoned a pivot, by the key of the step's call, or
+ * by the name of a step without one. Stored in the snapshot as `answers`.
  */
 export type SkipAnswers = Readonly<Record<string, RecordedAnswer>>;
+
+/** One answer for each of these entries, given in the step that writes `revision`. */
+export function answersFor(
+  entries: readonly LedgerEntry[],
+  answer: Answer,
+  revision: number,
+): SkipAnswers {
+  return Object.fromEntries(entries.map(({ step, key = step }) => [key, { answer, revision }]));
+}
 
 /** The answers recorded in a snapshot. */
 export function skipAnswersOf(snapshot: unknown): SkipAnswers | undefined {

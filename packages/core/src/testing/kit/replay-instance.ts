@@ -115,11 +115,12 @@ export async function assertReplayConsistent(
   throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
 }
 
-/** Remove a saga's calls and run, the links to its parent or children, and the error masks, which the planner adds to the snapshot after the step. */
+/** Remove a saga's calls, run and answers, the links to its parent or children, and the error masks, which the planner adds to the snapshot after the step. */
 function withoutStepCalls(snapshot: JsonValue): JsonValue {
   const {
     stepCalls: _calls,
     run: _run,
+    answers: _answers,
     errorMasks: _masks,
     parent: _parent,
     sagas: _sagas,

@@ -228,7 +228,12 @@ function CancelFields({ moment, form, onChange }: FieldsProps) {
             type="checkbox"
             className="mt-1"
             checked={form.abandonPivot}
-            onChange={({ target }) => onChange({ abandonPivot: target.checked })}
+            onChange={({ target }) =>
+              onChange({
+                abandonPivot: target.checked,
+                answer: target.checked && !pivot.isChild ? "no-effect" : undefined,
+              })
+            }
           />
           <span>
             I have checked that <span className="mono">{pivot.name}</span> had no effect{" "}

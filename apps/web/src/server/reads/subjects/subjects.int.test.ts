@@ -73,7 +73,7 @@ describe("a subject that is stuck in a running engine", () => {
     expect(lines[0]).toBe("/test place");
     expect(lines.slice(1, 3).sort()).toEqual(["order order.placed", "order → open.paying"]);
     expect(lines.slice(3).sort()).toEqual([
-      "payment Dead-lettered invoke.capturePayment",
+      "payment Dead-lettered capturePayment",
       "payment capturePayment failed",
       "payment capturePayment failed",
       "payment → capturing",

@@ -100,11 +100,11 @@ export const operationsRouter = router({
 
   /** Cancel the instance with compensation. */
   compensate: protectedProcedure("operate")
-    .input(orderInput.extend({ abandonPivot: z.boolean().optional() }))
-    .mutation(({ ctx, input: { abandonPivot, ifRevision, ...order } }) =>
+    .input(orderInput.extend({ abandonPivot: z.boolean().optional(), answer: optionalAnswer }))
+    .mutation(({ ctx, input: { abandonPivot, answer, ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, {
         ...order,
-        action: { kind: "compensate", abandonPivot: abandonPivot || undefined, ifRevision },
+        action: { kind: "compensate", abandonPivot: abandonPivot || undefined, answer, ifRevision },
       }),
     ),
 

@@ -146,6 +146,9 @@ function declarations(member: Report): readonly Action[] {
     member.state?.status === "active" &&
     stepsUpTo(member.order.saga).some(({ isPivot }) => isPivot) &&
     !entriesOf(member).some(({ step }) => step.isPivot);
-  const abandon = onInstance(member, "abandon pivot", { kind: "compensate", abandonPivot: true });
-  return [...skips, ...answers, ...(mayAbandon ? [abandon] : [])];
+  const abandon = (answer?: "no-effect"): Action =>
+    onInstance(member, "abandon pivot", { kind: "compensate", abandonPivot: true, answer });
+  const hadNoEffect = effectsOf(member, currentRows(member).slice(-1)).length === 0;
+  const abandonments = [abandon(), ...(hadNoEffect ? [abandon("no-effect")] : [])];
+  return [...skips, ...answers, ...(mayAbandon ? abandonments : [])];
 }

@@ -1,0 +1,147 @@
+import path from "node:path";
+import type { DiagnosedCause } from "@sagascope/core/internal";
+import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import { adviceOf, reasonTextsOf } from "@sagascope/core/internal/reasons";
+import { workLabel } from "@sagascope/core/internal/sagas";
+import type { LetterSummary } from "@sagascope/core/postgres";
+import { ROOT } from "../installation.ts";
+import { plural } from "../services/plural.ts";
+import type { ShownLetter } from "./client/operator-client.ts";
+import { shellWord, suggestionText } from "./request-text.ts";
+import type { StepNames } from "./step-names.ts";
+import { fieldsText, tableText, timeText } from "./table-text.ts";
+
+type Field = readonly [name: string, value: string];
+
+export function lettersText(letters: readonly LetterSummary[]): string {
+  const hasReplays = letters.some(({ replay }) => replay !== undefined);
+  return tableText(
+    [
+      "ID",
+      "REASON",
+      "MACHINE",
+      "SUBJECT",
+      "EVENT",
+      "ATTEMPTS",
+      "CAPTURED",
+      "RESOLVED",
+      ...(hasReplays ? ["REPLAY"] : []),
+    ],
+    letters.map((letter) => [
+      letter.id,
+      letter.reason,
+      letter.machineId ?? (letter.source === "external" ? letter.consumer : "-"),
+      letter.subject,
+      letter.machineId === null ? letter.eventType : workLabel(letter.eventType),
+      String(letter.attempts),
+      timeText(letter.capturedAt),
+      timeText(letter.resolvedAt),
+      ...(hasReplays ? [letter.replay?.label.toLowerCase() ?? "-"] : []),
+    ]),
+    "no dead letters",
+  );
+}
+
+/** @param cause - the diagnosis of the dead letter, if it is open and belongs to a machine */
+export function letterText(letter: ShownLetter, names: StepNames, cause?: DiagnosedCause): string {
+  const fields = fieldsText([
+    ["id", letter.id],
+    ["reason", letter.reason],
+    ["cause", letter.causeTitle],
+    letter.source === "external"
+      ? ["source", letter.consumer]
+      : ["machine", `${letter.machineId ?? "-"} ${letter.machineVersion ?? ""}`.trim()],
+    ["subject", letter.subject],
+    ["event", names.event(letter.eventType)],
+    ...stepFields(cause),
+    ["states", names.states(letter.states) || "-"],
+    ["attempts", String(letter.attempts)],
+    ["seen", `${plural(letter.occurrences, "time")}, last ${timeText(letter.lastSeenAt)}`],
+    ["captured", timeText(letter.capturedAt)],
+    ["resolved", timeText(letter.resolvedAt)],
+    ...(letter.replay
+      ? [["replay", `${letter.replay.label}. ${letter.replay.detail}`] as const]
+      : []),
+    ["original", letter.originalKept ? "kept, sealed" : "not kept"],
+    ...nextSteps(letter, names, cause),
+    ["help", path.join(ROOT, "docs/reference/errors.md")],
+  ]);
+  const errors = letter.errors.flatMap((error) => [
+    `  ${error.attempt}. ${errorText(error)}${error.source ? ` (in ${names.call(error.source)})` : ""}`,
+    ...(error.causes ?? []).map((cause) => `     caused by ${errorText(cause)}`),
+  ]);
+  return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(
+    "\n",
+  );
+}
+
+function errorText({
+  name,
+  code,
+  message,
+}: Pick<ShownLetter["errors"][number], "name" | "code" | "message">): string {
+  return `${name}${code === undefined ? "" : ` [${code}]`}: ${message}`;
+}
+
+function stepFields(cause: DiagnosedCause | undefined): readonly Field[] {
+  // A console before 0.5 sends no problem.
+  const { step, item, key } = cause?.problem ?? {};
+  return [
+    ...(step === undefined
+      ? []
+      : [["step", item === undefined ? step : `${step}[${item}]`] as const]),
+    ...(key === undefined ? [] : [["idempotency key", key] as const]),
+  ];
+}
+
+/** Advice on how to handle an open dead letter, for reasons that need more than a plain replay. */
+function nextSteps(
+  letter: ShownLetter,
+  names: StepNames,
+  cause: DiagnosedCause | undefined,
+): readonly Field[] {
+  const advice = adviceOf(letter.reason, letter.inDoubt);
+  const { replay } = reasonTextsOf(letter.reason);
+  if (letter.resolvedAt !== null || advice === null) return [];
+  const commands = cause?.actions?.map(suggestionText) ?? commandsOfReason(letter);
+  return [
+    ...(letter.reason === "unknown_outcome" ? compensationErrorNote(letter, names) : []),
+    ["note", `${advice.situation}: ${advice.action}`],
+    ...(replay === null ? [] : [["note", replay] as const]),
+    ...commands.map((command, at): Field => [at === 0 ? "next" : "or", command]),
+  ];
+}
+
+/** For a dead letter that the diagnosis does not list, or a console before 0.5. */
+function commandsOfReason({
+  id,
+  reason,
+  machineId,
+  subject,
+  callId,
+}: ShownLetter): readonly string[] {
+  const key = shellWord(`${machineId}/${subject}`);
+  const call = callId ? ` --call ${shellWord(callId)}` : "";
+  const commands = {
+    unstorable_result: [`instances skip ${key}${call} --output JSON`],
+    dead_letter_state: [`instances resume ${key}`],
+    unknown_outcome: [`dlq replay ${id}`, `dlq resolve ${id} --answer no-effect|kept|undone`],
+  }[reason];
+  return commands?.map((command) => `sagascope ${command}`) ?? [];
+}
+
+/** A failed replay replaces the step's error with the compensation's, which must not be read as the step's outcome. */
+function compensationErrorNote(
+  { errors, eventType }: ShownLetter,
+  names: StepNames,
+): readonly Field[] {
+  const source = errors.at(-1)?.source;
+  if (source === undefined || eventType === `invoke.${source}` || !eventType.startsWith("invoke."))
+    return [];
+  return [
+    [
+      "note",
+      `the cause, attempts and errors are those of the compensation '${names.call(source)}'. The step may still have taken effect`,
+    ],
+  ];
+}
