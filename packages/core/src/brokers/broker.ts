@@ -132,15 +132,20 @@ export interface SubscribeOptions {
   readonly idleMs?: number;
   /** Maximum number of unsettled envelopes, buffered or in flight; default 256. */
   readonly windowMax?: number;
-  readonly decode?: DecodeMessage;
+  readonly decode?: DecodeMessage<"skip">;
   /** Overrides the broker's `onUndecodable` for this topic. */
   readonly onUndecodable?: OnUndecodable;
   /** Used if the broker was created without a logger. */
   readonly logger?: Logger;
 }
 
-/** Turns a message that is not a CloudEvent into an envelope. Returning undefined, or throwing, leaves it undecodable. */
-export type DecodeMessage = (message: RawMessage) => Envelope | undefined;
+/**
+ * Turns a message that is not a CloudEvent into an envelope. Returning undefined, or throwing, leaves it undecodable.
+ * A `DecodeMessage<"skip">` may also return `"skip"`, which acknowledges the message without storing it.
+ */
+export type DecodeMessage<Skip extends "skip" = never> = (
+  message: RawMessage,
+) => Envelope | Skip | undefined;
 
 /** A summary of an undecodable message that is safe to log. */
 export interface UndecodableMessage {

@@ -42,7 +42,7 @@ export interface DeadLetterQueue {
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
   findOrigin?(message: RawMessage): Promise<string | undefined>;
   /**
-   * Whether a message's stored origin is known to be a wrong guess. If so, the message is treated as having no origin.
+   * Whether a message's stored origin may be a wrong guess. If so, it is ignored, and `findOrigin` decides.
    */
   doubtsOrigin?(message: RawMessage): Promise<boolean>;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
@@ -137,7 +137,13 @@ export interface FailedMessage extends Failure {
 export interface Failure {
   /** The queue, topic or subject where the message failed. */
   readonly origin?: string;
-  readonly error: { readonly name: string; readonly message: string; readonly stack?: string };
+  readonly error: {
+    readonly name: string;
+    readonly message: string;
+    readonly stack?: string;
+    /** The innermost error, if this one wraps another. Different causes form different groups. */
+    readonly cause?: { readonly name: string; readonly message: string };
+  };
   readonly attempts?: number;
   readonly failedAt?: Date;
   readonly type?: string;

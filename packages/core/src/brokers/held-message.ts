@@ -12,6 +12,8 @@ export interface Held {
   readonly lane: string;
   readonly envelope: Envelope | undefined;
   readonly isStructured: boolean;
+  /** Whether `decode` asked to acknowledge the message without storing it. */
+  readonly isSkipped: boolean;
   /** The decoding error, if the message is not an envelope. */
   readonly problem: unknown;
   redeliveries: number;
@@ -27,7 +29,8 @@ export function toHeld(arrival: Arrival, settings: ReadSettings, nowMs: number):
     arrival,
     envelope: isEnvelope ? read.envelope : undefined,
     isStructured: isEnvelope && read.isStructured,
-    problem: isEnvelope ? undefined : read.error,
+    isSkipped: read.kind === "skipped",
+    problem: read.kind === "undecodable" ? read.error : undefined,
     lane: isEnvelope ? `subject ${read.envelope.subject ?? ""}` : `unreadable ${newId()}`,
     redeliveries: arrival.redeliveries ?? 0,
     renewedAtMs: nowMs,

@@ -49,7 +49,7 @@ export interface JsonForm {
 const JSON_FORM = Symbol.for("sagascope.jsonForm");
 
 /** The message format of a codec; undefined for a function that the application wrote itself. */
-export function jsonFormOf(codec: DecodeMessage | EncodeMessage): JsonForm | undefined {
+export function jsonFormOf(codec: DecodeMessage<"skip"> | EncodeMessage): JsonForm | undefined {
   return (codec as { readonly [JSON_FORM]?: JsonForm })[JSON_FORM];
 }
 
@@ -78,7 +78,7 @@ function fieldWords(field: MessageField): string {
 
 /**
  * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. For a Redis
- * entry without a body, the entry's fields become the data.
+ * entry without a body, the entry's fields become the data. A Kafka tombstone is left undecodable.
  *
  * @throws {InvalidConfigError} if the mapping cannot be used
  */
@@ -86,6 +86,7 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
   checkMapping(mapping);
   const { subjectPrefix = "", source = "/external" } = mapping;
   const decode: DecodeMessage = (message) => {
+    if (message.properties.isTombstone === true) return undefined;
     const isFieldsOnly = message.body.byteLength === 0 && Object.keys(message.headers).length > 0;
     const body = isFieldsOnly ? Buffer.from(JSON.stringify(message.headers)) : message.body;
     const json = bodyJson(body);

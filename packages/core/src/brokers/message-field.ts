@@ -2,6 +2,7 @@ import { isUtf8 } from "node:buffer";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
 import { parseExact } from "../kernel/json-text.ts";
+import { isBytes } from "../kernel/realm.ts";
 import { textOf } from "./raw-headers.ts";
 
 /**
@@ -28,6 +29,12 @@ export function bodyJson(body: Uint8Array): unknown {
   }
 }
 
+/** The text of a broker property. Binary data, such as a Kafka key of Java's `LongSerializer`, is given as `0x…`. */
+export function propertyText(value: unknown): string | undefined {
+  const isBinary = isBytes(value) && (!isUtf8(value) || value.includes(0));
+  return isBinary ? `0x${Buffer.from(value).toString("hex")}` : textOf(value);
+}
+
 /** The text at a field; undefined if it is absent, empty or not a scalar. */
 export function readField(
   field: MessageField | undefined,
@@ -37,7 +44,7 @@ export function readField(
   if (field === undefined) return undefined;
   if (typeof field === "function") return textOf(field(message, json));
   if (typeof field === "string") return textOf(valueAt(json, field));
-  if ("property" in field) return textOf(message.properties[field.property]);
+  if ("property" in field) return propertyText(message.properties[field.property]);
   const name = field.header.toLowerCase();
   return textOf(Object.entries(message.headers).find(([key]) => key.toLowerCase() === name)?.[1]);
 }

@@ -13,13 +13,14 @@ export const STRUCTURED_CONTENT_TYPE = "application/cloudevents+json; charset=ut
 
 export type ReadArrival =
   | ({ readonly kind: "envelope" } & ReadMessage)
+  | { readonly kind: "skipped" }
   | { readonly kind: "undecodable"; readonly error: unknown };
 
 type Content = Pick<Arrival, "body" | "headers" | "details">;
 
 export interface ReadSettings {
   readonly maxBytes?: number;
-  readonly decode?: DecodeMessage;
+  readonly decode?: DecodeMessage<"skip">;
 }
 
 /** Read a message as a CloudEvent or, failing that, through `decode`. Never throws. */
@@ -38,12 +39,17 @@ export function readArrival(content: Content, { maxBytes, decode }: ReadSettings
 }
 
 /**
- * The error for a Redis entry that has other fields but lacks the body field. It is more helpful than an error about an
- * empty body.
+ * The error for a Kafka tombstone, or for a Redis entry that has other fields but lacks the body field. It is more
+ * helpful than an error about an empty body.
  */
 function missingBody(content: Content): EnvelopeCorruptError | undefined {
   if (content.body.byteLength > 0) return undefined;
   const { rawHeaders, properties } = rawMessageOf(content);
+  if (properties.isTombstone === true)
+    return new EnvelopeCorruptError(
+      undefined,
+      `not found: the record is a tombstone: return an event or "skip" for it from the intake's 'decode'`,
+    );
   if (properties.missingField === undefined) return undefined;
   const names = rawHeaders.map(([name]) => `'${name}'`).join(", ");
   return new EnvelopeCorruptError(
@@ -52,10 +58,11 @@ function missingBody(content: Content): EnvelopeCorruptError | undefined {
   );
 }
 
-function mapMessage(content: Content, decode: DecodeMessage): ReadArrival | undefined {
+function mapMessage(content: Content, decode: DecodeMessage<"skip">): ReadArrival | undefined {
   try {
     const mapped = decode(rawMessageOf(content));
     if (mapped === undefined) return undefined;
+    if (mapped === "skip") return { kind: "skipped" };
     return {
       kind: "envelope",
       envelope: readEnvelope(encodeEnvelope(mapped)),

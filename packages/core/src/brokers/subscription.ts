@@ -158,8 +158,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const record = async (held: Held): Promise<void> => {
     recording.add(held);
     try {
-      await reportUndecodable(held, parts);
-      storing.worked();
+      if (!held.isSkipped) await reportUndecodable(held, parts).then(storing.worked);
       await held.arrival.ack().then(settling.worked, settling.failed);
       lanes.free(held.lane);
     } catch (error) {

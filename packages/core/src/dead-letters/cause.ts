@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
-import { errorLineOf } from "./error-line.ts";
+import { shownErrorLine } from "./error-line.ts";
 import { formerWording } from "./former-wording.ts";
 import { normaliseMessage } from "./normalise-message.ts";
 import { statusCodesOf } from "./status-codes.ts";
@@ -58,7 +58,7 @@ export function causeOf(
     ...(root ? [root.name, normaliseMessage(root.message), ...statusCodesOf(root.message)] : []),
   ];
   const shown = [letter.error, letter.error?.causes?.at(-1)];
-  const lines = shown.flatMap((each) => (each ? [errorLineOf(each.message)] : []));
+  const lines = shown.flatMap((each) => (each ? [shownErrorLine(each.message)] : []));
   return {
     fingerprint:
       variant.length === 0

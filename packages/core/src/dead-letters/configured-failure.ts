@@ -2,7 +2,7 @@ import { type FailedMessage, type Failure, MARKER_HEADER } from "../brokers/dead
 import { bodyJson, type MessageField, readField } from "../brokers/message-field.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
-import { expandedBody } from "./compressed-body.ts";
+import { unwrapBody } from "./body-encoding.ts";
 
 /**
  * Matches a line that starts with an error name: `TypeError: …`, `java.lang.IllegalStateException: …` or
@@ -23,9 +23,9 @@ export interface MessageFields {
   read(field: MessageField | undefined): string | undefined;
 }
 
-/** See {@link MessageFields}. A gzip body is expanded first. */
+/** See {@link MessageFields}. A compressed or prefixed body is unwrapped first. */
 export function fieldsOf(message: RawMessage): MessageFields {
-  const json = bodyJson(expandedBody(message.body));
+  const json = bodyJson(unwrapBody(message.body).content);
   return {
     json,
     read(field) {

@@ -1,4 +1,4 @@
-import { errorLineOf } from "./error-line.ts";
+import { shownErrorLine } from "./error-line.ts";
 
 interface Described {
   readonly name?: unknown;
@@ -19,7 +19,7 @@ export function errorChainText(
 }
 
 function lineOf(message: string): string {
-  const line = errorLineOf(message).replace(/[\s\p{Cc}]+/gu, " ");
+  const line = shownErrorLine(message).replace(/[\s\p{Cc}]+/gu, " ");
   const cut = line.length > LINE_CHARACTERS_MAX ? `${line.slice(0, LINE_CHARACTERS_MAX)}…` : line;
   return cut.replace(/\p{Cs}/gu, "\uFFFD");
 }

@@ -9,6 +9,8 @@ const RUST_PANIC = /^thread '[^'\n]*' (?:\(\d+\) )?panicked at [^\n]*:\d+:\d+:\n
 /** These patterns strip source locations: Ruby puts the location before the message, and PHP after it. */
 const RUBY_LOCATION = /^\s*\S+\.rb:\d+:in\s+[`'][^'\n]*':\s*/;
 const PHP_LOCATION = /\s+in\s+\S+\.php(?::\d+|\son line \d+).*$/;
+/** Matches the message of Spring Kafka's own exception, which precedes that of the listener's. */
+const SPRING_WRAPPER = /^Listener (?:method '[^']*' threw exception|failed); (?=\S)/;
 
 /**
  * The line of an error text that describes the failure. If the text is a stack trace, in any language, this is the
@@ -17,6 +19,14 @@ const PHP_LOCATION = /\s+in\s+\S+\.php(?::\d+|\son line \d+).*$/;
 export function errorLineOf(text: string): string {
   const line = innermost(text) ?? text.split("\n").find((each) => each.trim() !== "") ?? "";
   return line.replace(RUBY_LOCATION, "").replace(PHP_LOCATION, "").trim();
+}
+
+/**
+ * {@link errorLineOf} for display, without Spring Kafka's wrapper. Fingerprints include the wrapper, so that existing
+ * groups do not split.
+ */
+export function shownErrorLine(text: string): string {
+  return errorLineOf(text).replace(SPRING_WRAPPER, "");
 }
 
 function innermost(text: string): string | undefined {

@@ -1,4 +1,4 @@
-import { gzipSync } from "node:zlib";
+import { deflateSync, gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import { systemClock } from "../kernel/clock.ts";
@@ -6,7 +6,7 @@ import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
 import { planLetterCommand } from "../operations/letters/plan-letter-command.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
-import { EXPANDED_BYTES_MAX } from "./compressed-body.ts";
+import { EXPANDED_BYTES_MAX } from "./body-encoding.ts";
 import { importedLetter } from "./imported-letter.ts";
 import { createLetterCapture } from "./redacting-capture.ts";
 import { markerOf } from "./replay-marker.ts";
@@ -158,28 +158,39 @@ it("markerOf uses the replay marker format of Sagascope 0.2.0 for an unedited re
   );
 });
 
-it("importedLetter decompresses a gzipped JSON body for display and masking, but encrypts the original compressed bytes", () => {
-  const body = gzipSync('{"id":42,"password":"hunter22"}');
-  const error = { name: "Error", message: "cannot log in with hunter22" };
-  const { sealed = Buffer.alloc(0), ...shown } = imported(
-    body,
-    {},
-    { error },
-    { subjectFrom: "/id" },
-  );
-  expect(shown).toMatchObject({
-    subject: "42",
-    envelope: { encoding: "gzip", bytes: body.length, body: { id: 42, password: "***" } },
-  });
-  expect(JSON.stringify(shown)).not.toContain("hunter22");
-  expect(unpackMessage(unseal(keys, sealed, shown.id)).message.body).toEqual(body);
-});
+it.each([
+  ["gzip", gzipSync],
+  ["deflate", deflateSync],
+  ["schema-registry", (json: string) => Buffer.from(`\0\0\0\0\x07${json}`)],
+])(
+  "importedLetter shows and masks the JSON in a %s body, but seals the original bytes",
+  (encoding, encode) => {
+    const body = encode('{"id":42,"password":"hunter22"}');
+    const error = { name: "Error", message: "cannot log in with hunter22" };
+    const { sealed = Buffer.alloc(0), ...shown } = imported(
+      body,
+      {},
+      { error },
+      { subjectFrom: "/id" },
+    );
+    expect(shown).toMatchObject({
+      subject: "42",
+      envelope: { encoding, bytes: body.length, body: { id: 42, password: "***" } },
+    });
+    expect(JSON.stringify(shown)).not.toContain("hunter22");
+    expect(unpackMessage(unseal(keys, sealed, shown.id)).message.body).toEqual(body);
+  },
+);
 
 it.each([
   ["is too large to show", gzipSync(`{"id":42${" ".repeat(300_000)}}`), "42"],
   ["expands beyond the cap", gzipSync(`{"id":42${" ".repeat(EXPANDED_BYTES_MAX)}}`), ""],
   ["is cut off", gzipSync('{"id":42}').subarray(0, 14), ""],
-])("importedLetter fully masks a gzip body that %s", (_, body, subject) => {
+  ["deflates to too much to show", deflateSync(`{"id":42${" ".repeat(300_000)}}`), "42"],
+  ["deflates beyond the cap", deflateSync(`{"id":42${" ".repeat(EXPANDED_BYTES_MAX)}}`), ""],
+  ["only starts like zlib", Buffer.from('x^{"id":42}'), ""],
+  ["is Avro behind a schema id", Buffer.from("\0\0\0\0\x07\x54\x10hunter22"), ""],
+])("importedLetter fully masks an encoded body that %s", (_, body, subject) => {
   expect(imported(body, {}, {}, { subjectFrom: "/id" })).toMatchObject({
     subject,
     envelope: { body: "***" },
@@ -222,4 +233,12 @@ it("importedLetter uses the id from idFrom to tell a redelivery apart from a rep
   const next = read({ task: "1", [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }) });
   expect(next.workKey).toBe(first.workKey);
   expect(next.delivery).not.toEqual(first.delivery);
+});
+
+it("importedLetter keeps the error at the end of a long Python traceback", () => {
+  const frames = '  File "shop.py", line 1\n'.repeat(500);
+  const stack = `Traceback (most recent call last):\n${frames}KeyError: sku`;
+  const [error] = imported("{}", {}, { error: { name: "KeyError", message: "sku", stack } }).errors;
+  expect(error?.stack).toMatch(/^Traceback.*KeyError: sku$/s);
+  expect(error?.stack).toHaveLength(4_000);
 });

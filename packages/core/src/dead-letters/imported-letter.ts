@@ -1,14 +1,15 @@
 import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
-import { textOf } from "../brokers/raw-headers.ts";
+import { propertyText } from "../brokers/message-field.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import { unwrapBody } from "./body-encoding.ts";
 import { buildLetter } from "./build-letter.ts";
 import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
-import { isGzip } from "./compressed-body.ts";
 import { configuredFailure, fieldsOf, type MessageFields } from "./configured-failure.ts";
+import { cutStack } from "./cut-stack.ts";
 import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
 import { maskedMessageView, storable } from "./message-view.ts";
 import { digest, importWorkKey, markedWorkKey } from "./replay-marker.ts";
@@ -60,11 +61,12 @@ export function importedLetter(read: FailedMessage, context: ImportContext): New
     capture,
   );
   const view = maskedMessageView(message, capture);
+  const { encoding } = unwrapBody(message.body);
   const facts = {
     ...queue,
     failedIn: error.source ?? null,
     bytes: message.body.byteLength,
-    ...(isGzip(message.body) ? { encoding: "gzip" } : {}),
+    ...(encoding && { encoding: encoding.name }),
   };
   return {
     ...letter,
@@ -111,7 +113,7 @@ function namesOf(
     (isCloudEvent ? read(`/${name}`) : undefined) ?? headers[`ce_${name}`] ?? headers[`ce-${name}`];
   const subject =
     source.subjectFrom === undefined
-      ? (attribute("subject") ?? textOf(properties.key ?? properties.MessageGroupId))
+      ? (attribute("subject") ?? propertyText(properties.key ?? properties.MessageGroupId))
       : read(source.subjectFrom);
   return {
     subject: cut(subject && `${source.subjectPrefix ?? ""}${subject}`) ?? "",
@@ -128,15 +130,18 @@ function errorOf(
   { json, attempts }: { readonly json: unknown; readonly attempts: number },
   { capture, at }: ImportContext,
 ): ErrorRecord {
-  const scrub = (text: string, charactersMax: number) =>
-    capture.scrub(text, undefined, [json, message.headers]).slice(0, charactersMax);
+  const scrub = (text: string) => capture.scrub(text, undefined, [json, message.headers]);
+  const describe = (one: Pick<ErrorRecord, "name" | "message">) => ({
+    name: scrub(one.name).slice(0, NAME_CHARACTERS_MAX),
+    message: scrub(one.message).slice(0, MESSAGE_CHARACTERS_MAX),
+  });
   return {
-    name: scrub(error.name, NAME_CHARACTERS_MAX),
-    message: scrub(error.message, MESSAGE_CHARACTERS_MAX),
+    ...describe(error),
     at: (failedAt ?? at).toISOString(),
     attempt: attempts,
-    source: origin && scrub(origin, NAME_CHARACTERS_MAX),
-    stack: error.stack && scrub(error.stack, STACK_CHARACTERS_MAX),
+    source: origin && scrub(origin).slice(0, NAME_CHARACTERS_MAX),
+    stack: error.stack && cutStack(scrub(error.stack), STACK_CHARACTERS_MAX),
+    ...(error.cause && { causes: [describe(error.cause)] }),
   };
 }
 

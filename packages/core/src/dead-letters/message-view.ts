@@ -1,3 +1,4 @@
+import { binaryHeaderNumber } from "../brokers/binary-header-number.ts";
 import { bodyText } from "../brokers/message-field.ts";
 import { plainValue } from "../brokers/raw-headers.ts";
 import type { HeaderValue, RawHeaders, RawMessage } from "../envelope/messages/raw-message.ts";
@@ -5,8 +6,8 @@ import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts
 import { escapePointerName } from "../kernel/json-pointer.ts";
 import { parseTagged, textDepth } from "../kernel/json-text.ts";
 import { isBytes } from "../kernel/realm.ts";
+import { unwrapBody } from "./body-encoding.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
-import { expandedBody } from "./compressed-body.ts";
 
 /** Size and depth limits for displaying a JSON body. A larger or deeper body is shown only after unsealing. */
 const SHOWN_BYTES_MAX = 256 * 1_024;
@@ -14,7 +15,7 @@ const SHOWN_DEPTH_MAX = 32;
 const MASK = "***";
 
 /**
- * A broker message in readable form, unmasked. Gzipped JSON is decompressed. Other binary data appears as `{ base64 }`.
+ * A broker message in readable form, unmasked. Compressed or prefixed JSON is unwrapped. Other binary data appears as `{ base64 }`.
  */
 export interface MessageView extends JsonObject {
   readonly body: JsonValue;
@@ -28,7 +29,7 @@ export function messageView(message: RawMessage): MessageView {
     value === undefined ? [] : [[name, value] as const],
   );
   return {
-    body: structuredBody(expandedBody(message.body)) ?? bytesView(message.body),
+    body: structuredBody(unwrapBody(message.body).content) ?? bytesView(message.body),
     headers: tableView(message.rawHeaders),
     properties: tableView(properties),
   };
@@ -40,7 +41,7 @@ export function messageView(message: RawMessage): MessageView {
  */
 export function maskedMessageView(message: RawMessage, capture: LetterCapture): Redacted {
   const { headers, properties } = messageView({ ...message, body: new Uint8Array() });
-  const content = expandedBody(message.body, SHOWN_BYTES_MAX);
+  const content = unwrapBody(message.body, SHOWN_BYTES_MAX).content;
   const json = content.byteLength > SHOWN_BYTES_MAX ? undefined : structuredBody(content);
   const body = json === undefined ? { value: MASK, paths: [""] } : capture.redact(json, undefined);
   const parts = {
@@ -96,7 +97,7 @@ function tableView(entries: RawHeaders): JsonObject {
   const byName = new Map<string, JsonValue[]>();
   for (const [name, value] of entries) {
     const values = byName.get(name) ?? [];
-    values.push(valueView(plainValue(value)));
+    values.push(valueView(binaryHeaderNumber(name, value) ?? plainValue(value)));
     byName.set(name, values);
   }
   return Object.fromEntries(

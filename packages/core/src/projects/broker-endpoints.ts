@@ -81,7 +81,9 @@ function existingLayout(
   return { protocol: "nats", addresses: [subject ?? ">"], ...(stream && { stream }) };
 }
 
-function encodingOf(codec: DecodeMessage | EncodeMessage | undefined): Partial<BrokerEndpoint> {
+function encodingOf(
+  codec: DecodeMessage<"skip"> | EncodeMessage | undefined,
+): Partial<BrokerEndpoint> {
   if (codec === undefined) return {};
   const form = jsonFormOf(codec);
   return form === undefined ? { encoding: "custom" } : { contentType: "application/json", ...form };

@@ -20,7 +20,7 @@ export interface IntakeDefinition {
   /** The project's topic; default the name in `from`. Required with an address. */
   readonly topic?: string;
   /** Maps messages that are not CloudEvents, on arrival and on replay. Derive the id from the message, so that redeliveries are recognised. */
-  readonly decode?: DecodeMessage;
+  readonly decode?: DecodeMessage<"skip">;
 }
 
 /** A relay's publish function, annotated with its destination. */

@@ -8,6 +8,7 @@ import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { errorMessage } from "../kernel/thrown.ts";
+import { ReplayRefusedError } from "../operations/errors.ts";
 import type { ReplayDestination } from "../operations/letters/replay-destination.ts";
 import type { IntakeStore, ReceivedEvent } from "../ports/intake-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
@@ -62,6 +63,8 @@ function decodeAgain(project: Project, letter: LetterRecord, packed: Uint8Array)
     { maxBytes: intake?.broker.maxBytes, decode: intake?.decode },
   );
   if (read.kind === "undecodable") throw read.error;
+  if (read.kind === "skipped")
+    throw new ReplayRefusedError("the intake's 'decode' skips it, so resolve it instead");
   return receivedEventOf(intake ? intakeTopic(intake) : (letter.topic ?? ""), {
     ...read,
     body: message.body,

@@ -9,11 +9,12 @@ import { NAME } from "./kafka-errors.ts";
 import { kafkaFailure } from "./kafka-failure.ts";
 import { identifyKafkaRecord } from "./kafka-identity.ts";
 import type { KafkaOptions } from "./kafka-options.ts";
+import { kafkaOrigins } from "./kafka-origin.ts";
 import { checkKafkaPermissions } from "./kafka-permissions.ts";
 import { planKafkaReplay } from "./kafka-replay.ts";
 import { startsAtEnd } from "./kafka-settings.ts";
 
-/** A dead-letter topic of Spring Kafka, Spring Cloud Stream, Kafka Connect or any other producer. */
+/** A dead-letter topic of Spring, Kafka Connect, Kafka Streams, Quarkus or any other producer. */
 export interface KafkaDeadLetterOptions
   extends Pick<
     KafkaOptions,
@@ -59,6 +60,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       checkPermissions: (destinations) =>
         checkKafkaPermissions(kafka, { topic, group }, destinations),
       open: () => openReader(kafka, topic, group),
+      ...kafkaOrigins(kafka, topic),
       identify: identifyKafkaRecord,
       planReplay: (stored, to, marker) =>
         planKafkaReplay(kafka, { stored, from: topic, to, marker }),

@@ -1,6 +1,7 @@
 import { createBroadcast } from "../broadcast.ts";
 import type { Arrival, Inflow } from "../broker-driver.ts";
 import type { KafkaMessage } from "./kafka-client.ts";
+import { headerEntries } from "./kafka-header-entries.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
 import { createPartitionProgress, type PartitionProgress } from "./partition-progress.ts";
 import type { PartitionState } from "./plan-pauses.ts";
@@ -47,7 +48,8 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
   const changes = createBroadcast();
 
   const toArrival = (owned: AssignedPartition, message: KafkaMessage): Arrival => {
-    const { topic, partition, offset, timestamp, key, value, headers = [] } = message;
+    const { topic, partition, offset, timestamp, key, value } = message;
+    const rawHeaders = headerEntries(message);
     let redeliveries = 0;
     /** Stop tracking the message. Returns false if it was already settled or lost. */
     const done = (): boolean => {
@@ -57,9 +59,9 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
     };
     const arrival: Arrival = {
       body: value ?? Buffer.alloc(0),
-      headers: Object.fromEntries(headers.flatMap(Object.entries).map(toText)),
+      headers: Object.fromEntries(rawHeaders.map(toText)),
       details: () => ({
-        rawHeaders: headers.flatMap(Object.entries),
+        rawHeaders,
         properties: { key, topic, partition, offset, timestamp, isTombstone: value === null },
       }),
       redeliveries: undefined,

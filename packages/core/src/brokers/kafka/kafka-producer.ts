@@ -82,9 +82,12 @@ export async function openProducer(
           if (error === undefined) resolve();
           else reject(error);
         };
+        const entries = headers.map((header) =>
+          Object.fromEntries(Object.entries(header).map(([name, one]) => [name, sent(one)])),
+        );
         pending.add(settle);
         try {
-          producer.produce(topic, partition ?? null, value, key, null, settle, headers);
+          producer.produce(topic, partition ?? null, sent(value), sent(key), null, settle, entries);
         } catch (error) {
           pending.delete(settle);
           throw error;
@@ -135,6 +138,13 @@ async function exists(producer: KafkaProducer, topic: string, timeoutMs: number)
     if (found !== undefined && found.partitions.length > 0) return true;
   }
   return false;
+}
+
+/** An empty buffer that has memory behind it. The client sends `Buffer.alloc(0)` as null, which deletes a compacted key. */
+const EMPTY = Buffer.alloc(1).subarray(0, 0);
+
+function sent<Part>(part: Part): Part | Buffer {
+  return Buffer.isBuffer(part) && part.length === 0 ? EMPTY : part;
 }
 
 function disconnect(producer: KafkaProducer, timeoutMs: number): Promise<void> {

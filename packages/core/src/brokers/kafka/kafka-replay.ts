@@ -5,7 +5,8 @@ import { BrokerRefusedError } from "../errors.ts";
 import { withMarker } from "../raw-headers.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { CODES, hasCode, NAME } from "./kafka-errors.ts";
-import { KAFKA_FAILURE_HEADERS, kafkaFailure } from "./kafka-failure.ts";
+import { kafkaFailure } from "./kafka-failure.ts";
+import { KAFKA_FAILURE_HEADERS } from "./kafka-failure-headers.ts";
 import type { KafkaRecord } from "./kafka-producer.ts";
 
 /** Kafka's default `max.message.bytes`, minus an allowance for the batch's framing. */
@@ -57,6 +58,11 @@ export async function planKafkaReplay(
     destination: `topic '${to}'`,
     warnings: [
       "Kafka cannot address one consumer: every group on the topic gets it again",
+      "the record gets a new timestamp, which matters to a consumer that windows or routes by time",
+      ...(isTombstone
+        ? ["the record is a tombstone: on a compacted topic, it deletes its key"]
+        : []),
+      ...emptyHeaderWarnings(message),
       ...(bytes > TOPIC_DEFAULT_BYTES ? [sizeWarning] : []),
     ],
     message,
@@ -70,6 +76,15 @@ export async function planKafkaReplay(
         );
       }),
   };
+}
+
+function emptyHeaderWarnings({ rawHeaders }: RawMessage): readonly string[] {
+  const empty = rawHeaders.filter(([, value]) => isBytes(value) && value.length === 0);
+  if (empty.length === 0) return [];
+  const names = empty.map(([name]) => `'${name}'`).join(", ");
+  return [
+    `these headers are sent empty, but may have been null, which the Kafka client reads as empty: ${names}`,
+  ];
 }
 
 function sizeOf({ key, value, headers }: KafkaRecord): number {

@@ -32,7 +32,7 @@ const FIXED: readonly (readonly [names: RegExp, reason: string, agreeing?: RegEx
   [/^(request\.required\.)?acks$/, "publishing always waits for all replicas", /^(all|-1)$/],
   [/^enable\.idempotence$/, "publishing is always idempotent", /^true$/],
   [/^(message|delivery)\.timeout\.ms$/, "set 'timeoutMs' instead"],
-  [/^partitioner$/, "keys are always partitioned as by the Java client", /^murmur2$/],
+  [/^partitioner$/, "keys are always partitioned as by the Java client", /^murmur2(_random)?$/],
   [/^enable\.auto\.(commit|offset\.store)$/, "only settled records are committed", /^false$/],
   [/^enable\.partition\.eof$/, "consumers need it", /^true$/],
   [/^group\.id$/, "the group is named by 'group', or after the dead-letter source"],
@@ -105,7 +105,7 @@ export function producerSettings(settings: ClientSettings, maxBytes: number): Ka
     "enable.idempotence": true,
     acks: "all",
     "message.timeout.ms": settings.timeoutMs,
-    partitioner: "murmur2",
+    partitioner: "murmur2_random", // only records without a key are spread at random
     dr_cb: true,
   };
 }

@@ -1,4 +1,4 @@
-import { gunzipSync, gzipSync } from "node:zlib";
+import { deflateSync, gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { createLetterCapture } from "../../dead-letters/redacting-capture.ts";
 import { editedMessage } from "./edited-message.ts";
@@ -28,9 +28,12 @@ it("editedMessage masks secrets in the list of changes", () => {
   expect(changes).toMatchObject([{ before: "***", after: "***" }]);
 });
 
-it("editedMessage recompresses an edited gzip body", () => {
-  const { message } = edit(gzipSync("[1,2]"), replace("/body/0", 3));
-  expect(gunzipSync(message.body).toString()).toBe("[3,2]");
+it.each([
+  ["gzip compression", gzipSync],
+  ["deflate compression", deflateSync],
+  ["Schema Registry prefix", (json: string) => Buffer.from(`\0\0\0\0\x07${json}`)],
+])("editedMessage keeps an edited body's %s", (_, encode) => {
+  expect(edit(encode("[1,2]"), replace("/body/0", 3)).message.body).toEqual(encode("[3,2]"));
 });
 
 it("editedMessage removes every value of a header, and leaves the body's bytes unchanged", () => {

@@ -1,8 +1,7 @@
-import { gzipSync } from "node:zlib";
 import { bodyText } from "../../brokers/message-field.ts";
 import { textHeaders } from "../../brokers/raw-headers.ts";
+import { unwrapBody } from "../../dead-letters/body-encoding.ts";
 import type { LetterCapture } from "../../dead-letters/capture.ts";
-import { expandedBody, isGzip } from "../../dead-letters/compressed-body.ts";
 import { maskedMessageView } from "../../dead-letters/message-view.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { JsonValue } from "../../kernel/json.ts";
@@ -29,8 +28,8 @@ export interface EditedMessage {
 
 /**
  * Apply an edit to a message. Steps with paths under `/body` change a JSON body, and `remove` steps at
- * `/headers/<name>` remove headers. An edit of headers alone leaves the body's bytes unchanged. An edited gzip body is
- * compressed again.
+ * `/headers/<name>` remove headers. An edit of headers alone leaves the body's bytes unchanged. An edited body keeps
+ * its compression or Schema Registry prefix.
  *
  * @throws {ReplayRefusedError} naming the step that cannot be applied
  */
@@ -76,15 +75,16 @@ function editedBody(
 ): Uint8Array {
   // Apply the header steps too, so that an error reports the failing step's position in the whole edit.
   const headers = Object.fromEntries(removedHeaders.map((name) => [name, null]));
-  const { body } = applyEdit({ body: parsedBody(stored.body), headers }, steps);
+  const { content, encoding } = unwrapBody(stored.body);
+  const { body } = applyEdit({ body: parsedBody(content), headers }, steps);
   if (body === undefined) throw new ReplayRefusedError("edit: the body cannot be removed");
   const bytes = Buffer.from(stringifyTagged(body));
-  return isGzip(stored.body) ? gzipSync(bytes) : bytes;
+  return encoding?.encode(bytes, stored.body) ?? bytes;
 }
 
 function parsedBody(body: Uint8Array): JsonValue {
   try {
-    return parseVerbatim(bodyText(expandedBody(body)) ?? "");
+    return parseVerbatim(bodyText(body) ?? "");
   } catch {
     // The parser's message is discarded because it quotes the body.
     throw new ReplayRefusedError("edit: the body is not JSON, so only headers can be removed");

@@ -50,7 +50,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
         <div className="px-3.5 py-2.5">
           {source === "external" && (
             <p className="mb-2 text-12 text-ink-3">
-              The original bytes and headers are sealed. Only a JSON body, plain or gzip, can be
+              The original bytes and headers are sealed. Only a JSON body, compressed or not, can be
               masked field by field; any other is shown when it is unsealed.
             </p>
           )}

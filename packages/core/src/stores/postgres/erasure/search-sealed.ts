@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { expandedBody } from "../../../dead-letters/compressed-body.ts";
+import { unwrapBody } from "../../../dead-letters/body-encoding.ts";
 import { messageView } from "../../../dead-letters/message-view.ts";
 import { unpackMessage } from "../../../dead-letters/stored-message.ts";
 import type { RawMessage } from "../../../envelope/messages/raw-message.ts";
@@ -77,7 +77,7 @@ function searchableText(message: RawMessage | undefined): {
   readonly isComplete: boolean;
 } {
   if (message === undefined) return { text: "", isComplete: false };
-  const bytes = expandedBody(message.body);
+  const bytes = unwrapBody(message.body).content;
   const body = new TextDecoder().decode(bytes);
   const { headers, properties } = messageView({ ...message, body: new Uint8Array() });
   return {
