@@ -4,6 +4,12 @@ import { runQuietly } from "./run-node.mjs";
 
 const bin = (name) => fromRoot("node_modules", name);
 const TSC = [bin("typescript/bin/tsc"), "--noEmit", "--incremental", "--tsBuildInfoFile"];
+const CRUISE = [
+  bin("dependency-cruiser/bin/dependency-cruise.mjs"),
+  "--output-type",
+  "err",
+  "--config",
+];
 const CACHE = fromRoot("node_modules/.cache");
 
 /** Each check: Node programs with their arguments, which must all succeed. */
@@ -16,10 +22,10 @@ const CHECKS = {
   ],
   imports: () => [
     [
-      bin("dependency-cruiser/bin/dependency-cruise.mjs"),
-      ...["--config", "dependency-cruiser.config.cjs", "--output-type", "err"],
+      ...[...CRUISE, "dependency-cruiser.config.cjs"],
       ...["packages", "apps", "prisma/src", "examples", "scripts", "e2e"],
     ],
+    [...CRUISE, "dependency-cruiser.runtime.cjs", "packages/sagascope/src/client-postgres.ts"],
   ],
   docs: () => [[fromRoot("scripts/docs.mjs"), "--check"]],
   unused: () => [[bin("knip/bin/knip.js"), "--no-progress"]],

@@ -8,8 +8,6 @@ import {
 } from "../planner/saga/report-unknown-outcome.ts";
 import {
   attemptsOf,
-  findStepCall,
-  firstRevisionOf,
   hasReachedCompensation,
   isKept,
   keyOfStepCall,
@@ -18,6 +16,7 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
+import { findStepCall, firstRevisionOf } from "../ports/saga-snapshot.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
 import { isTerminated } from "../sagas/saga-state.ts";

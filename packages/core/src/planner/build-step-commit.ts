@@ -7,6 +7,7 @@ import { engineNow } from "../kernel/engine-time.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { type ParentLink, parentOf, wakeParent } from "../ports/child-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
+import { type ReusedKeys, runOf, type SkipAnswers, stepCallsOf } from "../ports/saga-snapshot.ts";
 import type {
   EffectWrite,
   EventWrite,
@@ -28,11 +29,11 @@ import { continueAfterChild } from "./saga/continue-parent.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome, type UnknownOutcome } from "./saga/report-unknown-outcome.ts";
-import { type CallFacts, lineageOf, stepCallsOf, trackCalls } from "./saga/saga-calls.ts";
+import { type CallFacts, lineageOf, trackCalls } from "./saga/saga-calls.ts";
 import { publicationsOfStep } from "./saga/saga-events.ts";
 import { type OutgoingEvent, trackRequests, unansweredRequests } from "./saga/saga-requests.ts";
-import { type ReusedKeys, runOf, runOfStep, withoutUsedKeys } from "./saga/saga-run.ts";
-import { type SkipAnswers, withSkipAnswers } from "./saga/skip-answers.ts";
+import { runOfStep, withoutUsedKeys } from "./saga/saga-run.ts";
+import { withSkipAnswers } from "./saga/skip-answers.ts";
 import { stopsOfStep } from "./saga/stop-steps.ts";
 import { stateLetter } from "./state-letter.ts";
 import { lateCancellationLetter, unusedEventLetters } from "./unused-events.ts";

@@ -5,12 +5,7 @@ import { engineNow } from "../kernel/engine-time.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { Request } from "./request-stage.ts";
 import { seededDraw } from "./retry-logic.ts";
-import { attemptField } from "./saga-step.ts";
-
-/** The context field that counts how often a command was sent again. */
-export function resendField({ dataField }: Pick<Request, "dataField">): string {
-  return attemptField({ name: dataField });
-}
+import { resendField } from "./saga-names.ts";
 
 /**
  * The `after` of a request with `retry`. One timer covers the timeout and the backoff, so the request stays in the

@@ -4,14 +4,9 @@ import { choice, choiceState } from "./conditions.ts";
 import { followsPivot } from "./pivot.ts";
 import { requestState } from "./request-chart.ts";
 import type { SagaDeclaration } from "./saga-declaration.ts";
+import { attemptField } from "./saga-names.ts";
 import { compensationsOf, type SagaStage } from "./saga-stage.ts";
-import {
-  attemptField,
-  retryingState,
-  retryPrefix,
-  type SagaStep,
-  type Targets,
-} from "./saga-step.ts";
+import { retryingState, retryPrefix, type SagaStep, type Targets } from "./saga-step.ts";
 import { sleepState } from "./sleep-stage.ts";
 import { announce } from "./step-events.ts";
 import { type StepFacts, stepMeta } from "./step-facts.ts";

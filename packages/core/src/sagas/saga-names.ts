@@ -38,6 +38,19 @@ export function stepOfCompensation(ref: string): string | undefined {
   return ref.startsWith(COMPENSATION_PREFIX) ? ref.slice(COMPENSATION_PREFIX.length) : undefined;
 }
 
+/** The prefix of the context fields in which retry policies count attempts. */
+export const ATTEMPT_PREFIX = "attempt_";
+
+/** Context field that counts the failures of a step. */
+export function attemptField({ name }: { readonly name: string }): string {
+  return `${ATTEMPT_PREFIX}${name}`;
+}
+
+/** The context field that counts how often a command was sent again. */
+export function resendField({ dataField }: { readonly dataField: string }): string {
+  return attemptField({ name: dataField });
+}
+
 /** A `LIKE` pattern for the label of the timer between a step's attempts. */
 export const BACKOFF_LABEL = "after.%RetryDelay";
 

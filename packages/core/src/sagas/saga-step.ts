@@ -3,9 +3,8 @@ import type { JsonObject } from "../kernel/json.ts";
 import { type PauseOn, pauseTestOf } from "./error-policies.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { RetryPolicy } from "./retry-policy.ts";
+import { ATTEMPT_PREFIX } from "./saga-names.ts";
 import type { Tolerance } from "./tolerance.ts";
-
-const ATTEMPT_PREFIX = "attempt_";
 
 /** A step's service and its compensation. */
 export interface SagaStepOptions {
@@ -250,11 +249,6 @@ export function retryPrefix({ name }: Pick<SagaStep, "name">): string {
   const [first = "", ...rest] = name.split("_");
   const words = rest.map((word) => word.charAt(0).toUpperCase() + word.slice(1));
   return `${[first, ...words].join("")}Retry`;
-}
-
-/** Context field that counts the failures of a step. */
-export function attemptField({ name }: Pick<SagaStep, "name">): string {
-  return `${ATTEMPT_PREFIX}${name}`;
 }
 
 /** A saga's context without the fields in which its retry policies count attempts. */

@@ -1,7 +1,7 @@
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { keyOfStepCall } from "../planner/saga/saga-calls.ts";
-import { abandonedCallOf, requestOfLetter } from "../planner/saga/unknown-outcome-letter.ts";
 import type { InstanceRecord } from "../ports/records.ts";
+import { abandonedCallOf, requestOfLetter } from "../ports/saga-work-keys.ts";
 import type { Declarations } from "./declarations.ts";
 
 /** An effect in the outside world. A service applies each idempotency key once. */

@@ -1,8 +1,8 @@
 import type { StepResult } from "../instances/step-result.ts";
-import { undoAttributes } from "../planner/saga/request-id.ts";
-import { stepCallsOf } from "../planner/saga/saga-calls.ts";
 import { answeredRequest } from "../planner/saga/saga-requests.ts";
+import { stepCallsOf } from "../ports/saga-snapshot.ts";
 import { type ChartRequest, requestsOf } from "../sagas/chart-requests.ts";
+import { undoAttributes } from "../sagas/request-id.ts";
 import { completedBy } from "../sagas/saga-graph.ts";
 import { COMPENSATION_PREFIX } from "../sagas/saga-names.ts";
 import { applyCall, type Ledger } from "./ledger.ts";

@@ -1,6 +1,7 @@
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
-import { keyOfStepCall, stepCallsOf } from "../planner/saga/saga-calls.ts";
+import { keyOfStepCall } from "../planner/saga/saga-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
+import { stepCallsOf } from "../ports/saga-snapshot.ts";
 import type { EffectWrite, TimerWrite } from "../ports/step-commit.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
 import type { Assumptions } from "./guard-choices.ts";

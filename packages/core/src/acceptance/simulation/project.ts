@@ -1,6 +1,6 @@
 import type { Service } from "../../charts/logic.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
-import { abandonedCallOf } from "../../planner/saga/unknown-outcome-letter.ts";
+import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { MachineDefinition, RelayDefinition } from "../../projects/project.ts";
 import type { RelayPublish } from "../../projects/relay-publish.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";

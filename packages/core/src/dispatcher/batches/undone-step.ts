@@ -1,10 +1,10 @@
-import { parseRequestId, REQUEST_ID } from "../../planner/saga/request-id.ts";
-import { requestWorkKey } from "../../planner/saga/unknown-outcome-letter.ts";
 import type { PreparedWork } from "../../planner/work/work.ts";
 import { leavesEffects } from "../../ports/child-calls.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { remainsInEffect } from "../../ports/ledger-standing.ts";
+import { requestWorkKey } from "../../ports/saga-work-keys.ts";
+import { parseRequestId, REQUEST_ID } from "../../sagas/request-id.ts";
 
 /** A compensation that was run by replaying the dead letter of an unknown outcome. */
 interface ReplayedUndo {

@@ -1,12 +1,8 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { PauseInDoubt } from "../../dead-letters/reasons.ts";
-import { pausedRequestIdOf } from "../../planner/saga/paused-request.ts";
-import {
-  abandonedCallOf,
-  requestOfLetter,
-  unconfirmedBecause,
-} from "../../planner/saga/unknown-outcome-letter.ts";
+import { unconfirmedBecause } from "../../planner/saga/unknown-outcome-letter.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
+import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 
 /** Whether a work key is that of an unknown outcome, of a step without a compensation. */

@@ -1,7 +1,7 @@
-import { findStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
 import type { RevisionRecord, SagaRecords } from "../../ports/records.ts";
+import { findStepCall } from "../../ports/saga-snapshot.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";

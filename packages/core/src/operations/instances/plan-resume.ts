@@ -4,8 +4,9 @@ import { NO_OWNING_STATE, type PlannedTimer } from "../../instances/step-result.
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { pauseRuleOf } from "../../planner/saga/pause-saga.ts";
-import { pausedRequestIdOf, RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
+import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
 import type { SagaRecords } from "../../ports/records.ts";
+import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";

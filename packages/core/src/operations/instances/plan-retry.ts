@@ -4,7 +4,7 @@ import { willRetry } from "../../planner/saga/saga-events.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
-import { attemptField } from "../../sagas/saga-step.ts";
+import { attemptField } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
 import type { ReportedCall } from "../letters/replay-report.ts";

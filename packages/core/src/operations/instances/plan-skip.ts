@@ -7,8 +7,8 @@ import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts"
 import { isItem, itemEnded, itemGroupOf } from "../../planner/saga/item-groups.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated } from "../../planner/saga/saga-events.ts";
-import type { SkipAnswers } from "../../planner/saga/skip-answers.ts";
 import type { EffectRecord, InstanceWork, OpenCall, SagaRecords } from "../../ports/records.ts";
+import type { SkipAnswers } from "../../ports/saga-snapshot.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { describeStep } from "../describe-step.ts";

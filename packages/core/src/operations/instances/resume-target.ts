@@ -1,6 +1,7 @@
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
-import { findPausedRequest, pausedRequestIdOf } from "../../planner/saga/paused-request.ts";
+import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import type { LetterRecord, OpenCall } from "../../ports/records.ts";
+import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import type { ActionContext } from "./action-context.ts";

@@ -1,6 +1,7 @@
-import { answersFor, type SkipAnswers } from "../../planner/saga/skip-answers.ts";
+import { answersFor } from "../../planner/saga/skip-answers.ts";
 import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import type { SagaRecords } from "../../ports/records.ts";
+import type { SkipAnswers } from "../../ports/saga-snapshot.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings } from "../ledger/answer-findings.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";

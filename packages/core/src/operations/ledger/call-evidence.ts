@@ -1,9 +1,9 @@
 import type { JsonObject } from "../../kernel/json.ts";
-import { firstRevisionOf } from "../../planner/saga/saga-calls.ts";
-import type { RecordedAnswer } from "../../planner/saga/skip-answers.ts";
-import { abandonedCallOf } from "../../planner/saga/unknown-outcome-letter.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
+import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
+import { firstRevisionOf } from "../../ports/saga-snapshot.ts";
+import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import { hasTimedOut } from "../../sagas/saga-model.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";

@@ -1,6 +1,6 @@
-import type { RecordedAnswer } from "../../planner/saga/skip-answers.ts";
 import { answerOfResolution, type LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastLetter } from "../../ports/records.ts";
+import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 
 /** The combined outcome of all attempts to perform a step under one key, or to compensate it. */

@@ -1,11 +1,10 @@
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
-import { stepCallsOf } from "../../planner/saga/saga-calls.ts";
-import { skipAnswersOf } from "../../planner/saga/skip-answers.ts";
-import { requestOfLetter } from "../../planner/saga/unknown-outcome-letter.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
+import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
+import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../sagas/saga-names.ts";
 import { withInferredOutcomes } from "./call-attempts.ts";

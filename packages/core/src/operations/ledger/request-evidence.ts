@@ -1,11 +1,10 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { JsonObject } from "../../kernel/json.ts";
-import { pausedRequestIdOf } from "../../planner/saga/paused-request.ts";
-import { parseRequestId } from "../../planner/saga/request-id.ts";
-import { firstRevisionOf } from "../../planner/saga/saga-calls.ts";
-import { requestOfLetter } from "../../planner/saga/unknown-outcome-letter.ts";
+import { firstRevisionOf } from "../../ports/saga-snapshot.ts";
+import { pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
-import { resendField } from "../../sagas/request-retry.ts";
+import { parseRequestId } from "../../sagas/request-id.ts";
+import { resendField } from "../../sagas/saga-names.ts";
 import type { StepRecords } from "./call-evidence.ts";
 import { type Attempts, type Evidence, errorOfFailure, latestAnswer } from "./evidence.ts";
 

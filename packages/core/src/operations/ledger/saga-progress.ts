@@ -1,6 +1,5 @@
 import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
-import { findStepCall } from "../../planner/saga/saga-calls.ts";
-import { reusedKeysOf, runOf } from "../../planner/saga/saga-run.ts";
+import { findStepCall, reusedKeysOf, runOf } from "../../ports/saga-snapshot.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 

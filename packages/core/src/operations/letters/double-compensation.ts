@@ -1,9 +1,9 @@
 import { LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
-import { skipAnswersOf } from "../../planner/saga/skip-answers.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import type { LetterRecord } from "../../ports/records.ts";
+import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type Finding, finding } from "../findings.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";

@@ -1,7 +1,7 @@
-import { abandonedCallOf } from "../../planner/saga/unknown-outcome-letter.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import { awaitsOperator, leavesOf } from "../../ports/ledger-standing.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import { stoppedIn } from "../instances/deepest-cause.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { findLetterEntry } from "./letter-entry.ts";

@@ -1,7 +1,7 @@
 import { parseChart } from "../../charts/parse-chart.ts";
-import { requestOfLetter } from "../../planner/saga/unknown-outcome-letter.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, LetterRecord } from "../../ports/records.ts";
+import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { isAnswered } from "../ledger/call-attempts.ts";

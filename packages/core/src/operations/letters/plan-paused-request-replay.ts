@@ -1,13 +1,9 @@
 import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { buildStepCommit, type StepCause } from "../../planner/build-step-commit.ts";
-import {
-  findPausedRequest,
-  pausedRequestIdOf,
-  RESEND_EVENT,
-  resendStep,
-} from "../../planner/saga/paused-request.ts";
+import { findPausedRequest, RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding, statusText } from "../findings.ts";

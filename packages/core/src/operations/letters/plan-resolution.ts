@@ -1,5 +1,4 @@
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
-import { abandonedCallOf, requestOfLetter } from "../../planner/saga/unknown-outcome-letter.ts";
 import {
   ANSWER_RESOLUTIONS,
   ANSWERS,
@@ -8,6 +7,7 @@ import {
   MANUAL_RESOLUTIONS,
 } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings } from "../ledger/answer-findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";

@@ -2,15 +2,15 @@ import { stepInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
+import { findStepCall } from "../../ports/saga-snapshot.ts";
+import { PAUSED_SUFFIX } from "../../ports/saga-work-keys.ts";
 import type { Settlement, StepCommit } from "../../ports/step-commit.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
-import { resendField } from "../../sagas/request-retry.ts";
-import { SAGA_STATES } from "../../sagas/saga-names.ts";
+import { resendField, SAGA_STATES } from "../../sagas/saga-names.ts";
 import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { failureRecordOf } from "./failed-compensation.ts";
-import { findStepCall } from "./saga-calls.ts";
 
 /** A request step that waits for a late reply or an operator. */
 interface PausedRequest {
@@ -20,8 +20,6 @@ interface PausedRequest {
 
 /** The cause of a {@link resendStep} in the history. */
 export const RESEND_EVENT = "operator.replay";
-
-const SUFFIX = ":paused";
 
 /** The request at which a saga is paused, if any. */
 export function findPausedRequest(
@@ -33,11 +31,6 @@ export function findPausedRequest(
   );
   const requestId = request && findStepCall(snapshot, request.step)?.requestId;
   return request && requestId ? { request, requestId } : undefined;
-}
-
-/** The id of the request that a `paused` dead letter reports; undefined for any other dead letter. */
-export function pausedRequestIdOf({ workKey }: { readonly workKey: string }): string | undefined {
-  return new RegExp(`^effect:(.+)${SUFFIX}$`, "s").exec(workKey)?.[1];
 }
 
 /** Open the dead letter of a request that a step pauses, or resolve that of a pause that it ends. */
@@ -58,7 +51,7 @@ export function requestPauseOf(
     return { settlements: [], deadLetters: [] };
   const attempts = Number(context[resendField(request)] ?? 0) + 1;
   const errors = [{ ...failureRecordOf(env, runtime, position, request), attempt: attempts }];
-  const workKey = `effect:${requestId}${SUFFIX}`;
+  const workKey = `effect:${requestId}${PAUSED_SUFFIX}`;
   const facts = { workKey, eventType: request.command, envelopeId, attempts, errors };
   const letter = instanceLetter(env, runtime, {
     ...position,
@@ -77,7 +70,13 @@ export function endRequestPause(
 ): readonly Settlement[] {
   const paused = instance && findPausedRequest(runtime, instance);
   return paused
-    ? [{ kind: "letters-of-effect-resolved", effectId: paused.requestId + SUFFIX, resolution }]
+    ? [
+        {
+          kind: "letters-of-effect-resolved",
+          effectId: paused.requestId + PAUSED_SUFFIX,
+          resolution,
+        },
+      ]
     : [];
 }
 

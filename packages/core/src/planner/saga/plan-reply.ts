@@ -6,8 +6,11 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
+import { findStepCall } from "../../ports/saga-snapshot.ts";
+import { type RequestLetterKey, resolveRequestLetter } from "../../ports/saga-work-keys.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
+import { parseRequestId, REQUEST_ID, type RequestId } from "../../sagas/request-id.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { eventsOf } from "../build-step-commit.ts";
 import { causationDepthOf } from "../causation-depth.ts";
@@ -19,10 +22,7 @@ import { stateLetter } from "../state-letter.ts";
 import { laneOfDelivery } from "../work/delivery-work.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
 import { type Evidence, reportUnknownOutcome } from "./report-unknown-outcome.ts";
-import { parseRequestId, REQUEST_ID, type RequestId } from "./request-id.ts";
-import { findStepCall } from "./saga-calls.ts";
 import { compensatedByReplay } from "./saga-events.ts";
-import { type RequestLetterKey, resolveRequestLetter } from "./unknown-outcome-letter.ts";
 
 type ResolvedHandling = Handling & {
   readonly runtime: MachineRuntime;

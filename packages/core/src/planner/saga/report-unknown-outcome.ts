@@ -4,11 +4,11 @@ import { LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
+import { type RequestLetterKey, requestWorkKey } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
-import { type RequestLetterKey, requestWorkKey } from "./unknown-outcome-letter.ts";
 
 /** Why a saga cannot account for a call or request. */
 export type Evidence =

@@ -4,6 +4,7 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
+import { type SkipAnswers, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
@@ -12,7 +13,6 @@ import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { takeStep } from "../take-step.ts";
 import { keysToReuse } from "./reused-keys.ts";
-import { type SkipAnswers, skipAnswersOf } from "./skip-answers.ts";
 
 /** A saga that has ended, and what its next run starts from. */
 export interface SagaRestart {

@@ -2,43 +2,21 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
+import {
+  findStepCall,
+  firstRevisionOf,
+  reusedKeysOf,
+  type SagaRun,
+  type StepCall,
+  stepCallsOf,
+} from "../../ports/saga-snapshot.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
 import type { CallStep } from "../../sagas/saga-model.ts";
-import { attemptField } from "../../sagas/saga-step.ts";
+import { attemptField } from "../../sagas/saga-names.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { UnknownOutcome } from "./report-unknown-outcome.ts";
-import { reusedKeysOf, type SagaRun } from "./saga-run.ts";
-
-/** The latest call of a saga step. */
-type StepCall = {
-  /**
-   * The number in the call's idempotency key, which all its attempts share. Workers of 0.3 compute the key from this
-   * field, hence its name.
-   */
-  readonly revision: number;
-  /** The instance revision of the first attempt, if it differs from `revision`. */
-  readonly firstRevision?: number;
-  /** The idempotency key, if a restart carried it over. */
-  readonly key?: string;
-  /**
-   * The error of an attempt that may have taken effect. Only a later success with the same idempotency key clears it.
-   */
-  readonly unconfirmed?: string;
-  /** For a request step: the id that its reply must carry. */
-  readonly requestId?: string;
-  /** Set if the request got a failure reply, or a reply that an operator sent. The context keeps neither fact. */
-  readonly reply?: "failure" | "operator";
-  /** Set if an operator sent the reply to the request's compensation. */
-  readonly compensationReply?: "operator";
-};
-
-/**
- * The latest call of each saga step, by step name. Stored in the snapshot as `stepCalls`. Calls made by releases before
- * 0.3 are missing, and 0.3 recorded only steps that can be retried or compensated.
- */
-type StepCalls = Readonly<Record<string, StepCall>>;
 
 /** Facts about a step that its `StepResult` lacks. */
 export interface CallFacts {
@@ -64,17 +42,6 @@ export interface TrackedCalls {
 
 const TIMED_OUT = "no answer came before the step's timeout";
 
-/** The calls recorded in a snapshot. */
-export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefined {
-  return (snapshot as { readonly stepCalls?: StepCalls } | undefined)?.stepCalls;
-}
-
-/** The latest call of one step. */
-export function findStepCall(snapshot: JsonValue | undefined, step: string): StepCall | undefined {
-  const calls = stepCallsOf(snapshot);
-  return calls !== undefined && Object.hasOwn(calls, step) ? calls[step] : undefined;
-}
-
 /** The idempotency key of a step's latest call; undefined if the snapshot records none. */
 export function keyOfStepCall(
   { machineId, subject, snapshot }: InstanceKey & { readonly snapshot: JsonValue },
@@ -82,11 +49,6 @@ export function keyOfStepCall(
 ): string | undefined {
   const call = findStepCall(snapshot, step);
   return call && (call.key ?? idempotencyKeyOf(machineId, subject, step, call.revision));
-}
-
-/** The instance revision of a call's first attempt, which identifies its dead letter. */
-export function firstRevisionOf(call: StepCall | undefined): number | undefined {
-  return call?.firstRevision ?? call?.revision;
 }
 
 /** The record of a call with a new key, or with the `key` that a restart carried over. */

@@ -1,12 +1,8 @@
 import type { Publication, StepResult } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { findStepCall, reusedKeysOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
-import { findStep } from "../../sagas/saga-model.ts";
-import { SLEEP_MAX_MS } from "../../sagas/wake-time.ts";
-import type { MachineRuntime } from "../machines/machine-runtime.ts";
-import type { PlanEnvironment } from "../plan-environment.ts";
-import type { UnknownOutcome } from "./report-unknown-outcome.ts";
 import {
   buildRequestId,
   DEADLINE,
@@ -14,9 +10,13 @@ import {
   REQUEST_ID,
   RESENT,
   undoAttributes,
-} from "./request-id.ts";
-import { type CallFacts, findStepCall, newStepCall, stepCallsOf } from "./saga-calls.ts";
-import { reusedKeysOf } from "./saga-run.ts";
+} from "../../sagas/request-id.ts";
+import { findStep } from "../../sagas/saga-model.ts";
+import { SLEEP_MAX_MS } from "../../sagas/wake-time.ts";
+import type { MachineRuntime } from "../machines/machine-runtime.ts";
+import type { PlanEnvironment } from "../plan-environment.ts";
+import type { UnknownOutcome } from "./report-unknown-outcome.ts";
+import { type CallFacts, newStepCall } from "./saga-calls.ts";
 
 /** An event to publish. If it is a saga's command, `attributes` holds its request attributes. */
 export interface OutgoingEvent extends Publication {

@@ -1,0 +1,108 @@
+// The fields that the planner adds to a saga's snapshot, and their readers.
+import type { JsonValue } from "../kernel/json.ts";
+import type { Answer } from "./ledger-entry.ts";
+
+/** The latest call of a saga step. */
+export type StepCall = {
+  /**
+   * The number in the call's idempotency key, which all its attempts share. Workers of 0.3 compute the key from this
+   * field, hence its name.
+   */
+  readonly revision: number;
+  /** The instance revision of the first attempt, if it differs from `revision`. */
+  readonly firstRevision?: number;
+  /** The idempotency key, if a restart carried it over. */
+  readonly key?: string;
+  /**
+   * The error of an attempt that may have taken effect. Only a later success with the same idempotency key clears it.
+   */
+  readonly unconfirmed?: string;
+  /** For a request step: the id that its reply must carry. */
+  readonly requestId?: string;
+  /** Set if the request got a failure reply, or a reply that an operator sent. The context keeps neither fact. */
+  readonly reply?: "failure" | "operator";
+  /** Set if an operator sent the reply to the request's compensation. */
+  readonly compensationReply?: "operator";
+};
+
+/**
+ * The latest call of each saga step, by step name. Stored in the snapshot as `stepCalls`. Calls made by releases before
+ * 0.3 are missing, and 0.3 recorded only steps that can be retried or compensated.
+ */
+type StepCalls = Readonly<Record<string, StepCall>>;
+
+/** The calls recorded in a snapshot. */
+export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefined {
+  return (snapshot as { readonly stepCalls?: StepCalls } | undefined)?.stepCalls;
+}
+
+/** The latest call of one step. */
+export function findStepCall(snapshot: JsonValue | undefined, step: string): StepCall | undefined {
+  const calls = stepCallsOf(snapshot);
+  return calls !== undefined && Object.hasOwn(calls, step) ? calls[step] : undefined;
+}
+
+/** The instance revision of a call's first attempt, which identifies its dead letter. */
+export function firstRevisionOf(call: StepCall | undefined): number | undefined {
+  return call?.firstRevision ?? call?.revision;
+}
+
+/** The idempotency keys or request ids that a restart carries over, by step: one, or one for each item of a `forEach`. */
+export type ReusedKeys = Readonly<Record<string, readonly string[]>>;
+
+/**
+ * What a saga's new keys are made from. Stored in the snapshot as `run`. An instance that started before 0.4 has none
+ * until it is restarted, and numbers each key with the revision of its call.
+ */
+export type SagaRun = {
+  /**
+   * The number in the keys: the revision at which the saga started, or at which an operator last moved it. A key's
+   * number never exceeds the revision of its call, so a new run cannot repeat a key by accident.
+   */
+  readonly number: number;
+  /**
+   * The revision that this record is valid for. A worker of an earlier release can restore an old snapshot without
+   * renumbering it, and that snapshot's keys may have been undone.
+   */
+  readonly revision: number;
+  /** The id of what started the saga. It keeps request ids apart from those of a deleted instance with this subject. */
+  readonly origin?: string;
+  /** The keys of the steps that have not been called since the restart. */
+  readonly reused?: ReusedKeys;
+  /** The id of the envelope that first asked for a cancellation. */
+  readonly cancellationId?: string;
+};
+
+/** The run recorded in a snapshot. */
+export function runOf(snapshot: JsonValue | undefined): SagaRun | undefined {
+  return (snapshot as { readonly run?: SagaRun } | undefined)?.run;
+}
+
+/** The keys that a step's next call must reuse. */
+export function reusedKeysOf(
+  run: SagaRun | undefined,
+  step: string,
+): readonly string[] | undefined {
+  return run?.reused !== undefined && Object.hasOwn(run.reused, step)
+    ? run.reused[step]
+    : undefined;
+}
+
+/** An operator's answer. It holds until the saga calls the step with that key again, at a later revision. */
+export type RecordedAnswer = {
+  readonly answer: Answer;
+  readonly revision: number;
+  /** Set by a restart for a kept request that was compensated since. Nothing else records that after the restart. */
+  readonly isCompensated?: true;
+};
+
+/**
+ * The answers that operators gave when they skipped compensations or abandoned a pivot, by the key of the step's call, or
+ * by the name of a step without one. Stored in the snapshot as `answers`.
+ */
+export type SkipAnswers = Readonly<Record<string, RecordedAnswer>>;
+
+/** The answers recorded in a snapshot. */
+export function skipAnswersOf(snapshot: unknown): SkipAnswers | undefined {
+  return (snapshot as { readonly answers?: SkipAnswers } | null | undefined)?.answers;
+}
