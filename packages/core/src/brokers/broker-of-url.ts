@@ -2,6 +2,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Broker } from "./broker.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { kafkaBroker } from "./kafka/kafka-broker.ts";
+import { isKafkaUrl } from "./kafka/kafka-url.ts";
 import { memoryBroker } from "./memory/memory-broker.ts";
 import { natsBroker } from "./nats/nats-broker.ts";
 import { rabbitMqBroker } from "./rabbitmq/rabbitmq-broker.ts";
@@ -18,6 +19,7 @@ const KINDS = "redis, rediss, nats, tls, amqp, amqps, kafka, kafkas, sqs or memo
  *   hold a password
  */
 export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
+  if (isKafkaUrl(url)) return kafkaBroker({ ...options, url });
   if (!URL.canParse(url)) throw new InvalidConfigError("broker", "must be a URL");
   const { protocol } = new URL(url);
   switch (protocol) {
@@ -30,9 +32,6 @@ export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
     case "amqp:":
     case "amqps:":
       return rabbitMqBroker({ ...options, url });
-    case "kafka:":
-    case "kafkas:":
-      return kafkaBroker({ ...options, url });
     case "sqs:":
       return sqsBroker({ ...options, client: sqsClientOfUrl(url) });
     case "memory:":

@@ -16,6 +16,8 @@ const PROTOCOLS: Readonly<Record<string, readonly [plain: string, secure: string
 };
 
 const SECURE_SCHEMES = ["kafkas:", "tls:", "amqps:", "rediss:"];
+/** The hosts after the first in a Kafka URL, which `URL` cannot parse. */
+const FURTHER_HOSTS = /^([^/]*\/\/(?:[^/?#]*@)?[^/?#@,]*),[^/?#@]*(?=[/?#]|$)/;
 
 /** Read the server's protocol and host from a broker's options. Undefined for a driver that has no server. */
 export function serverOf(driver: string, options: object): BrokerServer | undefined {
@@ -25,7 +27,8 @@ export function serverOf(driver: string, options: object): BrokerServer | undefi
     readonly url?: unknown;
     readonly client?: { readonly endpoint?: unknown };
   };
-  const text = url ?? client?.endpoint;
+  const given = url ?? client?.endpoint;
+  const text = typeof given === "string" ? given.replace(FURTHER_HOSTS, "$1") : given;
   const parsed = typeof text === "string" && URL.canParse(text) ? new URL(text) : undefined;
   // Omit the host if the URL was misparsed: after an unescaped `/`, `?` or `#` in a password, the parser takes the
   // credentials for the host.

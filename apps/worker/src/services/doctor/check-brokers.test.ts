@@ -47,14 +47,18 @@ async function startSilentServer(): Promise<{ readonly server: Server; readonly 
   return { server, port: address.port };
 }
 
-it("judgeBrokerError gives certificate advice for Kafka's TLS errors without quoting their messages", () => {
+it("judgeBrokerError names the setting that caused an error, without quoting the error", () => {
+  const cause = Object.assign(new Error("rejects the password"), {
+    code: "SETTING_PROBLEM",
+    advice: "correct it",
+  });
   for (const error of [
-    new BrokerUnavailableError("kafka", `TLS certificate problem: ${PASSWORD}`),
-    new BrokerDeniedError("kafka", `it rejected the client certificate: ${PASSWORD}`),
+    new BrokerUnavailableError("kafka", PASSWORD, { cause: new Error(PASSWORD, { cause }) }),
+    new BrokerDeniedError("kafka", PASSWORD, { cause }),
   ]) {
     expect(judgeBrokerError("broker", error)).toMatchObject({
-      found: "the TLS handshake failed because of a certificate",
-      mend: expect.stringContaining("ssl.ca.location"),
+      found: "rejects the password",
+      mend: "correct it",
     });
   }
 });
@@ -179,6 +183,14 @@ describe("checkBrokers", () => {
     expect(findings[0]?.found).toContain("cannot be loaded");
     expect(JSON.stringify(findings)).not.toContain(PASSWORD);
     if (name !== "ERR_MODULE_NOT_FOUND") expect(findings[0]?.found).toContain(name);
+  });
+
+  it("names a password that is not percent-encoded, without quoting it", async () => {
+    const code = project(0).replaceAll("redisStreamsBroker", "kafkaBroker");
+    const file = projectFile(code.replace(/redis:\/\/[^@]*/, `kafka://me:${PASSWORD}/`));
+    const findings = await checkBrokers(file, LIMITS);
+    expect(findings).toMatchObject([{ found: expect.stringContaining("percent-encoded") }]);
+    expect(JSON.stringify(findings)).not.toContain(PASSWORD);
   });
 
   it("times out on a project that never loads", async () => {

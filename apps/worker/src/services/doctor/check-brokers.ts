@@ -9,16 +9,17 @@ import {
 } from "@sagascope/core/internal";
 import { plural } from "../plural.ts";
 import { loadProject } from "../worker/load-project.ts";
-import { certificateFinding } from "./certificate-finding.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 import { readSourceState, type SourceState } from "./read-source-state.ts";
+import { settingFinding } from "./setting-finding.ts";
 
 export interface BrokerCheckLimits {
   readonly loadMs: number;
   readonly answerMs: number;
 }
 
-export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 5_000 };
+/** `answerMs` exceeds the clients' own timeout of 5 s, after which Kafka's client first says why it cannot connect. */
+export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 8_000 };
 /**
  * The permission check gets this many times the normal time limit, because it takes several round trips per
  * destination.
@@ -140,7 +141,7 @@ async function loadProjectOrFinding(
         )
       : project;
   } catch (error) {
-    if (codeOf(error) === "INVALID_PROJECT")
+    if (codeOf(error) === "INVALID_PROJECT" || isInvalidSetting(error))
       return problem("project", messageOf(error), "correct the project's settings");
     // An error from project code may contain secrets, so report only its code or class.
     return problem(
@@ -149,6 +150,11 @@ async function loadProjectOrFinding(
       fix,
     );
   }
+}
+
+/** Whether this is Sagascope's own error about a setting, which never quotes a secret. */
+function isInvalidSetting(error: unknown): boolean {
+  return codeOf(error) === "INVALID_CONFIG" && "setting" in (error as Error);
 }
 
 function isFinding(found: Project | Finding): found is Finding {
@@ -198,8 +204,8 @@ const FIX_CREDENTIALS =
 
 /** Classify an error by its code. Messages from brokers and drivers may contain a password, so they are not shown. */
 export function judgeBrokerError(what: string, error: unknown): Finding {
-  const certificate = certificateFinding(what, error);
-  if (certificate !== undefined) return certificate;
+  const setting = settingFinding(what, error);
+  if (setting !== undefined) return setting;
   switch (codeOf(error)) {
     case "BROKER_DENIED":
       return problem(what, "denies the project access", FIX_CREDENTIALS);

@@ -1,15 +1,16 @@
 import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
-import { checkUrl, checkWhole } from "../check-broker-options.ts";
+import { checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
-import { BrokerNotReadyError } from "../errors.ts";
+import { BrokerNotReadyError, isAddressMissing } from "../errors.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import { kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
 import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
 import { ignoredProperties } from "./kafka-settings.ts";
+import { parseKafkaUrl } from "./kafka-url.ts";
 
 const GROUP = "sagascope";
 const PARTITIONS = 16;
@@ -44,7 +45,7 @@ export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
     group: GROUP,
     ...options,
   };
-  checkUrl("url", options.url, ["kafka", "kafkas"]);
+  parseKafkaUrl(options.url);
   checkWhole("partitions", settings.partitions, 1, 10_000);
   checkWhole("leaseMs", settings.leaseMs, 1_000, 3_600_000);
   checkWhole("handoverMs", settings.handoverMs, 0, 240_000);
@@ -87,7 +88,8 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
           headers: [{ "content-type": message.contentType }],
         });
       } catch (error) {
-        if (error instanceof BrokerNotReadyError) topics.forget(message.topic);
+        if (error instanceof BrokerNotReadyError || isAddressMissing(error))
+          topics.forget(message.topic);
         throw error;
       }
     },

@@ -11,6 +11,8 @@ export interface KafkaPackage {
     topicSettings?: KafkaSettings,
   ) => KafkaConsumer;
   readonly AdminClient: { create(settings: KafkaSettings): KafkaAdmin };
+  /** The codecs and security features that this build of the client has. */
+  readonly features?: readonly string[];
 }
 
 /** librdkafka properties and callbacks, by name. */
@@ -56,6 +58,11 @@ export interface KafkaLog {
 }
 
 export interface KafkaMetadata {
+  readonly brokers?: readonly {
+    readonly id: number;
+    readonly host: string;
+    readonly port: number;
+  }[];
   readonly topics: readonly { readonly name: string; readonly partitions: readonly unknown[] }[];
 }
 
@@ -75,7 +82,10 @@ export interface KafkaProducer extends KafkaHandle {
   on(event: "event.error", hear: (error: KafkaError) => void): unknown;
   on(
     event: "delivery-report",
-    hear: (error: KafkaError | null | undefined, report: { readonly opaque: unknown }) => void,
+    hear: (
+      error: KafkaError | null | undefined,
+      report: { readonly opaque: unknown; readonly offset?: number },
+    ) => void,
   ): unknown;
 }
 
@@ -161,4 +171,16 @@ export async function loadKafka(): Promise<KafkaPackage> {
     () => import(/* webpackIgnore: true */ /* turbopackIgnore: true */ /* @vite-ignore */ PACKAGE),
   );
   return (loaded.default ?? loaded) as KafkaPackage;
+}
+
+const checked = new WeakSet<KafkaPackage>();
+
+/** Warn, once per process, if the client was compiled without zstd. A build omits it silently if its headers are missing. */
+export function warnOfMissingCodec(client: KafkaPackage): void {
+  if (checked.has(client)) return;
+  checked.add(client);
+  if (client.features === undefined || client.features.includes("zstd")) return;
+  process.emitWarning(
+    `${PACKAGE} was built without zstd, so it cannot read records that are compressed with it: install libzstd-dev, then reinstall the package`,
+  );
 }

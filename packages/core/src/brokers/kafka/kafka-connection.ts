@@ -8,10 +8,11 @@ import {
   isOutage,
 } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
-import { loadKafka } from "./kafka-client.ts";
+import { type KafkaSettings, loadKafka, warnOfMissingCodec } from "./kafka-client.ts";
 import { openConsumer } from "./kafka-consumer.ts";
-import { CODES, classifyKafkaError, NAME } from "./kafka-errors.ts";
+import { CODES, classifyKafkaError, hasCode, isBatchRefusal, NAME } from "./kafka-errors.ts";
 import { type KafkaInspector, openInspector } from "./kafka-inspector.ts";
+import { createKafkaNodes } from "./kafka-nodes.ts";
 import type { KafkaSettingsInUse } from "./kafka-options.ts";
 import { type KafkaRecord, openProducer, type ProducerSession } from "./kafka-producer.ts";
 import {
@@ -32,6 +33,10 @@ const GRACE_MS = 1_000;
 export interface KafkaConnection {
   use<Result>(act: (producer: ProducerSession) => Promise<Result>): Promise<Result>;
   inspect<Result>(act: (inspector: KafkaInspector) => Promise<Result>): Promise<Result>;
+  /**
+   * @throws {BrokerRefusedError} only if the server refused this record in a batch of its own
+   * @throws {BrokerAddressMissingError} if the topic does not exist
+   */
   produce(topic: string, record: KafkaRecord): Promise<void>;
   /** The producer's own limit on a record's size. */
   readonly recordMaxBytes: number;
@@ -54,29 +59,26 @@ export interface KafkaConnection {
 export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
   const { timeoutMs, handoverMs, aheadMax, leaseMs, connection = {} } = options;
   const client = { url: options.url, timeoutMs, connection };
-  const load = async () => options.client ?? (await loadKafka());
+  const load = async () => {
+    const loaded = options.client ?? (await loadKafka());
+    warnOfMissingCodec(loaded);
+    return loaded;
+  };
+  const nodes = createKafkaNodes();
   const settings = producerSettings(client, options.maxBytes);
-  const producers = createReconnecting<ProducerSession>({
-    broker: NAME,
-    open: async () =>
-      openProducer(await load(), {
-        settings,
-        adminSettings: clientSettings(client),
-        timeoutMs,
-      }),
-    close: (producer) => producer.close(),
-    isAnswer: isStillUsable,
-    isDenied: (error) => classifyKafkaError(error) instanceof BrokerDeniedError,
-  });
-  const use: KafkaConnection["use"] = (act) =>
-    producers
-      .use((producer) => producer.explain(() => act(producer)))
-      .catch((error: unknown) => {
-        throw classifyKafkaError(error);
-      });
+  const producers = reconnectingProducer(() => open(settings));
+  const unbatched = reconnectingProducer(() => open({ ...settings, "batch.num.messages": 1 }));
+  const open = async (own: KafkaSettings) =>
+    openProducer(await load(), {
+      settings: own,
+      adminSettings: clientSettings(client),
+      timeoutMs,
+      nodes,
+    });
+  const { use } = producers;
   const inspectors = createReconnecting<KafkaInspector>({
     broker: NAME,
-    open: async () => openInspector(await load(), clientSettings(client), timeoutMs),
+    open: async () => openInspector(await load(), nodes.addTo(clientSettings(client)), timeoutMs),
     close: (inspector) => inspector.close(),
     isAnswer: (error) => !(classifyKafkaError(error) instanceof BrokerUnavailableError),
     isDenied: () => false, // the admin client does not connect before its first request
@@ -88,10 +90,16 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
         throw classifyKafkaError(error);
       }),
     recordMaxBytes: Number(settings["message.max.bytes"]),
-    produce: (topic, record) =>
-      use((producer) =>
-        withinTime({ timeoutMs: timeoutMs + GRACE_MS }, () => producer.produce(topic, record)),
-      ),
+    async produce(topic, record) {
+      const send = (producer: ProducerSession) => sendRecord(producer, topic, record, timeoutMs);
+      try {
+        await use(send);
+      } catch (error) {
+        // librdkafka does not split a refused batch, whose other records, or total size, may be the cause.
+        if (!isBatchRefusal((error as Error).cause)) throw error;
+        await unbatched.use(send);
+      }
+    },
     async partitionsOf(topic) {
       const partitions = await use((producer) => producer.countPartitions(topic));
       if (partitions === 0) throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
@@ -107,12 +115,52 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
         commitsEnds,
         async open(events) {
           const protocol = options.groupProtocol ?? "classic";
-          const member = consumerSettings(client, { group, leaseMs, protocol });
+          const member = nodes.addTo(consumerSettings(client, { group, leaseMs, protocol }));
           return openConsumer(await load(), { topic, settings: member, timeoutMs }, events);
         },
       }),
-    close: async () => void (await Promise.all([producers.close(), inspectors.close()])),
+    close: async () =>
+      void (await Promise.all([producers.close(), unbatched.close(), inspectors.close()])),
   };
+}
+
+/** A producer that is replaced when it stops working. `use` throws the common broker errors. */
+function reconnectingProducer(
+  open: () => Promise<ProducerSession>,
+): Pick<KafkaConnection, "use" | "close"> {
+  const { use, close } = createReconnecting<ProducerSession>({
+    broker: NAME,
+    open,
+    close: (producer) => producer.close(),
+    isAnswer: isStillUsable,
+    isDenied: (error) => classifyKafkaError(error) instanceof BrokerDeniedError,
+  });
+  return {
+    use: (act) =>
+      use((producer) => producer.explain(() => act(producer))).catch((error: unknown) => {
+        throw classifyKafkaError(error);
+      }),
+    close,
+  };
+}
+
+/** Produce a record. If the client takes the topic for missing, ask the server, because it may have been created since. */
+async function sendRecord(
+  producer: ProducerSession,
+  topic: string,
+  record: KafkaRecord,
+  timeoutMs: number,
+): Promise<void> {
+  const send = () =>
+    withinTime({ timeoutMs: timeoutMs + GRACE_MS }, () => producer.produce(topic, record));
+  try {
+    await send();
+  } catch (error) {
+    if (!hasCode(error, CODES.unknownTopic, CODES.localUnknownTopic)) throw error;
+    if (!(await producer.refreshTopic(topic)))
+      throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
+    await send();
+  }
 }
 
 /**

@@ -15,6 +15,8 @@ export const CODES = {
   assign: -175,
   revoke: -174,
   fatal: -150,
+  inconsistent: -149,
+  localUnknownTopic: -188,
   unsupported: -165,
   unknownTopic: 3,
   tooLarge: 10,
@@ -27,12 +29,12 @@ export const CODES = {
 
 /** librdkafka codes that mean an invalid request rather than an unreachable server. */
 const LOCAL_REFUSALS: ReadonlySet<number> = new Set([
-  -188, // unknown topic
+  CODES.localUnknownTopic,
   -190, // unknown partition
   -186, // invalid argument
   CODES.unsupported,
 ]);
-/** The only error codes that are caused by the message itself. */
+/** The only error codes that a message causes. The server returns them for every record of its batch. */
 const MESSAGE_FAULTS: ReadonlySet<number> = new Set([
   CODES.tooLarge,
   18, // batch larger than a log segment
@@ -71,6 +73,11 @@ const TRANSIENT: ReadonlySet<number> = new Set([
 export function isTransient({ code }: Pick<KafkaError, "code">): boolean {
   if (code > 0) return TRANSIENT.has(code);
   return !LOCAL_REFUSALS.has(code) && code !== CODES.fatal;
+}
+
+/** Whether the server refused a batch because of its contents. */
+export function isBatchRefusal(error: unknown): boolean {
+  return hasCode(error, ...MESSAGE_FAULTS);
 }
 
 /** Convert a Kafka client error to the common broker errors. */

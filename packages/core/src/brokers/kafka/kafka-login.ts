@@ -1,13 +1,16 @@
-import { BrokerDeniedError, BrokerNotReadyError, BrokerUnavailableError } from "../errors.ts";
-import type { KafkaSettings } from "./kafka-client.ts";
+import { BrokerUnavailableError } from "../errors.ts";
+import { SettingProblem } from "../setting-problem.ts";
+import type { KafkaError, KafkaSettings } from "./kafka-client.ts";
 import { CODES, classifyKafkaError, hasCode, NAME } from "./kafka-errors.ts";
+import { listenerMismatch, loginFailure, refusedSetting } from "./kafka-setting-problems.ts";
 import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 /**
  * How long a logged login error counts as current. librdkafka repeats a persistent error in its log every 30 seconds.
  */
 const REPEATED_MS = 35_000;
-const LOG_ERRORS = 3;
+/** The level at which librdkafka logs a connection that the server closed. */
+const LOG_INFO = 6;
 
 /**
  * Remembers why one client's login failed. The client reports a failed login or TLS handshake only in its log; its
@@ -25,8 +28,10 @@ export interface LoginWatch {
 export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWatch {
   let logged: { readonly error: Error; readonly atMs: number } | undefined;
   let tokenProblem: string | undefined;
+  let mismatch: SettingProblem | undefined;
+  let hasWorked = false;
   const reason = (): Error | undefined => {
-    if (tokenProblem !== undefined) return new BrokerUnavailableError(NAME, tokenProblem);
+    if (tokenProblem !== undefined) return tokenError(tokenProblem);
     return logged && performance.now() - logged.atMs < REPEATED_MS ? logged.error : undefined;
   };
   return {
@@ -36,16 +41,18 @@ export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWat
           tokenProblem = problem;
         },
       }),
-      log_level: LOG_ERRORS, // emit errors as log events, not to standard error
+      log_level: LOG_INFO, // emit log events instead of writing to standard error
     },
     hear({ message }) {
       const error = loginFailure(message.replace(/^\[thrd:.*?\]: /, ""));
       if (error !== undefined) logged = { error, atMs: performance.now() };
+      mismatch ??= listenerMismatch(message, String(settings["security.protocol"]));
     },
     async explain(act) {
       try {
         const result = await act();
         logged = undefined;
+        hasWorked = true;
         return result;
       } catch (error) {
         if (
@@ -55,19 +62,24 @@ export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWat
           throw error;
         // Also check the call's own error, because an unreadable certificate file is reported there instead of in the
         // log.
-        throw reason() ?? loginFailure((error as Error).message) ?? error;
+        const { message } = error as Error;
+        const known = reason() ?? loginFailure(message) ?? refusedSetting(message);
+        throw known ?? (mismatch && !hasWorked ? withGuess(error as KafkaError, mismatch) : error);
       }
     },
   };
 }
 
-function loginFailure(message: string): Error | undefined {
-  if (/alert (\w+ )?certificate|alert unknown ca/.test(message))
-    return new BrokerDeniedError(NAME, `it rejected the client certificate: ${message}`);
-  if (/\bcertificate |\bssl\.(ca|certificate|key|keystore)\./.test(message))
-    return new BrokerNotReadyError(NAME, `TLS certificate problem: ${message}`);
-  const isCutOff = /Local: (Broker transport failure|Timed out)/.test(message);
-  return /SASL (authentication error|\S+ mechanism handshake failed)/.test(message) && !isCutOff
-    ? new BrokerDeniedError(NAME, message)
-    : undefined;
+function tokenError(problem: string): Error {
+  const cause = new SettingProblem(
+    "the OAuth token callback fails",
+    "check oauthbearer_token_refresh_cb; a worker logs its error",
+  );
+  return new BrokerUnavailableError(NAME, problem, { cause });
+}
+
+/** Add a likely cause to an error. It keeps its code, and so remains an outage. */
+function withGuess({ message, code }: KafkaError, cause: SettingProblem): KafkaError {
+  const text = `${message} (the server ${cause.message}; ${cause.advice})`;
+  return Object.assign(new Error(text, { cause }), { code });
 }

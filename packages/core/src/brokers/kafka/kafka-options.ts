@@ -4,11 +4,11 @@ import type { KafkaPackage, KafkaSettings } from "./kafka-client.ts";
 /** Apache Kafka 2.4 or later, and compatible servers. */
 export interface KafkaOptions extends BrokerOptions {
   /**
-   * `kafka://host:9092`, or `kafkas://user:password@host:9093?mechanism=SCRAM-SHA-512`; needs the package
+   * `kafka://host:9092`, or `kafkas://user:password@one:9093,two:9093?mechanism=SCRAM-SHA-512`; needs the package
    * `@confluentinc/kafka-javascript`.
    */
   readonly url: string;
-  /** Additional librdkafka properties, such as `bootstrap.servers` or `ssl.ca.location`. */
+  /** Additional librdkafka properties, such as `ssl.ca.location`. */
   readonly connection?: KafkaSettings;
   /** Prefix for topic names on the server, followed by a dot; default none. */
   readonly prefix?: string;

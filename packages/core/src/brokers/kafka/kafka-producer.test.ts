@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { kafkaBroker } from "./kafka-broker.ts";
 import type { KafkaError, KafkaPackage, KafkaProducer } from "./kafka-client.ts";
 
@@ -59,8 +59,6 @@ const TEXT = `{"specversion":"1.0","id":"e-1","source":"/shop","type":"paid","su
 const brokerOn = (client: KafkaPackage, more = {}) =>
   kafkaBroker({ url: "kafka://nowhere.invalid", client, ...more });
 
-afterEach(() => vi.useRealTimers());
-
 describe("Kafka ping", () => {
   it("requests metadata without naming a topic, so that no topic is auto-created", async () => {
     const { client, asked, created } = fakeKafka();
@@ -78,6 +76,15 @@ describe("Kafka ping", () => {
     await expect(broker.ping?.()).rejects.toMatchObject({ code: "BROKER_UNAVAILABLE" });
     expect(broker.health().healthy).toBe(false);
   });
+});
+
+it("warns once if the Kafka client was built without zstd", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  await brokerOn({ ...fakeKafka().client, features: ["gzip", "zstd"] }).ping?.();
+  expect(warn).not.toHaveBeenCalled();
+  const client = { ...fakeKafka().client, features: ["gzip"] };
+  for (const broker of [brokerOn(client), brokerOn(client)]) await broker.ping?.();
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("install libzstd-dev")]]);
 });
 
 describe("Kafka publish", () => {
@@ -135,15 +142,12 @@ describe("Kafka topic creation", () => {
   });
 
   it("throws if creating a missing topic is denied, and retries on the next call", async () => {
-    vi.useFakeTimers();
     const { client, created } = fakeKafka({ create: kafkaError(31), has: false });
     const broker = brokerOn(client);
     for (const times of [1, 2]) {
-      const refused = expect(broker.createTopics(["orders"])).rejects.toMatchObject({
+      await expect(broker.createTopics(["orders"])).rejects.toMatchObject({
         code: "BROKER_DENIED",
       });
-      await vi.runAllTimersAsync();
-      await refused;
       expect(created).toHaveLength(times);
     }
   });

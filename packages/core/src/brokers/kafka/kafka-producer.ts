@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { openAdmin } from "./kafka-admin.ts";
 import type {
   KafkaError,
@@ -10,13 +9,17 @@ import type {
 } from "./kafka-client.ts";
 import { CODES, hasCode } from "./kafka-errors.ts";
 import { type LoginWatch, watchLogin } from "./kafka-login.ts";
+import { createKafkaNodes, type KafkaNodes } from "./kafka-nodes.ts";
+import { refusedSetting } from "./kafka-setting-problems.ts";
 
 /** A connected producer. It reconnects automatically. */
 export interface ProducerSession extends Pick<LoginWatch, "explain"> {
-  /** @throws {KafkaError} unless the server acknowledges the record */
+  /** @throws {KafkaError} unless the server reports the record's offset */
   produce(topic: string, record: KafkaRecord): Promise<void>;
   /** A topic's number of partitions; 0 if it does not exist. Lists all topics, because asking for one may create it. */
   countPartitions(topic: string): Promise<number>;
+  /** Whether a topic exists. This also updates the client, which otherwise remembers a missing topic for minutes. */
+  refreshTopic(topic: string): Promise<boolean>;
   /**
    * Create a topic unless it exists. If the server denies or does not support the request, the call still succeeds if
    * the topic exists.
@@ -43,15 +46,13 @@ export interface NewTopic {
   readonly replication_factor: number;
 }
 
-/** How many times, and how often, to poll for a topic that the server may be auto-creating. */
-const TOPIC_POLLS = 10;
-const TOPIC_POLL_INTERVAL_MS = 100;
-
 export interface ProducerOptions {
   readonly settings: KafkaSettings;
   /** Settings for the admin client. */
   readonly adminSettings: KafkaSettings;
   readonly timeoutMs: number;
+  /** The cache that the producer reads and fills. */
+  readonly nodes?: KafkaNodes;
 }
 
 type Settle = (error?: Error) => void;
@@ -59,17 +60,31 @@ type Settle = (error?: Error) => void;
 /** Open a producer; rejects if no server answers in time. */
 export async function openProducer(
   client: KafkaPackage,
-  { settings, adminSettings, timeoutMs }: ProducerOptions,
+  { settings, adminSettings, timeoutMs, nodes = createKafkaNodes() }: ProducerOptions,
 ): Promise<ProducerSession> {
-  const login = watchLogin(settings, timeoutMs);
-  const producer = new client.Producer(login.settings) as KafkaProducer & KafkaLog;
+  const login = watchLogin(nodes.addTo(settings), timeoutMs);
+  const producer = createProducer(client, login.settings);
   producer.on("event.log", login.hear);
   /** Publishes that are waiting for a delivery report. */
   const pending = new Set<Settle>();
   producer.on("event.error", ignore);
-  producer.on("delivery-report", (error, { opaque }) => (opaque as Settle)(error ?? undefined));
+  producer.on("delivery-report", (error, { opaque, offset }) =>
+    (opaque as Settle)(error ?? unconfirmed(offset)),
+  );
+  const noted = (metadata: KafkaMetadata) => {
+    nodes.note(metadata);
+    return metadata;
+  };
+  const askMetadata = (about: { readonly topic?: string; readonly allTopics: boolean }) =>
+    ask<KafkaMetadata>((answer) =>
+      producer.getMetadata({ ...about, timeout: timeoutMs }, answer),
+    ).then(noted);
+  const refreshTopic = async (topic: string) =>
+    partitionsIn(await askMetadata({ topic, allTopics: false }), topic) > 0;
   await login.explain(() =>
-    call((done) => producer.connect({ timeout: timeoutMs, allTopics: false }, done)),
+    ask<KafkaMetadata>((answer) =>
+      producer.connect({ timeout: timeoutMs, allTopics: false }, answer as () => void),
+    ).then(noted),
   );
   producer.setPollInBackground(true);
 
@@ -93,30 +108,22 @@ export async function openProducer(
           throw error;
         }
       }),
-    async countPartitions(topic) {
-      const { topics } = await ask<KafkaMetadata>((answer) =>
-        producer.getMetadata({ allTopics: true, timeout: timeoutMs }, answer),
-      );
-      return topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
-    },
+    countPartitions: async (topic) => partitionsIn(await askMetadata({ allTopics: true }), topic),
+    refreshTopic,
     async createTopic(topic) {
-      const session = openAdmin(client, adminSettings, timeoutMs);
+      const session = openAdmin(client, nodes.addTo(adminSettings), timeoutMs);
       try {
         await session.request((admin, done) => admin.createTopic(topic, timeoutMs, done));
       } catch (error) {
         if (hasCode(error, CODES.topicExists)) return;
         const { unsupported, topicForbidden, clusterForbidden } = CODES;
         const mayBeThere = hasCode(error, unsupported, topicForbidden, clusterForbidden);
-        if (!mayBeThere || !(await exists(producer, topic.topic, timeoutMs))) throw error;
+        if (!mayBeThere || !(await refreshTopic(topic.topic))) throw error;
       } finally {
         await session.close();
       }
     },
-    async ping() {
-      await ask<KafkaMetadata>((answer) =>
-        producer.getMetadata({ allTopics: false, timeout: timeoutMs }, answer),
-      );
-    },
+    ping: async () => void (await askMetadata({ allTopics: false })),
     async close() {
       await disconnect(producer, timeoutMs);
       for (const settle of [...pending]) settle(new Error("the connection was closed"));
@@ -124,20 +131,29 @@ export async function openProducer(
   };
 }
 
-/**
- * Whether a topic exists. Polls, because a server with auto-creation creates a topic on the first metadata request, and
- * lists it only shortly afterwards.
- */
-async function exists(producer: KafkaProducer, topic: string, timeoutMs: number): Promise<boolean> {
-  for (let polls = 0; polls < TOPIC_POLLS; polls += 1) {
-    if (polls > 0) await delay(TOPIC_POLL_INTERVAL_MS);
-    const { topics } = await ask<KafkaMetadata>((answer) =>
-      producer.getMetadata({ topic, timeout: timeoutMs }, answer),
-    );
-    const found = topics.find(({ name }) => name === topic);
-    if (found !== undefined && found.partitions.length > 0) return true;
+function createProducer(
+  { Producer }: KafkaPackage,
+  settings: KafkaSettings,
+): KafkaProducer & KafkaLog {
+  try {
+    return new Producer(settings) as KafkaProducer & KafkaLog;
+  } catch (error) {
+    throw refusedSetting((error as Error).message) ?? error;
   }
-  return false;
+}
+
+/**
+ * The error for a successful delivery report without an offset. librdkafka gives such a report for a failed batch once a
+ * later batch is stored, although the server may have refused the first.
+ */
+function unconfirmed(offset: number | undefined): KafkaError | undefined {
+  if (offset === undefined || offset >= 0) return undefined;
+  const error = new Error("the server did not confirm that it stored the record");
+  return Object.assign(error, { code: CODES.inconsistent });
+}
+
+function partitionsIn({ topics }: KafkaMetadata, topic: string): number {
+  return topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
 }
 
 /** An empty buffer that has memory behind it. The client sends `Buffer.alloc(0)` as null, which deletes a compacted key. */

@@ -35,6 +35,21 @@ describe("Kafka client settings", () => {
     expect(clientSettings(of("kafka://u:p%40ss%2F@h"))).toMatchObject({ "sasl.password": "p@ss/" });
   });
 
+  it.each([
+    ["kafkas://h", { oauthbearer_token_refresh_cb: () => {} }, "sasl_ssl", "OAUTHBEARER"],
+    ["kafka://h", { "sasl.oauthbearer.method": "oidc" }, "sasl_plaintext", "OAUTHBEARER"],
+    ["kafka://h?mechanism=oauthbearer", {}, "sasl_plaintext", "OAUTHBEARER"],
+    ["kafka://h", { "sasl.mechanisms": "GSSAPI" }, "sasl_plaintext", "GSSAPI"],
+    ["kafka://h", { "sasl.username": "u", "sasl.password": "p" }, "sasl_plaintext", "PLAIN"],
+    ["kafka://h?mechanism=PLAIN", {}, "plaintext", undefined],
+  ])("for %s and %o, without a user in the URL, use %s", (url, connection, security, mechanism) => {
+    const settings = clientSettings(of(url, connection));
+    expect([settings["security.protocol"], settings["sasl.mechanism"]]).toEqual([
+      security,
+      mechanism,
+    ]);
+  });
+
   it("let `connection` override the servers and add a CA certificate", () => {
     const own = { "bootstrap.servers": "a:9092,b:9092", "ssl.ca.location": "/ca.pem" };
     expect(clientSettings(of("kafkas://a:9092", own))).toMatchObject(own);

@@ -1,4 +1,5 @@
 import type { KafkaSettings } from "./kafka-client.ts";
+import { type KafkaUrl, parseKafkaUrl } from "./kafka-url.ts";
 
 /** Reconnect backoff. */
 const RECONNECT_MIN_MS = 100;
@@ -26,6 +27,9 @@ const REFRESH_MS = 30_000;
  * application is.
  */
 const MAX_POLL_MS = 300_000;
+
+/** The properties that supply OAuth tokens. */
+const TOKEN_SOURCES = ["oauthbearer_token_refresh_cb", "sasl.oauthbearer.method"];
 
 /** Properties that `connection` cannot change, each with the reason and the values that match the fixed one. */
 const FIXED: readonly (readonly [names: RegExp, reason: string, agreeing?: RegExp])[] = [
@@ -66,21 +70,14 @@ export interface ClientSettings {
  * properties that delivery guarantees depend on.
  */
 export function clientSettings({ url, timeoutMs, connection }: ClientSettings): KafkaSettings {
-  const { protocol, host, username, password, searchParams } = new URL(url);
-  const isSecure = protocol === "kafkas:";
-  const hasUser = username !== "";
+  const parsed = parseKafkaUrl(url);
   const allowed = Object.entries(connection).filter(
     ([name]) => !FIXED.some(([names]) => names.test(name)),
   );
-  const login = {
-    "sasl.mechanism": searchParams.get("mechanism") ?? "PLAIN",
-    "sasl.username": decodeURIComponent(username),
-    "sasl.password": decodeURIComponent(password),
-  };
   return {
-    "bootstrap.servers": host,
-    "security.protocol": `${hasUser ? "sasl_" : ""}${isSecure ? "ssl" : "plaintext"}`,
-    ...(hasUser ? login : {}),
+    "bootstrap.servers": parsed.hosts.join(),
+    ...securitySettings(parsed, connection),
+    "allow.auto.create.topics": false, // the server would use its own defaults, and bring back a deleted topic
     "client.id": "sagascope",
     "socket.timeout.ms": Math.max(SOCKET_MIN_MS, timeoutMs),
     "socket.nagle.disable": true,
@@ -88,6 +85,23 @@ export function clientSettings({ url, timeoutMs, connection }: ClientSettings): 
     "reconnect.backoff.max.ms": RECONNECT_MAX_MS,
     log_level: 0, // silence librdkafka's log on standard error; calls and events report the errors
     ...Object.fromEntries(allowed),
+  };
+}
+
+/** TLS follows the scheme. SASL is used if there is a user, or a mechanism that needs none. */
+function securitySettings(url: KafkaUrl, connection: KafkaSettings): KafkaSettings {
+  const { isSecure, username, password } = url;
+  const transport = isSecure ? "ssl" : "plaintext";
+  const hasUser = username !== "" || connection["sasl.username"] !== undefined;
+  const hasToken = TOKEN_SOURCES.some((name) => connection[name] !== undefined);
+  const named = connection["sasl.mechanisms"] ?? connection["sasl.mechanism"] ?? url.mechanism;
+  const mechanism = named ?? (hasToken && !hasUser ? "OAUTHBEARER" : "PLAIN");
+  if (!hasUser && mechanism !== "OAUTHBEARER" && mechanism !== "GSSAPI")
+    return { "security.protocol": transport };
+  return {
+    "security.protocol": `sasl_${transport}`,
+    "sasl.mechanism": mechanism,
+    ...(username === "" ? {} : { "sasl.username": username, "sasl.password": password }),
   };
 }
 
@@ -101,6 +115,11 @@ export function producerSettings(settings: ClientSettings, maxBytes: number): Ka
     "linger.ms": 1,
     "queue.buffering.max.kbytes": QUEUE_KBYTES,
     "message.max.bytes": maxBytes + FRAME_BYTES,
+    // A server accepts any sequence number from a producer that is new to a partition. With more requests in flight, it
+    // could refuse the first batch and store the second.
+    "max.in.flight": 1,
+    // Report a missing topic as missing, before its records time out.
+    "topic.metadata.propagation.max.ms": Math.floor(settings.timeoutMs / 2),
     ...clientSettings(settings),
     "enable.idempotence": true,
     acks: "all",

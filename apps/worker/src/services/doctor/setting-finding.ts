@@ -24,19 +24,14 @@ const PROBLEMS: readonly (readonly [code: RegExp, found: string, advice: string]
   ],
 ];
 
-/** The finding for a connection that failed because of a certificate; undefined for any other error. */
-export function certificateFinding(what: string, error: unknown): Finding | undefined {
+/** The finding for a connection that failed because of a certificate or another setting; undefined for any other error. */
+export function settingFinding(what: string, error: unknown): Finding | undefined {
   for (let at = error; at instanceof Error; at = at.cause) {
     const code = String((at as NodeJS.ErrnoException).code);
+    if (code === "SETTING_PROBLEM" && "advice" in at)
+      return problem(what, at.message, String(at.advice));
     const match = PROBLEMS.find(([pattern]) => pattern.test(code));
     if (match !== undefined) return problem(what, `${match[1]} (${code})`, match[2]);
   }
-  // The Kafka client sets no TLS error codes, so match the text of its error message instead.
-  if (!(error instanceof Error && /^kafka: .*(TLS|client) certificate/.test(error.message)))
-    return undefined;
-  return problem(
-    what,
-    "the TLS handshake failed because of a certificate",
-    "check ssl.ca.location, the host name and expiry of the broker's certificate, and any client certificate",
-  );
+  return undefined;
 }
