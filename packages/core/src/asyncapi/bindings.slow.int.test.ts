@@ -9,7 +9,6 @@ import type { Broker } from "../brokers/broker.ts";
 import { brokerOfUrl } from "../brokers/broker-of-url.ts";
 import { consume, newTopic } from "../brokers/contract/contract-bench.ts";
 import { kafkaBroker } from "../brokers/kafka/kafka-broker.ts";
-import { call } from "../brokers/kafka/kafka-producer.ts";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { sqsBroker } from "../brokers/sqs/sqs-broker.ts";
 import type { TopicLayout } from "../brokers/topic-layout.ts";
@@ -18,8 +17,9 @@ import { toBroker } from "../projects/intake.ts";
 import { systemDocumentOf } from "../projects/project-documents.ts";
 import { followPointer } from "../schemas/resolve-schema.ts";
 import { closedAfterTest } from "../testing/fixtures/closed-after-test.ts";
-import { isKafkaMissing, loadTestKafka, startMockKafka } from "../testing/fixtures/mock-kafka.ts";
+import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/kafka-installation.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
+import { sharedKafka } from "../testing/fixtures/test-kafka.ts";
 import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/test-redis.ts";
 import {
   isServerMissing,
@@ -156,24 +156,11 @@ withServer("SQS", false, async () => {
 });
 
 withServer("Kafka", isKafkaMissing(), async () => {
-  const server = await startMockKafka();
-  onTestFinished(() => server.kill());
-  const [client, host] = [loadTestKafka(), `127.0.0.1:${server.port}`];
+  const { url, produce } = await sharedKafka();
   const { binding, received } = await documented(
-    kafkaBroker({ url: `kafka://${host}`, client, prefix: "eu", groupProtocol: "consumer" }),
+    kafkaBroker({ url, client: loadTestKafka(), prefix: "eu", partitions: 2, timeoutMs: 20_000 }),
     "kafka",
   );
-  const producer = new client.Producer({ "bootstrap.servers": host });
-  await call((done) => producer.connect({ timeout: 5_000, allTopics: false }, done));
-  onTestFinished(() => new Promise<void>((resolve) => void producer.disconnect(1_000, resolve)));
-  producer.produce(
-    String(binding("commands", "topic")),
-    null,
-    Buffer.from(EVENT),
-    "a",
-    null,
-    undefined,
-    [],
-  );
+  await produce(String(binding("commands", "topic")), [{ key: "a", value: EVENT }]);
   expect(await received()).toBe("e-1");
 });

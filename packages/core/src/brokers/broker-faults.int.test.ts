@@ -5,21 +5,16 @@ import "@nats-io/transport-node";
 import "amqplib";
 import "redis";
 import { describe } from "vitest";
-import { isKafkaMissing } from "../testing/fixtures/mock-kafka.ts";
 import { isRabbitMissing } from "../testing/fixtures/own-rabbitmq.ts";
 import { hasProgram } from "../testing/fixtures/own-server.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { kafkaFaults } from "./kafka/kafka-faults.contract.ts";
 import { natsFaults } from "./nats/nats-faults.contract.ts";
 import { rabbitMqFaults } from "./rabbitmq/rabbitmq-faults.contract.ts";
 import { redisFaults } from "./redis-streams/redis-faults.contract.ts";
 import { sqsFaults } from "./sqs/sqs-faults.contract.ts";
 
-const KAFKA = "the Kafka stand-in: npm run kafka";
 const SUITES = [
   ["RabbitMQ", rabbitMqFaults, await isRabbitMissing(), "rabbitmq-server"],
-  ["Kafka, classic protocol", () => kafkaFaults("classic"), isKafkaMissing(), KAFKA],
-  ["Kafka, consumer protocol", () => kafkaFaults("consumer"), isKafkaMissing(), KAFKA],
   ["NATS JetStream", natsFaults, !(await hasProgram("nats-server")), "nats-server"],
   ["Redis Streams", redisFaults, !(await hasProgram("redis-server")), "redis-server"],
   ["Amazon SQS", sqsFaults, false, ""],

@@ -10,6 +10,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 for (const [name, isMissing, start] of await failingServices(() => database)) {
+  if (name === "Kafka") continue; // its server starts slowly: see kafka-contracts.slow.int.test.ts
   describe
     .skipIf(isMissing)
     .concurrent(isMissing ? `${name} (no server)` : name, () =>

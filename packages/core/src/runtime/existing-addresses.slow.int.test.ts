@@ -20,7 +20,7 @@ import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
 import { startKafka } from "../testing/fixtures/failing-services/kafka-service.ts";
 import { startRabbitService } from "../testing/fixtures/failing-services/rabbitmq-service.ts";
 import { startSqs } from "../testing/fixtures/failing-services/sqs-service.ts";
-import { isKafkaMissing } from "../testing/fixtures/mock-kafka.ts";
+import { isKafkaMissing } from "../testing/fixtures/kafka-installation.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import {
@@ -303,11 +303,11 @@ it("SQS: forwards from a standard queue to a FIFO queue, grouped by subject", as
 });
 
 it.skipIf(isKafkaMissing())("Kafka: forwards between topics, keyed by subject", async () => {
-  const { options, produce, next, close } = await startKafka("out");
+  const { topic, dlt: input, options, produce, next, close } = await startKafka();
   onTestFinished(close);
   for (const text of PLAIN)
-    await produce("in", { key: "42", value: Buffer.from(text), headers: [] });
-  await forward(closedAfterTest(kafkaBroker(options)), { topic: "in" }, { topic: "out" });
+    await produce(input, { key: "42", value: Buffer.from(text), headers: [] });
+  await forward(closedAfterTest(kafkaBroker(options)), { topic: input }, { topic });
   for (const text of PLAIN) {
     const { key, value } = await next();
     expect([String(key), String(value)]).toEqual(["order-42", text]);

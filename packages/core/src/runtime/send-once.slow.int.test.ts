@@ -17,7 +17,7 @@ import {
   removeMessageKeys,
   replayAll,
 } from "../testing/fixtures/failing-services/related-letters.ts";
-import { isKafkaMissing } from "../testing/fixtures/mock-kafka.ts";
+import { isKafkaMissing } from "../testing/fixtures/kafka-installation.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { isServerMissing, TEST_NATS_URL as url } from "../testing/fixtures/test-servers.ts";
@@ -262,22 +262,22 @@ describe.skipIf(await isServerMissing(url))(
 it.skipIf(isKafkaMissing())(
   "a Kafka record that failed in two consumer groups is replayed once, and an identical record at another offset is replayed separately",
   async (context) => {
-    const { options, produce, next } = await closing(context, startKafka("orders"));
+    const { topic, dlt, options, produce, next } = await closing(context, startKafka());
     const ops = opsProject(database, context);
     for (const offset of [7, 8])
       for (const group of ["billing", "mail"]) {
         const headers: Record<string, Buffer | string>[] = [
-          { "kafka_dlt-original-topic": "orders" },
+          { "kafka_dlt-original-topic": topic },
           { "kafka_dlt-original-partition": Buffer.alloc(4) },
           { "kafka_dlt-original-offset": Buffer.from([0, 0, 0, 0, 0, 0, 0, offset]) },
           { "kafka_dlt-original-consumer-group": group },
         ];
-        await produce("orders-dlt", { key: null, value: Buffer.from("same"), headers });
+        await produce(dlt, { key: null, value: Buffer.from("same"), headers });
       }
-    await ops.start({ adapter: kafkaDeadLetters({ ...options, topic: "orders-dlt" }) });
+    await ops.start({ adapter: kafkaDeadLetters({ ...options, topic: dlt }) });
     await ops.letters(4);
     await replayAll(ops);
-    await produce("orders", { partition: 0, key: null, value: Buffer.from("end"), headers: [] });
+    await produce(topic, { partition: 0, key: null, value: Buffer.from("end"), headers: [] });
     const received = [await next(), await next(), await next()];
     expect(received.map(({ value }) => String(value))).toEqual(["same", "same", "end"]);
   },

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { createMessage } from "@sagascope/core";
 import { fromPg, outboxTableSql, publishMessages } from "@sagascope/core/postgres";
 import {
@@ -5,9 +6,8 @@ import {
   eventually,
   isKafkaMissing,
   loadTestKafka,
-  type MockKafka,
+  sharedKafka,
   skipReason,
-  startMockKafka,
   type TestDatabase,
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -38,28 +38,28 @@ interface Kafka {
   };
 }
 
+const TOPIC = `shop.orders.${randomUUID()}`;
 const isMissing = isKafkaMissing();
 
 describe.skipIf(isMissing)(
-  `an outbox relayed to Kafka${skipReason(isMissing, "the Kafka stand-in: npm run kafka")}`,
+  `an outbox relayed to Kafka${skipReason(isMissing, "Kafka: npm run kafka")}`,
   () => {
     let database: TestDatabase;
-    let server: MockKafka;
     let kafka: Kafka;
 
     beforeAll(async () => {
       database = await createTestDatabase({ migrated: false });
       await database.pool.query(outboxTableSql(outboxTable));
-      server = await startMockKafka();
+      const server = await sharedKafka();
+      await server.createTopic(TOPIC, 4);
       const { KafkaJS } = loadTestKafka() as unknown as {
         readonly KafkaJS: { readonly Kafka: new (settings: object) => Kafka };
       };
       kafka = new KafkaJS.Kafka({
-        kafkaJS: { brokers: [`127.0.0.1:${server.port}`], logLevel: 0 },
+        kafkaJS: { brokers: [`127.0.0.1:${server.ports.open}`], logLevel: 0 },
       });
     });
     afterAll(async () => {
-      await server?.kill();
       await database?.drop();
     });
 
@@ -84,7 +84,7 @@ describe.skipIf(isMissing)(
       }
 
       const received: Received[] = [];
-      const consumer = kafka.consumer({ kafkaJS: { groupId: "t", fromBeginning: true } });
+      const consumer = kafka.consumer({ kafkaJS: { groupId: TOPIC, fromBeginning: true } });
       await eventually("all to be sent", async () => {
         const { rows } = await database.pool.query(
           "SELECT count(*)::int AS n FROM message WHERE status = 'pending'",
@@ -92,7 +92,7 @@ describe.skipIf(isMissing)(
         return rows[0].n === 0;
       });
       await consumer.connect();
-      await consumer.subscribe({ topics: ["shop.orders"] });
+      await consumer.subscribe({ topics: [TOPIC] });
       await consumer.run({ eachMessage: async (one) => void received.push(one) });
       await eventually("all four", async () => received.length === 4);
       await Promise.all([relay.stop(), consumer.disconnect()]);
@@ -113,5 +113,5 @@ describe.skipIf(isMissing)(
 );
 
 function orderMessage(key: string, n: number) {
-  return createMessage({ topic: "shop.orders", key, body: { n }, headers: { kind: "order" } });
+  return createMessage({ topic: TOPIC, key, body: { n }, headers: { kind: "order" } });
 }

@@ -1,11 +1,14 @@
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
+import { faultsOf } from "../../testing/fixtures/fault-proxy.ts";
 import {
+  isKafkaMissing,
+  KAFKA_SKIP,
   loadTestKafka,
-  type MockKafka,
-  startMockKafka,
-} from "../../testing/fixtures/mock-kafka.ts";
+} from "../../testing/fixtures/kafka-installation.ts";
+import { type KafkaProxy, startKafkaProxy } from "../../testing/fixtures/kafka-proxy.ts";
+import { type OwnKafka, startOwnKafka } from "../../testing/fixtures/own-kafka.ts";
+import { sharedKafka, testKafka } from "../../testing/fixtures/test-kafka.ts";
 import type { Broker } from "../broker.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import type { BrokerOptions } from "../broker-options.ts";
@@ -14,21 +17,23 @@ import { kafkaBroker } from "./kafka-broker.ts";
 
 const LEASE_MS = 3_000;
 const TIMEOUT_MS = 3_000;
-/**
- * Why the contract's restart tests are skipped. The last test in this file covers a restart that loses the server's
- * state.
- */
-const NO_PERSISTENCE = "the test server keeps logs, offsets and groups in memory";
 
-/** The fault cases on the Kafka stand-in. */
-export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
-  const target = { host: "127.0.0.1", port: 0 };
-  let server: MockKafka;
-  let proxy: FaultProxy;
+// These tests mostly wait for timeouts, so the protocols run concurrently, each on a server of its own.
+describe.skipIf(isKafkaMissing()).concurrent.each(["classic", "consumer"] as const)(
+  `Kafka, %s protocol${KAFKA_SKIP}`,
+  (protocol) => {
+    describe("under faults", { concurrent: false }, () => kafkaFaults(protocol));
+  },
+);
+
+function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
+  let server: OwnKafka;
+  let proxy: KafkaProxy;
   const brokers: Broker[] = [];
   const settings = () => ({
     url: `kafka://127.0.0.1:${proxy.port}`,
     groupProtocol,
+    partitions: 4,
     leaseMs: LEASE_MS,
     timeoutMs: TIMEOUT_MS,
   });
@@ -39,28 +44,29 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
   };
 
   beforeAll(async () => {
-    proxy = await startFaultProxy(target);
-    server = await startMockKafka(proxy.port);
-    target.port = server.port;
+    server = await startOwnKafka();
+    proxy = await startKafkaProxy(testKafka(server).ports.open);
   });
   afterEach(async () => {
     await Promise.all(brokers.splice(0).map((broker) => broker.close({ drainMs: 0 })));
   });
   afterAll(async () => {
     await proxy?.close();
-    await server?.kill();
+    await server?.stop();
   });
 
-  brokerFaultsContract({ restarts: NO_PERSISTENCE }, () => ({
+  brokerFaultsContract({ restarts: true }, () => ({
     connect,
     elsewhere: () => ({
       imports: {
         kafkaBroker: new URL("./kafka-broker.ts", import.meta.url).href,
-        loadTestKafka: new URL("../../testing/fixtures/mock-kafka.ts", import.meta.url).href,
+        loadTestKafka: new URL("../../testing/fixtures/kafka-installation.ts", import.meta.url)
+          .href,
       },
       broker: `kafkaBroker({ ...${JSON.stringify(settings())}, client: loadTestKafka() })`,
     }),
     ...faultsOf(proxy),
+    restart: () => server.kill().then(() => server.start()),
   }));
 
   it("commits offsets only up to the first unacked message, and redelivers the rest in order per subject [BRK-30]", async () => {
@@ -98,7 +104,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     expect(again.size).toBeLessThan(subjects.length);
   });
 
-  it("reports an outage and the reconnect, and continues after the server restarts without its data", async () => {
+  it("reports an outage and the reconnect, and continues on a new cluster at the same address", async () => {
     const events: string[] = [];
     const hooks = {
       onDisconnect: () => events.push("gone"),
@@ -118,8 +124,7 @@ export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
       code: "BROKER_UNAVAILABLE",
     });
     expect([broker.health().healthy, events]).toEqual([false, ["gone"]]);
-    server = await startMockKafka(proxy.port);
-    target.port = server.port;
+    proxy.retarget((await sharedKafka()).ports.open);
 
     await eventually("a publish", () =>
       broker.publish(topic, envelopeOf("order-1", 2)).then(

@@ -1,0 +1,67 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import {
+  isKafkaMissing,
+  KAFKA_SKIP,
+  loadTestKafka,
+} from "../../testing/fixtures/kafka-installation.ts";
+import { sharedKafka } from "../../testing/fixtures/test-kafka.ts";
+import { newTopic } from "../contract/contract-bench.ts";
+import type { KafkaError, KafkaPackage, KafkaPartition, KafkaSettings } from "./kafka-client.ts";
+import { openConsumer } from "./kafka-consumer.ts";
+import { CODES } from "./kafka-errors.ts";
+import { consumerSettings } from "./kafka-settings.ts";
+
+const TOPIC = newTopic();
+const timeoutMs = 10_000;
+
+/**
+ * A client whose consumers delay any assignment that leaves them without partitions: it goes to `hold`, which decides
+ * when to deliver it to the rebalance callback.
+ */
+function holdEmptyAssignments(hold: (deliver: () => void) => void): KafkaPackage {
+  const client = loadTestKafka();
+  function KafkaConsumer(settings: KafkaSettings, topicSettings?: KafkaSettings) {
+    const rebalance = settings.rebalance_cb as (...event: unknown[]) => void;
+    let owned = 0;
+    const rebalance_cb = (error: KafkaError | undefined, partitions: KafkaPartition[]) => {
+      const isAssignment = error?.code === CODES.assign;
+      owned += isAssignment ? partitions.length : -partitions.length;
+      if (isAssignment && owned === 0) hold(() => rebalance(error, partitions));
+      else rebalance(error, partitions);
+    };
+    return new client.KafkaConsumer({ ...settings, rebalance_cb }, topicSettings);
+  }
+  return { ...client, KafkaConsumer: KafkaConsumer as never };
+}
+
+describe.skipIf(isKafkaMissing())(`a Kafka consumer${KAFKA_SKIP}`, () => {
+  it("finishes closing even if a rebalance assigns it no partitions while it is closing", async () => {
+    const { url, createTopic } = await sharedKafka();
+    await createTopic(TOPIC);
+    const held: (() => void)[] = [];
+    const client = holdEmptyAssignments((deliver) =>
+      held.length > 0 ? deliver() : held.push(deliver),
+    );
+    const settings = consumerSettings(
+      // This assignor moves a partition to a new member, whereas the default one leaves it with its owner.
+      { url, timeoutMs, connection: { "group.remote.assignor": "range" } },
+      { group: TOPIC, leaseMs: 10_000, protocol: "consumer" },
+    );
+    const events = { onAssigned() {}, async onRevoked() {}, onEnd() {}, onTrouble() {} };
+    const sessions = [];
+    // Add consumers until one of them has lost its last partition.
+    while (held.length === 0) {
+      sessions.push(await openConsumer(client, { topic: TOPIC, settings, timeoutMs }, events));
+      for (let polls = 0; polls < 20 && held.length === 0; polls += 1) {
+        await Promise.all([...sessions.map((session) => session.take(1)), sleep(20)]);
+      }
+    }
+
+    const closed = Promise.all(sessions.map((session) => session.close()));
+    await sleep(500); // wait for the closes to start, which happens on another thread
+    held[0]?.();
+
+    await expect(closed).resolves.toHaveLength(sessions.length);
+  }, 40_000);
+});
