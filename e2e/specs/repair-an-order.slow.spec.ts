@@ -104,6 +104,7 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(form().getByRole("button", { name: "Resume 1 instance" })).toBeInViewport({
     ratio: 1,
   });
+  await expect(page.getByRole("figure", { name: "Saga diagram" })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("main").getByText("the bank refused to refund it")).toHaveCount(1);
   await expect(page.getByRole("navigation", { name: "Subject" })).toContainText("Dead letters 1");
   expect(await seriousViolations(page)).toEqual([]);
@@ -113,7 +114,9 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
     "This dead letter is in order › shipment › customs.",
   );
   await confirm("Resume 1 instance");
-  await expect(form()).toContainText("Did not succeed. the bank refused to refund it");
+  await expect(form()).toContainText(
+    "Did not succeed: retrying the compensation of prepayImportDutiesAndTaxes. the bank refused to refund it",
+  );
   await page.reload();
   await expect(page.getByRole("main")).toContainText("order still needs an operator");
 
@@ -121,7 +124,7 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(diagnosis()).toBeVisible();
   setFaults({});
   await confirm("Resume 1 instance");
-  await expect(form()).toContainText("Succeeded.");
+  await expect(form()).toContainText("Succeeded: retrying the compensation of prepayImport");
   await expect(diagnosis()).toContainText("No step is still in effect.");
   expect(books("refund-1")).toEqual([]);
 });
@@ -135,7 +138,9 @@ test("of two unknown transfers, the one that arrived is kept", async () => {
   await expect(form().getByRole("radio", { checked: true })).toHaveCount(0);
   await form().getByLabel("Yes, keep it").check();
   await confirm("Record the answer");
-  await expect(form()).toContainText("Look up transferToMarketplaceSellers[2]");
+  await expect(form()).toContainText(
+    /Sellers\[0\] stays in effect.*Still to repair: \w+Sellers\[2\]/,
+  );
   await form().getByLabel("No, it had no effect").check();
   await confirm("Record the answer");
   await expect(diagnosis()).toContainText("order completed");
@@ -158,7 +163,7 @@ for (const [fault, choice, verb, ending, expected] of [
     await form().getByLabel(choice).check();
     await confirm(verb);
     await expect(diagnosis()).toContainText(ending);
-    await expect(form()).toContainText("Succeeded.");
+    await expect(form()).toContainText(/Succeeded: .* handOverParcelToCarrier/);
     expect(books(order)).toEqual(expected);
   });
 }

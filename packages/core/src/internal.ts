@@ -72,6 +72,7 @@ export {
   type Erasure,
   type ErasureTarget,
 } from "./operations/erasure/erasure.ts";
+export { effectFindings } from "./operations/failures/effect-findings.ts";
 export {
   appliesToFailed,
   type BulkAction,
@@ -104,6 +105,7 @@ export {
   previewLetters,
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
+export { parseRequestId } from "./planner/saga/request-id.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
@@ -272,6 +274,7 @@ export {
   UNKNOWN_OUTCOME_KEYS,
   UNKNOWN_OUTCOME_OWNERS,
 } from "./stores/postgres/instances/display-status-sql.ts";
+export { descendantsOf, hasKey, parentOfRow } from "./stores/postgres/instances/family-sql.ts";
 export {
   type InstanceSummary,
   type ListedInstance,
@@ -280,6 +283,7 @@ export {
 } from "./stores/postgres/instances/list-instances.ts";
 export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";
 export { readLedger } from "./stores/postgres/instances/read-ledger.ts";
+export { listEffectRemains } from "./stores/postgres/instances/read-remains.ts";
 export { withDisplayStatus } from "./stores/postgres/instances/read-statuses.ts";
 export {
   findShownInstance,

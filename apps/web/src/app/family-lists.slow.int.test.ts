@@ -9,7 +9,7 @@ import {
 } from "@sagascope/core";
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { setup } from "xstate";
 import { laneOf, readEnvelopes } from "../features/conversation-graph/layout/envelope-facts.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
@@ -47,6 +47,32 @@ const order = sagaBuilder<Input>("order", options)
     score: { invoke: async () => {}, readOnly: true },
   })
   .machine();
+const refund = sagaBuilder("refund")
+  .step("pay", {
+    invoke: async () => {},
+    async compensate() {
+      throw new NonRetryableError("the account is closed");
+    },
+  })
+  .machine();
+const trip = sagaBuilder("trip")
+  .step("notify", { invoke: async ({ idempotencyKey }) => void keys.set("notify", idempotencyKey) })
+  .step("book", { invoke: refund, input: () => ({}) })
+  .step("confirm", {
+    async invoke() {
+      throw new NonRetryableError("sold out");
+    },
+  })
+  .step("print", { invoke: async () => {} })
+  .machine();
+const quote = sagaBuilder("quote")
+  .request("price", {
+    service: "pricing",
+    command: "price.asked",
+    success: "price.given",
+    timeoutMs: 600_000,
+  })
+  .machine();
 const care = setup({}).createMachine({
   id: "care",
   initial: "watching",
@@ -76,6 +102,9 @@ beforeAll(async () => {
       { ...order, searchable: ["results.chargeCard.chargeId"] },
       shipment,
       fromXState(care),
+      trip,
+      refund,
+      quote,
     ],
     routes: [
       { topic: "commands", type: "order.requested", machine: "order", event: "sagascope.start" },
@@ -201,4 +230,103 @@ it("does not redate a failure when its compensation is skipped", async () => {
   const listed = async (ended: "1h" | "24h") =>
     (await api().instances.list({ filter: { failure: group?.fingerprint, ended } })).count;
   expect([await listed("1h"), await listed("24h")]).toEqual([1, 2]);
+});
+
+describe("a family whose child's refund has failed", () => {
+  const target = { machineId: "trip", subject: "zoë-1" };
+  const act = async (action: { kind: "resume" } | { kind: "skip"; answer: "kept" }) => {
+    const sql = fromPgPool(database.pool);
+    const by = { project: "market", actor: "mara", reason: "asked the bank", dryRun: false };
+    const id = await requestCommand(sql, { ...by, kind: "instance", target, action });
+    await awaitCommand(sql, id, { timeoutMs: 60_000 });
+  };
+  const list = (filter: object) =>
+    api().instances.list({ filter: { children: "hide", ...filter } });
+  const expectCountsToMatch = async () => {
+    const { displayStatuses } = await api().instances.facets({ filter: { children: "hide" } });
+    for (const { value, count } of displayStatuses)
+      expect([value, (await list({ is: value })).count]).toEqual([value, count]);
+    const overview = await api().overview.get({ range: "1h" });
+    const ended = async (is: string) => (await list({ is, ended: "1h" })).count;
+    expect(overview).toMatchObject({
+      inFlight: { count: (await list({ status: "active" })).count },
+      completed: { count: await ended("completed") },
+      compensated: { count: await ended("compensated") },
+      effectRemains: await ended("effect_remains"),
+      unresolved: {
+        failed: (await list({ is: "failed" })).count,
+        outcomeUnknown: (await list({ is: "outcome_unknown" })).count,
+      },
+    });
+  };
+
+  beforeAll(async () => {
+    await client.start("trip", target.subject, {});
+    await client.result("trip", target.subject).catch(() => undefined);
+  });
+
+  it("is listed and counted once, with its child's dead letter", async () => {
+    expect((await list({ is: "failed" })).rows).toMatchObject([{ ...target, childLetters: 1 }]);
+    expect((await list({ is: "failed", children: "show" })).count).toBe(2);
+    await expectCountsToMatch();
+  });
+
+  it("is found by a hashed key", async () => {
+    expect(keys.get("notify")).toMatch(/^sha256-/);
+    expect((await hitsOf(keys.get("notify") ?? ""))[0]).toMatchObject({
+      title: target.subject,
+      subtitle: "Idempotency key of notify, in trip",
+    });
+  });
+
+  it("shows the child's failed resume in its timeline, without generated names", async () => {
+    await act({ kind: "resume" });
+    const entries = await eventually("the second failure", async () => {
+      const { entries } = await api().subjects.timeline({ subject: target.subject });
+      const failures = entries.filter(({ title }) => title === "undo pay failed");
+      return failures.length === 2 ? entries : undefined;
+    });
+    const texts = entries.map(({ actor, title, detail }) => `${actor} ${title} ${detail}`);
+    expect(texts).toContainEqual(expect.stringMatching(/^refund .*by an operator$/));
+    expect(texts.filter((text) => /compensate_|invoke\.|platform\./.test(text))).toEqual([]);
+  });
+
+  it("counts as Effect remains, not as Compensated, once the payment is kept", async () => {
+    await eventually(
+      "the failure",
+      async () => (await list({ is: "failed", children: "show" })).count === 2 || undefined,
+    );
+    await act({ kind: "skip", answer: "kept" });
+    await eventually(
+      "the end",
+      async () => (await api().instances.get(target)).phase === "compensated" || undefined,
+    );
+    const subjectsOf = async (is: string) =>
+      (await list({ is })).rows.map(({ subject }) => subject);
+    expect(await subjectsOf("effect_remains")).toEqual([target.subject, SUBJECTS.stuck]);
+    expect(await subjectsOf("compensated")).toEqual([SUBJECTS.refused]);
+    await expectCountsToMatch();
+  });
+
+  it("must repeat only the step that took effect and has no compensation", async () => {
+    expect((await api().instances.saga(target))?.mustRepeat).toEqual(["notify"]);
+  });
+});
+
+it("finds the step of a request id", async () => {
+  await client.start("quote", "q-1", {});
+  const { envelope } = await eventually(
+    "the command",
+    async () =>
+      (await database.prisma.event.findFirst({ where: { type: "price.asked" } })) ?? undefined,
+  );
+  const { requestid } = envelope as { readonly requestid: string };
+  const hit = { title: "q-1", subtitle: "Request id of price, in quote" };
+  expect(await hitsOf(requestid)).toMatchObject([hit]);
+  // A restart replaces the id in the snapshot.
+  await database.pool.query(
+    "UPDATE sagascope.instance SET snapshot = replace(snapshot::text, $1, 'other')::json WHERE subject = 'q-1'",
+    [requestid],
+  );
+  expect(await hitsOf(requestid)).toMatchObject([hit]);
 });

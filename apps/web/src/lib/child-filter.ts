@@ -19,6 +19,9 @@ export const CALM_STATUSES: readonly string[] = [
   "terminated",
 ];
 
+/** The statuses that a child passes on to its parent. A family is listed once under them, by its topmost such saga. */
+export const FAMILY_STATUSES = ["failed", "outcome_unknown", "in_doubt", "effect_remains"] as const;
+
 /** Whether a filter asks for particular instances, so that it lists child sagas even with `children: "hide"`. */
 export function selectsChildren(
   filter: Readonly<Partial<Record<FilterName, string | undefined>>>,

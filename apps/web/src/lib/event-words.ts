@@ -46,3 +46,8 @@ export function triggerWords(event: string): string {
   if (event === "") return "automatically";
   return event.startsWith("after.") ? afterWords(event) : `on ${eventWords(event)}`;
 }
+
+/** `[2]` for the ref of a `forEach` item's call, which a replay follows with its command's id. Otherwise empty. */
+export function itemSuffix(ref: string): string {
+  return /\[\d+\](?=$|#)/.exec(ref)?.[0] ?? "";
+}

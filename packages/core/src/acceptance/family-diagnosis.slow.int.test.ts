@@ -192,6 +192,12 @@ describe("a grandchild's failed refund", () => {
     expect((await diagnosisAt(answer, status)).inEffect.map(({ step }) => step)).toEqual(steps);
     const listed = await listInstances(sql, { machineId: "order", is: "compensated", limit: 1 });
     expect(listed.map((one) => [one.subject, shownStatusOf(one)])).toEqual([[answer, status]]);
+    const remaining = await listInstances(sql, {
+      machineId: "order",
+      is: "effect_remains",
+      limit: 9,
+    });
+    expect(remaining.some(({ subject }) => subject === answer)).toBe(answer === "kept");
   });
 
   it("fails the canary of a bulk resume, until the service is back", async () => {

@@ -94,13 +94,18 @@ export interface Retry {
 export type Remains = "in-doubt" | "in-effect";
 
 /** The statuses that people filter by. */
-export const FILTER_STATUSES = [...DISPLAY_STATUSES, "retrying", "in_doubt"] as const;
+export const FILTER_STATUSES = [
+  ...DISPLAY_STATUSES,
+  "retrying",
+  "in_doubt",
+  "effect_remains",
+] as const;
 
 /** See {@link FILTER_STATUSES}. */
 export type FilterStatus = (typeof FILTER_STATUSES)[number];
 
 /** The statuses that people see. JSON keeps the {@link DisplayStatus}, and adds `retries` or `remains`. */
-export type ShownStatus = FilterStatus | "effect_remains";
+export type ShownStatus = FilterStatus;
 
 /** {@link STATUS_TEXTS} for every shown status. */
 export const SHOWN_STATUS_TEXTS = {

@@ -18,3 +18,20 @@ export function undoLabel(name: string): string {
   const step = stepOfCompensation(name);
   return step === undefined ? name : `undo ${step}`;
 }
+
+/**
+ * A dead letter's type for display. Where the engine generated it for a call, its result or a saga's timer, this is the name
+ * that the author declared: `pay`, `undo pay failed`. The type of a real event is unchanged.
+ */
+export function workLabel(type: string): string {
+  const [, kind, call] = /^(invoke|action|done\.invoke|error\.platform)\.(.+)$/.exec(type) ?? [];
+  if (call !== undefined) {
+    const result = { "done.invoke": " done", "error.platform": " failed" }[kind ?? ""];
+    return `${callLabel(call)}${result ?? ""}`;
+  }
+  return type
+    .replace(/^after\.command_(.+)Timeout$/, "timeout of $1")
+    .replace(/^after\.compensation_(.+)Timeout$/, "timeout of undo $1")
+    .replace(/^after\.(.+)RetryDelay$/, "backoff of $1")
+    .replace(/^after\.(.+)Sleep$/, "timer of $1");
+}

@@ -1,7 +1,7 @@
 // `@sagascope/core/internal/sagas`: the browser-safe saga functions that the console needs. This entry point is not part
 // of the npm package's public API.
 
-export { groupLabel } from "./call-labels.ts";
+export { groupLabel, workLabel } from "./call-labels.ts";
 export {
   bypassOf,
   compensationStateLabel,
@@ -15,7 +15,7 @@ export {
   sagaStateName,
   stepFactsOf,
 } from "./saga-graph.ts";
-export { type Labels, labelsOf, PAUSED_SUFFIX, resendCounterOf, workLabel } from "./saga-labels.ts";
+export { type Labels, labelsOf, PAUSED_SUFFIX, resendCounterOf } from "./saga-labels.ts";
 export {
   findStep,
   hasTimedOut,

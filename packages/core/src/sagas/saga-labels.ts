@@ -1,7 +1,7 @@
 // Display text for the names that the builder generates. Browser-safe.
 
 import type { Chart } from "../charts/chart.ts";
-import { callLabel, undoLabel } from "./call-labels.ts";
+import { callLabel, undoLabel, workLabel } from "./call-labels.ts";
 import { commandField } from "./chart-requests.ts";
 import { guardWords } from "./saga-graph.ts";
 import { type SagaModel, sagaModelOf } from "./saga-model.ts";
@@ -81,14 +81,6 @@ function stateLabel({ steps, compensations }: SagaModel, path: string): string {
     if (isIn(`${stage}.${name}`)) return `${name} ${path.split(".").at(-1)}`;
   }
   return path;
-}
-
-/** `pay` for the event type of a call, and `undo pay failed` for a compensation's result. Any other type is returned unchanged. */
-export function workLabel(type: string): string {
-  const [, kind, name = ""] = /^(invoke|done\.invoke|error\.platform)\.(.+)$/.exec(type) ?? [];
-  if (kind === "invoke") return callLabel(name);
-  if (callLabel(name) === name) return type;
-  return `${callLabel(name)} ${kind === "done.invoke" ? "done" : "failed"}`;
 }
 
 function eventLabel({ steps }: SagaModel, event: string): string {

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { isJsonObject } from "../kernel/json.ts";
-import { callLabel } from "./call-labels.ts";
+import { callLabel, workLabel } from "./call-labels.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
-import { labelsOf, quotedStates, workLabel } from "./saga-labels.ts";
+import { labelsOf, quotedStates } from "./saga-labels.ts";
 import { isIrreversible, sagaModelOf } from "./saga-model.ts";
 
 const retry = new RetryPolicy({ maxAttempts: 2 });
@@ -51,6 +51,16 @@ it("has a label without generated names for every state, call and event of a sag
   ).toEqual(["undo pay", "undo pay failed", "pay"]);
   expect(callLabel("compensate_pay")).toBe("undo pay");
   expect(quotedStates(["steps.reserve.waiting"], sagaModelOf(parseChart(chart)))).toBe("'reserve'");
+});
+
+it.each([
+  ["invoke.pay", "pay"],
+  ["action.compensate_pay", "undo pay"],
+  ["error.platform.compensate_pay", "undo pay failed"],
+  ["after.compensation_payTimeout", "timeout of undo pay"],
+  ["order.placed", "order.placed"],
+])("shows the dead-letter type %s as %s", (type, label) => {
+  expect(workLabel(type)).toBe(label);
 });
 
 describe("the model of a saga", () => {

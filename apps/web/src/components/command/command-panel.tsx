@@ -62,10 +62,13 @@ const NOTE_KINDS = {
 export function CommandResult(props: {
   readonly command: Pick<OperatorCommand, "real" | "verdictOf">;
   readonly resolvedTitle?: string;
+  /** What the command was, for a page that no longer shows its form. */
+  readonly action?: string | undefined;
 }) {
+  const titled = (title: string): string => `${title}${props.action ? `: ${props.action}` : ""}.`;
   const { order, answer, isRunning, error } = props.command.real;
-  if (error) return <MutationErrorNote title="The request was rejected." error={error} />;
-  if (answer === undefined) return isRunning && <Note kind="info" title="In progress." />;
+  if (error) return <MutationErrorNote title={titled("The request was rejected")} error={error} />;
+  if (answer === undefined) return isRunning && <Note kind="info" title={titled("In progress")} />;
   const { report, status, finishedAt, requestedAt } = answer;
   const time = <Time at={finishedAt ?? requestedAt} className="text-ink-3" />;
   if (order?.kind === "resolve" && status === "done" && report?.outcome !== "refused")
@@ -76,21 +79,21 @@ export function CommandResult(props: {
     );
   if (!report && isRunning) {
     return (
-      <Note kind="warn" title="Waiting for a worker.">
+      <Note kind="warn" title={titled("Waiting for a worker")}>
         Requested <Time at={requestedAt} show="age" />; it runs as soon as a worker is available.
       </Note>
     );
   }
   if (!report || (status === "failed" && report.outcome === "refused")) {
     return (
-      <Note kind="bad" title="The command failed.">
+      <Note kind="bad" title={titled("The command failed")}>
         {report ? sentence(report.refusals.join("; ")) : "The worker returned no report."}
       </Note>
     );
   }
   const { title, detail, tone } = withRepair(props.command.verdictOf(report), answer);
   return (
-    <Note kind={NOTE_KINDS[tone]} title={`${title}.`}>
+    <Note kind={NOTE_KINDS[tone]} title={titled(title)}>
       {detail} {time}
     </Note>
   );

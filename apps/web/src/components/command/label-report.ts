@@ -1,5 +1,9 @@
 import type { Labels } from "@sagascope/core/internal/sagas";
+import { itemSuffix } from "@/lib/event-words.ts";
 import type { Report } from "./report-format.ts";
+
+/** The most calls of a report whose items are named one by one. */
+const ITEMS_MAX = 5;
 
 /** A copy of a report for display, in which a saga's generated names are replaced by the names of its steps. */
 export function labelReport(report: Report, labels: Labels): Report {
@@ -30,7 +34,11 @@ export function labelReport(report: Report, labels: Labels): Report {
     before: report.before && states(report.before),
     after: report.after && states(report.after),
     transitions: transitions(report.transitions),
-    effects: report.effects.map(call),
+    effects: report.effects
+      .map(call)
+      .map((one) =>
+        report.effects.length > ITEMS_MAX ? one : { ...one, src: one.src + itemSuffix(one.ref) },
+      ),
     timers: report.timers.map(timer),
     ended: work(report.ended),
     kept: work(report.kept),

@@ -179,10 +179,24 @@ function StateBox(props: {
 function Publications({ publications }: Pick<Report, "publications">) {
   return publications.map(({ type, data }, at) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two publications may be identical
-    <span key={at} className="line-clamp-3 wrap-anywhere">
-      <Mono>{type}</Mono> {data !== undefined && <JsonInline value={data} />}
+    <span key={at} className="block">
+      <span className="line-clamp-3 wrap-anywhere">
+        <Mono>{type}</Mono> {data !== undefined && <JsonInline value={data} />}
+      </span>
+      {listsCompensated(data) && (
+        <span className="block whitespace-normal text-ink-3">
+          <Mono>compensated</Mono> also lists a step whose compensation was skipped, even if the
+          step is still in effect.
+        </span>
+      )}
     </span>
   ));
+}
+
+/** Whether the data is a saga's context with a list of the compensations that it has passed. */
+function listsCompensated(data: unknown): boolean {
+  const { compensated, results } = (data ?? {}) as Readonly<Record<string, unknown>>;
+  return results !== undefined && Array.isArray(compensated) && compensated.length > 0;
 }
 
 function Mono({ children }: { readonly children: ReactNode }) {

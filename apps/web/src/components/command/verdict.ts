@@ -195,9 +195,10 @@ export function instanceVerdict(report: Report): Verdict {
     case "dead_lettered":
       return {
         title: say("Would fail", "Failed"),
+        // The report does not say whether the dead letter is new or has reopened.
         detail:
           describeError(report) ??
-          say("A dead letter would be created.", "A dead letter was created."),
+          say("It would have an open dead letter.", "Its dead letter is open."),
         tone: "red",
         glyph: "st-dead",
       };

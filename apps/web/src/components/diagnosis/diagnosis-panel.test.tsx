@@ -81,7 +81,7 @@ it("shows every unknown item with its error unchanged, and records the answer fo
   expect(screen.queryByRole("radio", { checked: true })).toBeNull();
   expect(screen.queryByLabelText("Yes, undo it")).toBeNull();
   await confirm("Yes, keep it", "Record the answer");
-  await screen.findByText("Recorded.");
+  await screen.findByText("Recorded: the answer that pay[3] stays in effect.");
   expect(callsOf("deadLetters.resolve").map(({ input }) => input)).toEqual([
     { id: "l-3", answer: "kept", reason: "asked the bank" },
   ]);
@@ -94,14 +94,40 @@ it("follows a repair's work, and offers the choices again only once it has faile
     "deadLetters.command": () => answer(false, repair),
   });
   await confirm("Yes, undo it", "Run the compensation");
-  await screen.findByText("In progress.");
+  await screen.findByText("In progress: undoing pay[1].");
   expect(screen.queryByRole("radio")).toBeNull();
   repair = { status: "failed", error: "disputed" };
   await hint({ anyInstance: true });
-  expect((await screen.findByText("Did not succeed.")).parentElement?.textContent).toContain(
-    "disputed",
-  );
+  expect(
+    (await screen.findByText("Did not succeed: undoing pay[1].")).parentElement?.textContent,
+  ).toContain("disputed");
   await screen.findByLabelText("Yes, keep it");
+  screen.getByRole("heading", { name: "Still to repair: pay[1]" });
+});
+
+it("withdraws the dry run of a paused pivot when its result changes, and runs it again", async () => {
+  const request = { kind: "instance", target: AT, action: { kind: "skip" } };
+  const cause = {
+    ...unknownItem(0),
+    problem: { kind: "stopped", step: "ship" },
+    actions: [{ kind: "skip", request, needsResult: true }],
+  };
+  const { callsOf } = renderWithMockServer(
+    <DiagnosisPanel diagnosis={{ ...DIAGNOSIS, causes: [cause] } as unknown as Diagnosis} />,
+    {
+      "instances.saga": () => null,
+      "session.me": () => ({ role: "tester", permissions: ["operate"] }),
+      "operations.skip": () => answer(true),
+    },
+  );
+  const prediction = /Would continue as if ship had returned this result/;
+  await screen.findByText(prediction);
+  fireEvent.change(screen.getByLabelText(/^Result/), { target: { value: '{"id":' } });
+  screen.getByText("Needs a valid result.");
+  fireEvent.change(screen.getByLabelText(/^Result/), { target: { value: '{"id":7}' } });
+  expect(screen.queryByText(prediction)).toBeNull();
+  await screen.findByText(prediction, {}, { timeout: 30_000 });
+  expect(callsOf("operations.skip").at(-1)?.input).toMatchObject({ output: { id: 7 } });
 });
 
 it("offers a viewer no repair", async () => {

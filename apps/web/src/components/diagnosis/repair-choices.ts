@@ -1,8 +1,14 @@
 import type { Answer } from "@sagascope/core";
-import type { DiagnosedCause, SuggestedAction } from "@sagascope/core/internal";
+import type {
+  DiagnosedCause,
+  Diagnosis,
+  RemainingEffect,
+  SuggestedAction,
+} from "@sagascope/core/internal";
 import { ANSWER_LABELS } from "../command/answer-field.tsx";
 import type { Confirmation } from "../command/command-panel.tsx";
 import type { Order } from "../command/order.ts";
+import { stepName } from "./cause-words.ts";
 
 /** One way to deal with a cause: an action that the diagnosis suggests, with one of its answers. */
 export interface Choice {
@@ -10,6 +16,8 @@ export interface Choice {
   readonly label: string;
   /** What it does, to follow "Would". */
   readonly effect: string;
+  /** What it is, with its step and item, to follow "Succeeded:". */
+  readonly action: string;
   readonly confirmation: Confirmation;
   readonly order: Order;
   readonly permission: "operate" | "replay" | "resolve";
@@ -18,7 +26,7 @@ export interface Choice {
   readonly needsResult: boolean;
 }
 
-type Words = Pick<Choice, "label" | "effect" | "confirmation">;
+type Words = Pick<Choice, "label" | "effect" | "action" | "confirmation">;
 
 const FINDINGS = {
   kept: "stays in effect",
@@ -26,8 +34,15 @@ const FINDINGS = {
   "no-effect": "had no effect",
 } as const satisfies Record<Answer, string>;
 
-/** The choices for a cause, best first. While a dead letter lacks its answer, they are only about that one. */
-export function choicesOf(cause: DiagnosedCause): readonly Choice[] {
+/**
+ * The choices for a cause, best first. While a dead letter lacks its answer, they are only about that one.
+ *
+ * @param inEffect - names the step of a choice that is about another step than the cause
+ */
+export function choicesOf(
+  cause: DiagnosedCause,
+  inEffect: Diagnosis["inEffect"] = [],
+): readonly Choice[] {
   const [first] = cause.actions;
   const asked = first?.kind === "resolve" ? letterOf(first) : undefined;
   return (
@@ -40,7 +55,7 @@ export function choicesOf(cause: DiagnosedCause): readonly Choice[] {
         (one, other) => Number(one.answer === "no-effect") - Number(other.answer === "no-effect"),
       )
       .map(({ action, answer }) => ({
-        ...wordsOf(action, answer, cause),
+        ...wordsOf(action, answer, cause, stepName(targetOf(cause, inEffect)) || "the step"),
         value: `${action.kind} ${answer}`,
         order: orderOf(action, answer),
         permission: permissionOf(action),
@@ -48,6 +63,15 @@ export function choicesOf(cause: DiagnosedCause): readonly Choice[] {
         needsResult: action.needsResult === true,
       }))
   );
+}
+
+/** The step or item that a cause's choices are about. */
+export function targetOf(
+  { actions: [first], problem }: DiagnosedCause,
+  inEffect: Diagnosis["inEffect"],
+): RemainingEffect | DiagnosedCause["problem"] {
+  const id = first && letterOf(first);
+  return inEffect.find(({ letterId }) => id !== undefined && letterId === id) ?? problem;
 }
 
 function permissionOf({ request: { kind } }: SuggestedAction): Choice["permission"] {
@@ -88,88 +112,95 @@ function wordsOf(
   { kind, onlyIf }: SuggestedAction,
   answer: Answer | undefined,
   cause: DiagnosedCause,
+  step: string,
 ): Words {
-  const words = (
-    label: string,
-    effect: string,
-    verb: string,
-    glyph: Confirmation["glyph"],
-  ): Words => ({
-    label,
-    effect,
-    confirmation: { verb, glyph, kind: kind === "resolve" ? "solid" : "danger" },
+  const button = (verb: string, glyph: Confirmation["glyph"]): Confirmation => ({
+    verb,
+    glyph,
+    kind: kind === "resolve" ? "solid" : "danger",
   });
+  const undo = `the compensation of ${step}`;
+  const skip = button("Skip the compensation", "right");
   if (answer !== undefined) {
-    const finding = `the step ${FINDINGS[answer]}`;
+    const finding = FINDINGS[answer];
     return kind === "skip"
-      ? words(
-          `Skip it: ${finding}`,
-          `skip the compensation, and record that ${finding}`,
-          "Skip the compensation",
-          "right",
-        )
-      : words(
-          asksForFinding(cause) ? ANSWER_LABELS[answer] : `Resolve it: ${finding}`,
-          `record that ${finding}`,
-          "Record the answer",
-          "check",
-        );
+      ? {
+          label: `Skip it: the step ${finding}`,
+          effect: `skip ${undo}, and record that the step ${finding}`,
+          action: `skipping ${undo}, which ${finding}`,
+          confirmation: skip,
+        }
+      : {
+          label: asksForFinding(cause) ? ANSWER_LABELS[answer] : `Resolve it: the step ${finding}`,
+          effect: `record that ${step} ${finding}`,
+          action: `the answer that ${step} ${finding}`,
+          confirmation: button("Record the answer", "check"),
+        };
   }
   if (kind === "skip" && cause.problem.kind === "compensation-failed")
-    return words(
-      "Skip the compensation",
-      "skip the compensation",
-      "Skip the compensation",
-      "right",
-    );
+    return {
+      label: skip.verb,
+      effect: `skip ${undo}`,
+      action: `skipping ${undo}`,
+      confirmation: skip,
+    };
+  const cancel = button("Cancel and compensate", "st-compensated");
   switch (kind) {
     case "replay":
       return cause.problem.kind === "unknown-outcome"
-        ? words(
-            onlyIf ? "Yes, undo it" : "Retry the compensation",
-            "run the step’s compensation",
-            "Run the compensation",
-            "replay",
-          )
-        : words(
-            "Replay the dead letter",
-            "replay the dead letter",
-            "Replay 1 dead letter",
-            "replay",
-          );
+        ? {
+            label: onlyIf ? "Yes, undo it" : "Retry the compensation",
+            effect: `run ${undo}`,
+            action: `undoing ${step}`,
+            confirmation: button("Run the compensation", "replay"),
+          }
+        : {
+            label: "Replay the dead letter",
+            effect: `replay the dead letter of ${step}`,
+            action: `replaying the dead letter of ${step}`,
+            confirmation: button("Replay 1 dead letter", "replay"),
+          };
     case "resolve":
-      return words(
-        "Resolve without a replay",
-        "resolve the dead letter",
-        "Resolve 1 dead letter",
-        "check",
-      );
+      return {
+        label: "Resolve without a replay",
+        effect: `resolve the dead letter of ${step}`,
+        action: `the resolution of the dead letter of ${step}`,
+        confirmation: button("Resolve 1 dead letter", "check"),
+      };
     case "skip":
     case "send-reply":
-      return words(
-        onlyIf ? "Yes, continue with its result" : "Supply its result",
-        "continue as if the step had returned this result",
-        "Continue with this result",
-        "right",
-      );
+      return {
+        label: onlyIf ? "Yes, continue with its result" : "Supply its result",
+        effect: `continue as if ${step} had returned this result`,
+        action: `supplying the result of ${step}`,
+        confirmation: button("Continue with this result", "right"),
+      };
     case "abandon-pivot":
-      return words(
-        "No, cancel and compensate",
-        "undo the earlier steps",
-        "Cancel and compensate",
-        "st-compensated",
-      );
+      return {
+        label: "No, cancel and compensate",
+        effect: `undo the steps before ${step}`,
+        action: `cancelling the saga at ${step}`,
+        confirmation: cancel,
+      };
     case "compensate":
-      return words(
-        "Cancel and compensate",
-        "cancel the saga",
-        "Cancel and compensate",
-        "st-compensated",
-      );
+      return {
+        label: cancel.verb,
+        effect: "cancel the saga",
+        action: "cancelling the saga",
+        confirmation: cancel,
+      };
     default: {
-      const what = cause.problem.isCompensation ? "the compensation" : "the step";
-      const label = asksForFinding(cause) ? "Not sure: retry with the same key" : `Retry ${what}`;
-      return words(label, `retry ${what}`, "Resume 1 instance", "replay");
+      const { isCompensation } = cause.problem;
+      const label = asksForFinding(cause)
+        ? "Not sure: retry with the same key"
+        : `Retry the ${isCompensation ? "compensation" : "step"}`;
+      const what = isCompensation ? undo : step;
+      return {
+        label,
+        effect: `retry ${what}`,
+        action: `retrying ${what}`,
+        confirmation: button("Resume 1 instance", "replay"),
+      };
     }
   }
 }

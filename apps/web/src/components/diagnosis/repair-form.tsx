@@ -1,5 +1,5 @@
 import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
-import { useRef, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
@@ -13,7 +13,7 @@ import type { Verdict } from "@/ui/verdict-banner.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { readJson } from "../command/action-form.ts";
 import { CommandPanel, CommandResult } from "../command/command-panel.tsx";
-import type { Order, OrderRequest } from "../command/order.ts";
+import type { Order } from "../command/order.ts";
 import { checksOf, type Report } from "../command/report-format.ts";
 import { ReportView } from "../command/report-view.tsx";
 import { RunView } from "../command/run-view.tsx";
@@ -22,8 +22,11 @@ import { instanceVerdict } from "../command/verdict.ts";
 import { MissingPermission } from "../missing-permission.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
 import { stepName } from "./cause-words.ts";
-import { asksForFinding, type Choice, choicesOf, withResult } from "./repair-choices.ts";
+import { asksForFinding, type Choice, choicesOf, targetOf, withResult } from "./repair-choices.ts";
 import type { Repair } from "./use-repair.ts";
+
+/** Every dry run is recorded, so a typed result gets its own only after this long without a keystroke. */
+const TYPING_PAUSE_MS = 700;
 
 interface RepairFormProps extends Pick<Diagnosis, "inEffect"> {
   /** Undefined once nothing is left to repair. */
@@ -34,16 +37,26 @@ interface RepairFormProps extends Pick<Diagnosis, "inEffect"> {
 }
 
 /** How the last repair ended, and the choices for a cause with the dry run and reason of the selected one. */
-export function RepairForm({ cause, repair: { run, isBusy }, ...props }: RepairFormProps) {
+export function RepairForm({ cause, repair, ...props }: RepairFormProps) {
+  const { run, isBusy, action } = repair;
   const me = useMe().data;
   const [outcomeProps, focusOutcome] = useFocusFallback<HTMLDivElement>();
-  const all = cause && !isBusy && me ? choicesOf(cause) : [];
+  const all = cause && !isBusy && me ? choicesOf(cause, props.inEffect) : [];
   const [first, ...others] = all.filter(({ permission }) => me?.permissions.includes(permission));
   return (
     <div {...outcomeProps} className="grid grid-cols-1 gap-2.5">
-      <CommandResult command={{ real: run, verdictOf: outcomeVerdict }} resolvedTitle="Recorded." />
+      <CommandResult
+        command={{ real: run, verdictOf: outcomeVerdict }}
+        action={action}
+        resolvedTitle={`Recorded: ${action}.`}
+      />
       {all.length > 0 && first === undefined && (
         <MissingPermission roleName={me?.role} action="repair sagas" className="mt-1" />
+      )}
+      {cause && first && run.order && (
+        <h3 className="border-t border-line pt-2 text-12 font-strong text-ink-2 wrap-anywhere">
+          Still to repair: {stepName(targetOf(cause, props.inEffect)) || cause.at.machineId}
+        </h3>
       )}
       {cause && first && (
         <Choices
@@ -51,9 +64,9 @@ export function RepairForm({ cause, repair: { run, isBusy }, ...props }: RepairF
           key={`${cause.root} ${JSON.stringify(first.order)}`}
           cause={cause}
           choices={[first, ...others]}
-          submit={(request) => {
+          submit={(request, named) => {
             focusOutcome();
-            run.submit(request);
+            repair.submit(request, named);
           }}
         />
       )}
@@ -74,7 +87,7 @@ function Choices(
   props: Omit<RepairFormProps, "repair"> & {
     readonly cause: DiagnosedCause;
     readonly choices: readonly [Choice, ...Choice[]];
-    readonly submit: (request: OrderRequest) => void;
+    readonly submit: Repair["submit"];
   },
 ) {
   const { cause, choices, inEffect, isOnLetterPage = false, submit } = props;
@@ -92,11 +105,18 @@ function Choices(
   const command = useOperatorCommand(chosen ? orderOf(chosen) : "Choose an answer.", {
     verdictOf: instanceVerdict,
     chart: useSagaChart(cause.at),
-    staleHint: "Run the dry run with this result first.",
-    submit,
+    staleHint: "Waiting for the dry run.",
+    submit: (request) => submit(request, (chosen ?? first).action),
   });
   const dryRun = (): void => predicted && command.dryRun(orderOf(predicted));
   useOnceFor(predicted?.value, dryRun);
+  const isStale = chosen?.needsResult === true && !command.isFresh;
+  const catchUp = useEffectEvent(() => isStale && dryRun());
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every keystroke restarts the pause
+  useEffect(() => {
+    const timer = setTimeout(() => catchUp(), TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [result]);
   useKeys(
     isOnLetterPage
       ? [
@@ -105,9 +125,7 @@ function Choices(
         ]
       : [],
   );
-  const { order } = first;
-  const asked =
-    inEffect.find(({ letterId }) => "id" in order && letterId === order.id) ?? cause.problem;
+  const asked = targetOf(cause, inEffect);
   const isQuestion = asksForFinding(cause);
   return (
     <>
@@ -165,7 +183,13 @@ function Choices(
               Run again
             </Button>
           </div>
-          <Prediction command={command} choice={predicted} />
+          {isStale ? (
+            <Pending>
+              {json.kind === "json" ? "Running the dry run…" : "Needs a valid result."}
+            </Pending>
+          ) : (
+            <Prediction command={command} choice={predicted} />
+          )}
         </section>
       )}
       <CommandPanel
@@ -179,6 +203,10 @@ function Choices(
 
 const UNANSWERED = { confirmation: { verb: "Confirm", glyph: "check" } } as const;
 
+function Pending({ children }: { readonly children: string }) {
+  return <div className="px-3 py-4.5 text-12 text-ink-3">{children}</div>;
+}
+
 function Prediction({
   command,
   choice,
@@ -190,11 +218,7 @@ function Prediction({
   const { dry } = command;
   const report = dry.answer?.report;
   if (dry.order === undefined || (dry.isRunning && !dry.answer))
-    return (
-      <div className="px-3 py-4.5 text-12 text-ink-3">
-        {dry.order ? "Running the dry run…" : "Nothing to predict."}
-      </div>
-    );
+    return <Pending>{dry.order ? "Running the dry run…" : "Nothing to predict."}</Pending>;
   if (report === undefined) return <RunView command={command} run="dry" />;
   const verdict = instanceVerdict(report);
   const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");

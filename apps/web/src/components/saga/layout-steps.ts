@@ -3,7 +3,6 @@ import type { Box, Point } from "@/lib/geometry.ts";
 import { groupBy } from "@/lib/group-by.ts";
 import { textWidth } from "@/lib/text-width.ts";
 
-const NODE_HEIGHT = 48;
 const NODE_WIDTH_MIN = 108;
 const NODE_WIDTH_MAX = 400;
 /** The padding, border and icon around a step's name. */
@@ -11,11 +10,20 @@ const NODE_CHROME = 42;
 const GAP = 18;
 /** The most that a node and the arrow after it grow to fill a row. */
 const GROWTH_MAX = 90;
-const ROW_GAP = 34;
 const MARGIN = 18;
 const GROUP_PADDING = 8;
 const GROUP_GAP = 10;
-const GROUP_ROWS_WANTED = 3;
+
+interface Sizes {
+  readonly nodeHeight: number;
+  readonly rowGap: number;
+  /** How far above a row the arrow that leads to it runs. */
+  readonly laneOffset: number;
+  readonly groupRowsWanted: number;
+}
+
+const REGULAR: Sizes = { nodeHeight: 48, rowGap: 34, laneOffset: 17, groupRowsWanted: 3 };
+const COMPACT: Sizes = { nodeHeight: 28, rowGap: 28, laneOffset: 12, groupRowsWanted: 1 };
 
 type Step = Pick<ModelStep, "name" | "group">;
 
@@ -27,6 +35,8 @@ interface NamedBox {
 export interface StepLayout {
   readonly width: number;
   readonly height: number;
+  /** Whether a step has room for only one line. */
+  readonly isCompact: boolean;
   readonly steps: readonly NamedBox[];
   /** The frames around parallel steps. */
   readonly groups: readonly NamedBox[];
@@ -44,11 +54,24 @@ interface Stage {
   readonly height: number;
 }
 
-/** Place the steps from left to right. They wrap like text instead of shrinking, so they are legible at any width. */
-export function layoutSteps(steps: readonly Step[], width: number): StepLayout {
+/**
+ * Place the steps from left to right. They wrap like text instead of shrinking, so they are legible at any width.
+ *
+ * @param compactAbove - the height above which the steps are drawn on one line each, and parallel steps side by side
+ */
+export function layoutSteps(
+  steps: readonly Step[],
+  width: number,
+  compactAbove = Number.POSITIVE_INFINITY,
+): StepLayout {
+  const regular = layoutWith(REGULAR, steps, width);
+  return regular.height > compactAbove ? layoutWith(COMPACT, steps, width) : regular;
+}
+
+function layoutWith(sizes: Sizes, steps: readonly Step[], width: number): StepLayout {
   const room = Math.max(NODE_WIDTH_MIN + 2 * GROUP_PADDING, width - 2 * MARGIN);
   const stages = [...groupBy(steps, ({ group, name }) => group ?? name)].map(([name, members]) =>
-    stageOf(name, members, room),
+    stageOf(name, members, room, sizes),
   );
   const rows = balancedRows(stages, room);
   const growth = Math.floor(
@@ -67,32 +90,33 @@ export function layoutSteps(steps: readonly Step[], width: number): StepLayout {
       placed.push({ stage, top, box: { x, y, width: stage.width + extra, height: stage.height } });
       x += stage.width + extra + gap;
     }
-    top += height + ROW_GAP;
+    top += height + sizes.rowGap;
   }
   return {
     width: room + 2 * MARGIN,
-    height: top - ROW_GAP + MARGIN,
-    steps: placed.flatMap(({ stage, box }) => placeSteps(stage, box)),
+    height: top - sizes.rowGap + MARGIN,
+    isCompact: sizes === COMPACT,
+    steps: placed.flatMap(({ stage, box }) => placeSteps(stage, box, sizes)),
     groups: placed.flatMap(({ stage: { name, padding }, box }) => (padding ? { name, box } : [])),
     arrows: placed.flatMap(({ stage, box, top }, at) => {
       const before = placed[at - 1];
       const to = stage.steps[0]?.name ?? "";
-      return before ? { to, points: route(before.box, box, top - ROW_GAP / 2) } : [];
+      return before ? { to, points: route(before.box, box, top - sizes.laneOffset) } : [];
     }),
   };
 }
 
-function stageOf(name: string, steps: readonly Step[], room: number): Stage {
+function stageOf(name: string, steps: readonly Step[], room: number, sizes: Sizes): Stage {
   const padding = steps[0]?.group === undefined ? 0 : GROUP_PADDING;
   const names = steps.map((step) => Math.ceil(textWidth(step.name, "name", 13)) + NODE_CHROME);
   const node = Math.min(NODE_WIDTH_MAX, room - 2 * padding, Math.max(NODE_WIDTH_MIN, ...names));
   const columns = Math.min(
-    Math.ceil(steps.length / GROUP_ROWS_WANTED),
+    Math.ceil(steps.length / sizes.groupRowsWanted),
     Math.floor((room - 2 * padding + GROUP_GAP) / (node + GROUP_GAP)),
   );
   const extent = (count: number, size: number): number =>
     count * (size + GROUP_GAP) - GROUP_GAP + 2 * padding;
-  const height = extent(Math.ceil(steps.length / columns), NODE_HEIGHT);
+  const height = extent(Math.ceil(steps.length / columns), sizes.nodeHeight);
   return { name, steps, padding, columns, width: extent(columns, node), height };
 }
 
@@ -118,15 +142,19 @@ function wrap(stages: readonly Stage[], room: number): readonly Stage[][] {
   return rows;
 }
 
-function placeSteps({ steps, padding, columns }: Stage, frame: Box): readonly NamedBox[] {
+function placeSteps(
+  { steps, padding, columns }: Stage,
+  frame: Box,
+  { nodeHeight }: Sizes,
+): readonly NamedBox[] {
   const pitch = Math.floor((frame.width - 2 * padding + GROUP_GAP) / columns);
   return steps.map(({ name }, at) => ({
     name,
     box: {
       x: frame.x + padding + (at % columns) * pitch,
-      y: frame.y + padding + Math.floor(at / columns) * (NODE_HEIGHT + GROUP_GAP),
+      y: frame.y + padding + Math.floor(at / columns) * (nodeHeight + GROUP_GAP),
       width: pitch - GROUP_GAP,
-      height: NODE_HEIGHT,
+      height: nodeHeight,
     },
   }));
 }

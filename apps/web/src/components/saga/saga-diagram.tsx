@@ -20,16 +20,21 @@ interface SagaDiagramProps {
   /** The step to scroll to, if the diagram is higher than `className` allows. */
   readonly focus?: string | undefined;
   readonly selected?: string | undefined;
+  /** See {@link layoutSteps}. */
+  readonly compactAbove?: number;
   readonly onSelect: (step: string) => void;
   readonly className?: string;
 }
 
 /** A saga's declared steps. It always fits its width, so it scrolls with the page instead of panning and zooming. */
 export function SagaDiagram(props: SagaDiagramProps) {
-  const { steps, marks, focus, selected, onSelect, className } = props;
+  const { steps, marks, focus, selected, compactAbove, onSelect, className } = props;
   const scroller = useRef<HTMLElement>(null);
   const { width, height } = useSize(scroller);
-  const layout = useMemo(() => (width > 0 ? layoutSteps(steps, width) : undefined), [steps, width]);
+  const layout = useMemo(
+    () => (width > 0 ? layoutSteps(steps, width, compactAbove) : undefined),
+    [steps, width, compactAbove],
+  );
   const boxes = new Map(layout?.steps.map(({ name, box }) => [name, box]));
   const focused = boxes.get(focus ?? "");
   const focusY = focused && focused.y + focused.height / 2;
@@ -46,7 +51,13 @@ export function SagaDiagram(props: SagaDiagramProps) {
     ...steps.flatMap((step): StepNodeType[] => {
       const { name } = step;
       const box = boxes.get(name);
-      const data = { step, mark: marks?.get(name), isSelected: name === selected, onSelect };
+      const data = {
+        step,
+        mark: marks?.get(name),
+        isSelected: name === selected,
+        isCompact: layout?.isCompact === true,
+        onSelect,
+      };
       return box ? [{ ...placed(name, box), type: "step", data }] : [];
     }),
   ];

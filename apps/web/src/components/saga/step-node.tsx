@@ -12,6 +12,7 @@ export type StepNodeType = Node<{
   readonly step: ModelStep;
   readonly mark: StepMark | undefined;
   readonly isSelected: boolean;
+  readonly isCompact: boolean;
   readonly onSelect: (step: string) => void;
 }>;
 
@@ -33,7 +34,7 @@ const BADGE = "flex h-4 items-center gap-0.5 rounded-full px-1.5 text-11 font-st
 
 /** One declared step. Without a mark, it shows its kind. */
 export function StepNode({
-  data: { step, isSelected, onSelect, ...data },
+  data: { step, isSelected, isCompact, onSelect, ...data },
 }: NodeProps<StepNodeType>) {
   const mark: StepMark = data.mark ?? { ...kindStyle(step), tone: "plain" };
   const { label, tone, glyph, counter, items, compensationTone = "faint" } = mark;
@@ -60,7 +61,7 @@ export function StepNode({
         <Glyph name={glyph} size="sm" className={TONE_TEXT[tone]} />
         <span className="truncate">{step.name}</span>
       </span>{" "}
-      <span className="flex items-center justify-between gap-0.5 text-11">
+      <span className={isCompact ? "sr-only" : "flex items-center justify-between gap-0.5 text-11"}>
         <span className={cx("truncate", TONE_TEXT[tone])}>{label}</span>{" "}
         {step.compensation && (
           <Glyph
@@ -71,7 +72,14 @@ export function StepNode({
           />
         )}
       </span>
-      <span className="absolute -top-[9px] right-1.5 flex gap-1">
+      <span
+        className={cx("absolute right-1.5 flex gap-1", isCompact ? "-top-[11px]" : "-top-[9px]")}
+      >
+        {isCompact && mark.isProminent && (
+          <span aria-hidden="true" className={cx(BADGE, "whitespace-nowrap", TONE_CHIP[tone])}>
+            {label}
+          </span>
+        )}
         {items && (
           <span
             role="img"

@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
@@ -63,7 +64,7 @@ export function describeLetterFilter(filter: LetterFilter): string {
     state === "all" ? undefined : state,
     machine && `machine ${machine}`,
     reason && `reason ${reason}`,
-    type && `type ${type}`,
+    type && `type ${workLabel(type)}`,
     SINCE.find(({ value }) => value === since)?.label.toLowerCase(),
     ...exactRangeWords(filter),
     cause && "one cause",

@@ -1,7 +1,8 @@
 "use client";
 
-import { labelsOf } from "@sagascope/core/internal/sagas";
+import { workLabel } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
+import { stepName } from "@/components/diagnosis/cause-words.ts";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
@@ -30,7 +31,6 @@ import { WhereItFailed } from "./components/where-it-failed.tsx";
 import { correlationPath } from "./correlation-path.ts";
 import type { LetterChart } from "./letter-chart.ts";
 import { deadLetterTitle, isBrokerMessage, letterMachineLabel } from "./letter-format.ts";
-import { useLetterChart } from "./use-letter-chart.ts";
 import { useLetterFamily } from "./use-letter-family.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -119,8 +119,12 @@ function LetterTitle(props: {
   readonly mayArchive: boolean;
 }) {
   const { letter, subject, mayArchive } = props;
-  const { eventType, capturedAt, resolvedAt, correlationId } = letter;
-  const labels = labelsOf(useLetterChart(letter));
+  const { eventType, capturedAt, resolvedAt, correlationId, sagaStep } = letter;
+  const label = workLabel(eventType);
+  const type =
+    sagaStep && label !== eventType
+      ? `${sagaStep.isCompensation ? "undo " : ""}${stepName({ step: sagaStep.name, item: sagaStep.item })}`
+      : label;
   const send = currentSend(letter);
   return (
     <PageTitle
@@ -128,7 +132,7 @@ function LetterTitle(props: {
         <span className="flex items-center gap-2.5">
           <Glyph name="st-dead" className={resolvedAt ? "text-ink-3" : "text-red"} />
           <span
-            className="line-clamp-3 min-w-0 narrow:line-clamp-1 narrow:max-w-[48ch]"
+            className="line-clamp-5 min-w-0 narrow:line-clamp-2"
             title={deadLetterTitle(letter)}
           >
             {deadLetterTitle(letter)}
@@ -149,13 +153,17 @@ function LetterTitle(props: {
       {subject !== "" && (
         <Link href={paths.subject(subject)} className="max-w-full">
           <Chip mono outlined className="max-w-full">
-            <span className="truncate">{subject}</span>
+            <span className="truncate" title={subject}>
+              {subject}
+            </span>
           </Chip>
         </Link>
       )}
       {eventType !== "" && (
         <Chip mono className="max-w-full">
-          <span className="truncate">{labels.event(eventType)}</span>
+          <span className="truncate" title={type}>
+            {type}
+          </span>
         </Chip>
       )}
       {letter.archivedAt && <Chip>archived</Chip>}

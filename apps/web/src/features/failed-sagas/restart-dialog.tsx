@@ -45,6 +45,7 @@ function Form(props: { readonly group: FailureGroup; readonly ended: Ended | und
       <RepeatSteps
         machineId={group.machineId}
         subject={subject}
+        isSample
         value={repeat}
         onChange={setRepeat}
       />

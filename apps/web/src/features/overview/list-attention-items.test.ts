@@ -158,10 +158,10 @@ describe("listAttentionItems", () => {
           { ...cause("refused"), reasons: ["max_attempts"] },
         ],
         stuckGroups: [stuck(1)],
-        unresolved: { outcomeUnknown: 0, unknownInOtherStatus: 1, failed: 0 },
+        unresolved: { outcomeUnknown: 0, unknownInOtherStatus: 1, unknownCalls: 1, failed: 0 },
       }),
     ).toEqual([
-      "1 instance has an unknown outcome: a call may have taken effect",
+      "1 call has an unknown outcome, and may still be in effect",
       "refused in loan: 1 dead letter",
       expect.stringContaining("is stuck"),
       "unused in loan: 1 dead letter",

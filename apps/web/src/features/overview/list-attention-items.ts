@@ -119,16 +119,23 @@ function backlogItems({ queue, workersAlive, held, at }: Overview): AttentionIte
 
 /** Unknown outcomes have their own item, because only the largest causes are listed. */
 function unknownOutcomeItems({ unresolved }: Overview): AttentionItem[] {
-  const count = unresolved.outcomeUnknown + unresolved.unknownInOtherStatus;
+  const { unknownCalls, outcomeUnknown } = unresolved;
+  // A saga whose child has not finished compensating has no such dead letter.
+  const count = unknownCalls || outcomeUnknown;
   if (count === 0) return [];
   return [
     {
       key: "unknown outcomes",
       state: "dead",
-      what: formatPlural(count, "instance"),
-      detail: `${count === 1 ? "has" : "have"} an unknown outcome: a call may have taken effect`,
+      what: formatPlural(count, unknownCalls ? "call" : "instance"),
+      detail: `${count === 1 ? "has" : "have"} an unknown outcome, and may still be in effect`,
       since: undefined,
-      action: { label: "List", href: paths.deadLetters({ reason: "unknown_outcome" }) },
+      action: {
+        label: "List",
+        href: unknownCalls
+          ? paths.deadLetters({ reason: "unknown_outcome" })
+          : paths.instances({ is: "outcome_unknown" }),
+      },
     },
   ];
 }

@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
@@ -267,7 +268,8 @@ export function describeReplayJobFilter(filter: Readonly<Record<string, unknown>
     succeededIn: "would succeed in dry run",
   };
   const parts = Object.entries(filter).map(
-    ([name, value]) => `${names[name] ?? name} ${String(value)}`,
+    ([name, value]) =>
+      `${names[name] ?? name} ${name === "eventType" ? workLabel(String(value)) : String(value)}`,
   );
   return parts.length === 0 ? "all open dead letters" : parts.join(", ");
 }

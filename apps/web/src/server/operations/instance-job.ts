@@ -24,8 +24,8 @@ import { isExportTruncated } from "../export/export-instances.ts";
 import { KEYS_MAX } from "../reads/attention/attention-keys.ts";
 import { SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
 import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
-import { chooseSource, isAmong, listChartNames } from "../reads/instances/instance-source.ts";
-import { matchingInstances } from "../reads/instances/matching-instances.ts";
+import { chooseSource, listChartNames } from "../reads/instances/instance-source.ts";
+import { isAmong, matchingInstances } from "../reads/instances/matching-instances.ts";
 import { getJob } from "./replay-job.ts";
 
 /** The phases in which restart is the only action that applies to an instance. */

@@ -13,5 +13,9 @@ export interface WebTestDatabase {
 /** Clone a database from the template; `drop` it in `afterAll`. */
 export async function openTestDatabase(): Promise<WebTestDatabase> {
   const { url, pool, drop } = await createTestDatabase();
+  // As in the console's pool: compiling its status queries takes far longer than running them.
+  await pool.query(
+    `ALTER DATABASE "${new URL(url).pathname.slice(1)}" SET jit = off; SET jit = off`,
+  );
   return { url, pool, prisma: makePrisma(pool), drop };
 }

@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -39,6 +40,7 @@ function CauseButton(props: {
 }) {
   const { cause, isChosen, onClick } = props;
   const { name, text } = splitTitle(cause.title);
+  const types = cause.eventTypes.map(workLabel).join(", ");
   const isRising = (cause.trend.at(-1) ?? 0) > 0;
   return (
     <button
@@ -61,11 +63,8 @@ function CauseButton(props: {
       </span>
       <span className="flex items-end gap-2">
         <span className="min-w-0 flex-1 text-12">
-          <span
-            className="mono line-clamp-2 wrap-anywhere text-ink-3"
-            title={cause.eventTypes.join(", ")}
-          >
-            {cause.eventTypes.join(", ")}
+          <span className="mono line-clamp-2 wrap-anywhere text-ink-3" title={types}>
+            {types}
           </span>
           <span className="flex flex-wrap items-center gap-x-2 whitespace-nowrap text-ink-3">
             <Span firstAt={cause.firstAt} lastAt={cause.lastAt} />

@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import { formatCount } from "@/lib/format-number.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
@@ -56,7 +57,7 @@ export function FilterBar(props: {
         label="Type"
         any="Any type"
         value={filter.type}
-        {...facetProps(facets?.types)}
+        {...facetProps(facets?.types, workLabel)}
         onChange={(type) => change({ type })}
       />
       <TimeFilter

@@ -30,7 +30,9 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
     <Card label="Selected dead letter" className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader
         title={
-          <span className="mono block max-w-48 truncate">{row.subject || "(no subject)"}</span>
+          <span className="mono block max-w-48 truncate" title={row.subject}>
+            {row.subject || "(no subject)"}
+          </span>
         }
       >
         <ButtonLink size="sm" after="arrow" href={paths.deadLetter(row.id)}>

@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import { paths } from "@/lib/paths.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Chip } from "@/ui/chip.tsx";
@@ -59,7 +60,7 @@ export function LetterTable(props: {
               {chosen && (
                 <Td onClick={(event) => event.stopPropagation()}>
                   <Checkbox
-                    label={`Select ${row.subject}, ${row.eventType}`}
+                    label={`Select ${row.subject}, ${workLabel(row.eventType)}`}
                     hideLabel
                     className="align-middle"
                     checked={chosen.has(row.id)}
@@ -78,9 +79,10 @@ export function LetterTable(props: {
 
 function LetterCells({ row }: { readonly row: LetterRow }) {
   const send = currentSend(row);
+  const type = workLabel(row.eventType);
   return (
     <>
-      <Td className="max-w-44 truncate">
+      <Td className="max-w-44 truncate" title={row.subject}>
         <Link href={paths.deadLetter(row.id)} className="mono font-strong hover:underline">
           {row.subject || "(no subject)"}
         </Link>
@@ -104,8 +106,8 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
           </span>
         </span>
       </Td>
-      <Td className="mono max-w-36 truncate text-ink-2 max-narrow:hidden" title={row.eventType}>
-        {row.eventType}
+      <Td className="mono max-w-36 truncate text-ink-2 max-narrow:hidden" title={type}>
+        {type}
       </Td>
       <Td
         className={`max-w-28 truncate text-ink-2 ${MACHINE_HIDDEN}`}

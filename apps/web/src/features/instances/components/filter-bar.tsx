@@ -1,5 +1,5 @@
 import { SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
-import { selectsChildren } from "@/lib/child-filter.ts";
+import { FAMILY_STATUSES, selectsChildren } from "@/lib/child-filter.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -39,6 +39,7 @@ export function FilterBar(props: {
   const { filter, facets, choices, url, onClear } = props;
   const change = (to: Readonly<Record<string, string | undefined>>) =>
     url.set({ ...to, after: undefined }, "push");
+  const isOfFamily = FAMILY_STATUSES.some((status) => status === filter.is);
   return (
     <div className="flex flex-none flex-wrap items-center gap-2 border-b border-line px-3.5 py-2">
       <FilterInput
@@ -143,7 +144,7 @@ export function FilterBar(props: {
         <option value="newest">Newest first</option>
         <option value="oldest">Oldest first</option>
       </Select>
-      {!selectsChildren(filter) && (
+      {!selectsChildren(isOfFamily ? { ...filter, is: undefined } : filter) && (
         <Checkbox
           label="Child sagas"
           checked={url.get("children") === "show"}
@@ -170,8 +171,17 @@ export function FilterBar(props: {
   );
 }
 
-/** The statuses that need an operator. */
-const URGENT = ["held", "stuck", "outcome_unknown", "failed", "overdue", "retrying"] as const;
+/** The statuses that may need an operator. */
+const URGENT = [
+  "held",
+  "stuck",
+  "outcome_unknown",
+  "in_doubt",
+  "failed",
+  "overdue",
+  "retrying",
+  "effect_remains",
+] as const;
 
 /** A shortcut to each urgent status that has instances, or is selected. */
 function UrgentStatuses(props: {

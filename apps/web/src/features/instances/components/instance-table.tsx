@@ -2,7 +2,7 @@ import { retriedName } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
-import { formatPlural } from "@/lib/format-number.ts";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -94,6 +94,13 @@ export function InstanceTable(props: {
   );
 }
 
+function lettersText({ openLetters, childLetters = 0 }: Row): string {
+  const own = formatPlural(openLetters, "dead letter");
+  if (childLetters === 0) return openLetters > 0 ? own : "";
+  const below = `${formatCount(childLetters)} in ${childLetters === 1 ? "a child saga" : "child sagas"}`;
+  return openLetters > 0 ? `${own}, and ${below}` : below;
+}
+
 function InstanceCell(props: {
   readonly id: ColumnId;
   readonly row: Row;
@@ -145,11 +152,7 @@ function InstanceCell(props: {
         </Td>
       );
     case "letters":
-      return (
-        <Td className="text-red">
-          {row.openLetters > 0 && formatPlural(row.openLetters, "dead letter")}
-        </Td>
-      );
+      return <Td className="text-red">{lettersText(row)}</Td>;
     case "started":
     case "updated":
       return (

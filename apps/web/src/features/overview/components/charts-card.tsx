@@ -61,8 +61,8 @@ function OutcomesCard({ overview: { charts }, range }: Props) {
         sum([...charts.completed, ...unsuccessful, ...charts.cancelled]),
         "ending",
       )}
-      hint="A saga counts each time it ends: again after it is restarted or resumed, or undone by its parent. The list shows it once."
-      href={paths.instances({ ended: range, children: "show" })}
+      hint="A saga counts each time it ends: again after it is restarted or resumed. The list shows it once. Child sagas are left out."
+      href={paths.instances({ ended: range })}
       legend={series}
     >
       <TimeChart

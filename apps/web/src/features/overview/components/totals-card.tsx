@@ -1,4 +1,4 @@
-import { STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { SHOWN_STATUS_TEXTS, STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
 import { formatAge, formatDuration } from "@/lib/format-duration.ts";
@@ -19,19 +19,20 @@ export function TotalsCard({
   readonly range: ChartRange;
 }) {
   const { inFlight, completed, compensated, stuck, overdue, letters, retrying, at } = overview;
+  const { effectRemains } = overview;
   const span = RANGE_WORDS[range];
   const share = overview.endedCount === 0 ? undefined : compensated.count / overview.endedCount;
   return (
     <Card
       label="Numbers"
-      className="grid flex-none grid-cols-2 overflow-hidden *:shadow-[1px_0_var(--line),0_1px_var(--line)] gap-px narrow:grid-cols-3 drawer:grid-cols-[repeat(9,auto)] max-narrow:*:last:col-span-2"
+      className="grid flex-none grid-cols-2 overflow-hidden *:shadow-[1px_0_var(--line),0_1px_var(--line)] gap-px narrow:grid-cols-3 drawer:auto-cols-auto drawer:grid-flow-col drawer:grid-cols-none max-narrow:*:odd:last:col-span-2"
     >
       <Stat
         state="active"
         label="In flight"
         value={formatCount(inFlight.count)}
         detail={`${formatCount(inFlight.started)} started in ${span}`}
-        href={paths.instances({ status: "active", children: "show" })}
+        href={paths.instances({ status: "active" })}
         trend={trendOf("active", inFlight.trend)}
       />
       <Stat
@@ -48,7 +49,7 @@ export function TotalsCard({
         label="Completed"
         value={formatCount(completed.count)}
         detail={`in ${span}`}
-        href={paths.instances({ is: "completed", ended: range, children: "show" })}
+        href={paths.instances({ is: "completed", ended: range })}
         trend={trendOf("visited", completed.trend)}
       />
       <Stat
@@ -60,9 +61,19 @@ export function TotalsCard({
             ? `none ended in ${span}`
             : `in ${span}, ${formatPercent(share)} of ended`
         }
-        href={paths.instances({ is: "compensated", ended: range, children: "show" })}
+        href={paths.instances({ is: "compensated", ended: range })}
         trend={trendOf("compensated", compensated.trend)}
       />
+      {effectRemains > 0 && (
+        <Stat
+          state="compensated"
+          label="Effect remains"
+          definition={SHOWN_STATUS_TEXTS.effect_remains.meaning}
+          value={formatCount(effectRemains)}
+          detail={`in ${span}`}
+          href={paths.instances({ is: "effect_remains", ended: range })}
+        />
+      )}
       <UnknownOutcomes unresolved={overview.unresolved} />
       <Stat
         state="failed"
@@ -103,16 +114,16 @@ export function TotalsCard({
   );
 }
 
-/** Links to the dead letters if the list of the status Outcome unknown would omit some of the instances. */
+/** Counts and links to the dead letters if the list of the status Outcome unknown would omit some of the instances. */
 function UnknownOutcomes({ unresolved }: Pick<Overview, "unresolved">) {
-  const { outcomeUnknown, unknownInOtherStatus: others } = unresolved;
+  const { outcomeUnknown, unknownInOtherStatus: others, unknownCalls } = unresolved;
   return (
     <Stat
       state="dead"
       label="Outcome unknown"
-      definition="Instances with a call that may have taken effect and was not compensated, including completed sagas that tolerated it."
-      value={formatCount(outcomeUnknown + others)}
-      detail={others > 0 ? `${formatCount(others)} in another status` : "unresolved"}
+      definition="A call may have taken effect and was not compensated. This includes calls that a completed saga tolerated."
+      value={formatCount(others > 0 ? unknownCalls : outcomeUnknown)}
+      detail={others > 0 ? `unresolved ${unknownCalls === 1 ? "call" : "calls"}` : "unresolved"}
       href={
         others > 0
           ? paths.deadLetters({ reason: "unknown_outcome" })

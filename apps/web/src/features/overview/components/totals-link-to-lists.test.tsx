@@ -12,6 +12,7 @@ const overview = {
   inFlight: { ...trend, started: 1 },
   causeCount: 1,
   endedCount: 12,
+  effectRemains: 2,
   unresolved: { outcomeUnknown: 8, unknownInOtherStatus: 0, failed: 9 },
   retrying: { instanceCount: 0, groupCount: 0 },
   completed: trend,
@@ -66,12 +67,13 @@ describe("the overview's totals", () => {
           <MachinesCard overview={overview} range={range} />
         </>,
       );
-      expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}&children=show`);
-      expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}&children=show`);
+      expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
+      expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
+      expect(hrefOf(/^Effect remains\s*2/)).toBe(`/instances?is=effect_remains&ended=${range}`);
       expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
       expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
       expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
-      expect(hrefOf(/^12 endings$/)).toBe(`/instances?ended=${range}&children=show`);
+      expect(hrefOf(/^12 endings$/)).toBe(`/instances?ended=${range}`);
       expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
     },
   );
@@ -82,10 +84,10 @@ describe("the overview's totals", () => {
     expect(hrefOf(/^Failed\s*9/)).toBe("/instances?is=failed");
   });
 
-  it("count the unknown outcome of a completed saga, and link to its dead letter", () => {
-    const unresolved = { outcomeUnknown: 0, unknownInOtherStatus: 1, failed: 0 };
+  it("count the unknown outcomes of a completed saga, and link to their dead letters", () => {
+    const unresolved = { outcomeUnknown: 0, unknownInOtherStatus: 1, unknownCalls: 2, failed: 0 };
     render(<TotalsCard overview={{ ...overview, unresolved }} range="1h" />);
-    expect(hrefOf(/^Outcome unknown\s*1\s*1 in another status/)).toBe(
+    expect(hrefOf(/^Outcome unknown\s*2\s*unresolved calls/)).toBe(
       "/dead-letters?reason=unknown_outcome",
     );
   });

@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -154,6 +155,7 @@ function consumerHeading(items: readonly Item[]): string {
 function ItemCells(props: { readonly item: Item; readonly job: Job; readonly hasTypes: boolean }) {
   const { item, job, hasTypes } = props;
   const { ordinal, letterId, subject, machineId, consumer, eventType } = item;
+  const type = workLabel(eventType ?? "");
   const why = itemDetails(item);
   const { label, tone } = jobItemBadge(item, job);
   return (
@@ -171,11 +173,8 @@ function ItemCells(props: { readonly item: Item; readonly job: Job; readonly has
         )}
       </Td>
       {hasTypes && (
-        <Td
-          className="mono max-w-48 truncate text-ink-2 max-narrow:hidden"
-          title={eventType ?? undefined}
-        >
-          {eventType}
+        <Td className="mono max-w-48 truncate text-ink-2 max-narrow:hidden" title={type}>
+          {type}
         </Td>
       )}
       <Td className="max-w-36 truncate max-narrow:hidden">

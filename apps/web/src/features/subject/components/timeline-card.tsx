@@ -66,9 +66,7 @@ function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonl
         className="flex flex-wrap gap-x-3 px-3.5 py-1.5 text-12 -outline-offset-2 hover:bg-surface-2"
       >
         <Time at={at} show="ms" className="min-w-20 flex-none text-ink-3" />
-        <span className="w-24 flex-none truncate font-strong max-narrow:flex-1" title={actor}>
-          {actor}
-        </span>
+        <span className="w-36 flex-none font-strong wrap-anywhere max-narrow:flex-1">{actor}</span>
         <span className="flex min-w-0 flex-1 gap-2 max-narrow:basis-full">
           <Glyph name={glyph} size="sm" className={cx("mt-0.5 flex-none", TONE_TEXT[tone])} />
           <span className="line-clamp-3 min-w-0 wrap-anywhere">

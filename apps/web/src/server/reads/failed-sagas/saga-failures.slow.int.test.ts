@@ -146,6 +146,7 @@ describe("failed sagas", () => {
     expect((await api().overview.get({})).unresolved).toEqual({
       outcomeUnknown: 1,
       unknownInOtherStatus: 0,
+      unknownCalls: 1,
       failed: 1,
     });
     expect(await createSignalReader(fromPgPool(database.pool))()).toContainEqual({

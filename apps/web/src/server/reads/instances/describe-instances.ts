@@ -1,10 +1,12 @@
-import { PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
+import { descendantsOf, PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
 import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
-import type { Prisma, PrismaClient } from "@sagascope/database";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { readLabels } from "../charts/chart-labels.ts";
+import { type Key, keysQuery } from "./matching-instances.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
+import { readFamilies } from "./root-condition.ts";
 
 export const rowSelect = {
   machineId: true,
@@ -43,6 +45,8 @@ export interface InstanceRow {
   readonly finishedAt: Date | undefined;
   readonly attention: Attention | undefined;
   readonly openLetters: number;
+  /** The open dead letters of its descendants; absent if there are none. */
+  readonly childLetters?: number;
   /** When the instance's next timer or call attempt is due. */
   readonly nextDueAt: Date | undefined;
 }
@@ -62,7 +66,7 @@ export async function describeInstances(
     }),
   };
   const rowsMax = ROWS_MAX + rows.length * ROWS_EACH;
-  const [effects, timers, letters, rated, labels] = await Promise.all([
+  const [effects, timers, letters, childLetters, rated, labels] = await Promise.all([
     prisma.effect.findMany({
       where: { ...own, status: { in: ["pending", "dead"] } },
       select: {
@@ -92,6 +96,7 @@ export async function describeInstances(
       },
       _count: { _all: true },
     }),
+    countChildLetters(prisma, rows),
     withDisplayStatus(fromPrisma(prisma), rows),
     readLabels(prisma, rows),
   ]);
@@ -104,6 +109,7 @@ export async function describeInstances(
       .map((call) => ({ ...call, isLimited: call.queue !== "" }));
     const ownTimers = timers.filter(isOwn);
     const ownLetters = letters.filter(isOwn);
+    const ofChildren = childLetters.find(isOwn);
     const { timeBudgetMs } = row.machineVersion;
     const facts = { ...row, timeBudgetMs, effects: ownEffects, timers: ownTimers };
     const { chartId: _chart, resumedAt: _resumed, machineVersion, finishedAt, ...shown } = row;
@@ -115,6 +121,7 @@ export async function describeInstances(
       attention: attentionOf(facts, now),
       phaseDetail: phaseDetailOf(row),
       openLetters: ownLetters.reduce((sum, { _count }) => sum + _count._all, 0),
+      ...(ofChildren && { childLetters: ofChildren.letters }),
       nextDueAt: earliest([
         ...ownTimers,
         ...ownEffects.filter(
@@ -123,6 +130,22 @@ export async function describeInstances(
       ]),
     };
   });
+}
+
+async function countChildLetters(
+  prisma: PrismaClient,
+  rows: readonly Selected[],
+): Promise<(Key & { readonly letters: number })[]> {
+  const families = await readFamilies(prisma, rows);
+  if (families === undefined) return [];
+  const parents = rows.filter(({ machineId }) => families.parents.includes(machineId));
+  return prisma.$queryRaw`
+    SELECT i.machine_id AS "machineId", i.subject, count(*)::int AS letters
+    FROM (${keysQuery(parents)}) AS i CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d
+    CROSS JOIN LATERAL (
+      SELECT FROM sagascope.dead_letter l
+      WHERE l.machine_id = d.machine_id AND l.subject = d.subject AND l.resolved_at IS NULL OFFSET 0) AS open
+    GROUP BY 1, 2`;
 }
 
 /** Whether a call is waiting for its next attempt. A running call is in flight, so it does not count as due. */

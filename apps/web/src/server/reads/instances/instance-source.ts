@@ -1,6 +1,7 @@
 import { findRetryGroup, RETRYING_KEYS, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { FAMILY_STATUSES, selectsChildren } from "../../../lib/child-filter.ts";
 import { attentionKeys, KEYS_MAX } from "../attention/attention-keys.ts";
 import { OVERDUE_INSTANCES } from "../attention/count-overdue.ts";
 import { fromStuckInstances } from "../attention/list-stuck-groups.ts";
@@ -16,10 +17,10 @@ import {
   placeOf,
   previewKeys,
 } from "./instance-filter.ts";
-import type { InstanceSource } from "./matching-instances.ts";
-import { readRootCondition } from "./root-condition.ts";
+import { type InstanceSource, isAmong, keysQuery } from "./matching-instances.ts";
+import { isTopmost, readRootCondition } from "./root-condition.ts";
 import { fieldKeys } from "./searchable-fields.ts";
-import { readInDoubtSql, readStatusSql } from "./status-sql.ts";
+import { type ListStatuses, readListStatuses } from "./status-sql.ts";
 
 /**
  * Above this many matches, a condition counts as common rather than rare. Matches of a common condition are found
@@ -41,15 +42,22 @@ export async function listChartNames(prisma: PrismaClient): Promise<NamedChart[]
 }
 
 /**
- * Choose the query strategy for a filter. @param machine - the machine whose charts resolve the filter's state to its
- * nested states
+ * Choose the query strategy for a filter.
+ *
+ * @param known.machine - the machine whose charts resolve the filter's state to its nested states
+ * @param known.statuses - spares reading them again
  */
 export async function chooseSource(
   prisma: PrismaClient,
   filter: InstanceFilter,
   charts: readonly ChartName[],
-  machine = filter.machine,
+  known: { readonly machine?: string | undefined; readonly statuses?: ListStatuses } = {},
 ): Promise<InstanceSource> {
+  const { machine = filter.machine } = known;
+  const statuses =
+    filter.is && filter.is !== "retrying"
+      ? (known.statuses ?? (await readListStatuses(prisma)))
+      : undefined;
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
   const place = placeOf(filter, charts);
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
@@ -61,19 +69,17 @@ export async function chooseSource(
   );
   const hasOtherKeys = filter.attention || filter.preview;
   const others = retrying && hasOtherKeys ? Prisma.sql`${plain} AND ${isAmong(retrying)}` : plain;
-  // `completed` needs no extra condition: the columns of `Place` determine it, so it can be counted from the index
-  // alone.
-  const condition =
-    filter.is && filter.is !== "completed" && filter.is !== "retrying"
-      ? Prisma.sql`${others} AND ${await hasStatus(prisma, filter.is)}`
-      : others;
+  const condition = Prisma.join(
+    [others, ...(statuses ? statusConditions(filter, statuses) : [])],
+    " AND ",
+  );
   const source = { place, states, condition };
   if (filter.attention) {
     return { ...source, by: "keys", keys: await attentionKeys(prisma, filter.attention) };
   }
   if (filter.preview) return { ...source, by: "field", fieldKeys: previewKeys(filter.preview) };
   if (retrying) return { ...source, by: "field", fieldKeys: retrying };
-  const candidates = await candidateKeys(prisma, filter);
+  const candidates = statuses && (await candidateKeys(prisma, filter, statuses));
   if (candidates) return { ...source, by: "field", fieldKeys: candidates };
   for (const keys of [
     filter.failure && failureKeys(filter.failure, filter.ended),
@@ -99,15 +105,16 @@ export async function chooseSource(
   return { ...source, by: place ? "place" : "order" };
 }
 
-async function hasStatus(prisma: PrismaClient, is: InstanceFilter["is"]): Promise<Prisma.Sql> {
-  if (is === "in_doubt")
-    return Prisma.sql`i.phase = 'completed' AND ${await readInDoubtSql(prisma)}`;
-  return Prisma.sql`${await readStatusSql(prisma)} = ${is}`;
-}
-
-/** Whether row `i` has one of these keys. `IS TRUE` makes PostgreSQL hash them; as a join, it may compare every pair. */
-export function isAmong(keys: Prisma.Sql): Prisma.Sql {
-  return Prisma.sql`((i.machine_id, i.subject) IN (${keys})) IS TRUE`;
+function statusConditions(filter: InstanceFilter, { sql, inDoubt }: ListStatuses): Prisma.Sql[] {
+  const { is = "", children } = filter;
+  // The columns of `Place` then determine the status, so it can be counted from the index alone.
+  if (is === "completed" && inDoubt.length === 0) return [];
+  const hasStatus = Prisma.sql`${sql} = ${is}`;
+  const listsFamilies =
+    children === "hide" &&
+    FAMILY_STATUSES.some((status) => status === is) &&
+    !selectsChildren({ ...filter, is: undefined });
+  return listsFamilies ? [hasStatus, isTopmost(hasStatus)] : [hasStatus];
 }
 
 /** A query for the keys of the retrying instances that the filter asks for, if it does. */
@@ -128,9 +135,12 @@ async function retryingKeys(
 async function candidateKeys(
   prisma: PrismaClient,
   { is }: InstanceFilter,
+  { inDoubt, effectRemains }: ListStatuses,
 ): Promise<Prisma.Sql | undefined> {
+  if (is === "in_doubt") return keysQuery(inDoubt);
+  if (is === "effect_remains") return keysQuery(effectRemains);
   if (is === "overdue") return OVERDUE_INSTANCES;
-  if (is === "outcome_unknown" || is === "in_doubt") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
+  if (is === "outcome_unknown") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
   if (is === "stuck")
     return Prisma.sql`SELECT i.machine_id, i.subject ${await fromStuckInstances(prisma)}`;
   return undefined;

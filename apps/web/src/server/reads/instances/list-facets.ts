@@ -1,5 +1,5 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
-import { CALM_STATUSES } from "../../../lib/child-filter.ts";
+import { CALM_STATUSES, FAMILY_STATUSES } from "../../../lib/child-filter.ts";
 import { type AttentionKind, KEYS_MAX } from "../attention/attention-keys.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { readLabels } from "../charts/chart-labels.ts";
@@ -15,7 +15,7 @@ import { chooseSource, listChartNames } from "./instance-source.ts";
 import type { InstanceSource } from "./matching-instances.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
 import { readRootCondition } from "./root-condition.ts";
-import { readStatusSql } from "./status-sql.ts";
+import { type ListStatuses, readListStatuses } from "./status-sql.ts";
 
 const EACH_MAX = 10_000; // the most instances counted per version, status and phase; an exact count above this is not worth its cost
 const SCAN_MAX = 10_000; // the most rows read when counts cannot come from an index
@@ -28,13 +28,23 @@ export async function listFacets(
   prisma: PrismaClient,
   filter: InstanceFilter,
 ): Promise<InstanceFacets> {
-  const charts = await listChartNames(prisma);
-  const all = await countFacets(prisma, { ...filter, children: undefined }, charts);
+  const [charts, statuses] = await Promise.all([listChartNames(prisma), readListStatuses(prisma)]);
+  const scope = { prisma, charts, statuses };
+  const all = await countFacets(scope, { ...filter, children: undefined });
   if (!(await readRootCondition(prisma, { ...filter, is: undefined }, charts))) return all;
   // Choosing a machine or an urgent status lists children too, so only the other statuses are counted without them.
-  const roots = statusGroupFacets(await countStatusGroups(prisma, filter, charts), charts, filter);
+  const roots = statusGroupFacets(await countStatusGroups(scope, filter), charts, filter);
   const isCalm = ({ value }: Facet): boolean => CALM_STATUSES.includes(value);
-  const urgent = all.displayStatuses.filter((facet) => !isCalm(facet));
+  const urgent = await Promise.all(
+    all.displayStatuses
+      .filter((facet) => !isCalm(facet))
+      .map(async (facet) => {
+        const is = FAMILY_STATUSES.find((status) => status === facet.value);
+        if (is === undefined) return facet;
+        const source = await chooseSource(prisma, { ...filter, is }, charts, { statuses });
+        return sumOfFilter(is, await groupRows(scope, source), charts, { ...filter, is });
+      }),
+  );
   return {
     ...all,
     displayStatuses: [...roots.displayStatuses.filter(isCalm), ...urgent],
@@ -42,16 +52,20 @@ export async function listFacets(
   };
 }
 
-async function countFacets(
-  prisma: PrismaClient,
-  filter: InstanceFilter,
-  charts: readonly ChartName[],
-): Promise<InstanceFacets> {
+/** What every count of one request needs. */
+interface Scope {
+  readonly prisma: PrismaClient;
+  readonly charts: readonly ChartName[];
+  readonly statuses: ListStatuses;
+}
+
+async function countFacets(scope: Scope, filter: InstanceFilter): Promise<InstanceFacets> {
+  const { prisma, charts } = scope;
   const [statusGroups, attention, states, retrying, stateLabels] = await Promise.all([
-    countStatusGroups(prisma, filter, charts),
-    Promise.all(ATTENTIONS.map((kind) => countAttention(prisma, kind, filter, charts))),
-    filter.machine ? countStates(prisma, filter, charts) : [],
-    countRetrying(prisma, filter, charts),
+    countStatusGroups(scope, filter),
+    Promise.all(ATTENTIONS.map((kind) => countAttention(scope, kind, filter))),
+    filter.machine ? countStates(scope, filter) : [],
+    countRetrying(scope, filter),
     labelStates(prisma, selectedCharts(filter, charts)),
   ]);
   const all = statusGroupFacets(statusGroups, charts, filter);
@@ -66,18 +80,12 @@ async function countFacets(
 }
 
 /** Retrying instances are counted separately, because each also counts under its display status. */
-async function countRetrying(
-  prisma: PrismaClient,
-  filter: InstanceFilter,
-  charts: readonly ChartName[],
-): Promise<StatusGroupCount[]> {
-  const source = await chooseSource(
-    prisma,
-    { ...withoutPlace(filter), is: "retrying" },
-    charts,
-    filter.machine,
-  );
-  return (await groupRows(prisma, source)).map((row) => ({ ...row, displayStatus: "retrying" }));
+async function countRetrying(scope: Scope, filter: InstanceFilter): Promise<StatusGroupCount[]> {
+  const { prisma, charts } = scope;
+  const source = await chooseSource(prisma, { ...withoutPlace(filter), is: "retrying" }, charts, {
+    machine: filter.machine,
+  });
+  return (await groupRows(scope, source)).map((row) => ({ ...row, displayStatus: "retrying" }));
 }
 
 /**
@@ -90,28 +98,31 @@ function withoutPlace(filter: InstanceFilter): InstanceFilter {
 }
 
 async function countStatusGroups(
-  prisma: PrismaClient,
+  scope: Scope,
   filter: InstanceFilter,
-  charts: readonly ChartName[],
 ): Promise<StatusGroupCount[]> {
-  const source = await chooseSource(prisma, withoutPlace(filter), charts, filter.machine);
-  if (source.keys) return groupKeys(prisma, source, source.keys);
+  const { prisma, charts } = scope;
+  const source = await chooseSource(prisma, withoutPlace(filter), charts, {
+    machine: filter.machine,
+  });
+  if (source.keys) return groupKeys(scope, source, source.keys);
   // Only indexed columns are filtered, so each version, status and phase is one index range.
   if (source.by === "order" && !filter.q && !filter.state && !filter.ended && !filter.value) {
-    return countRanges(prisma, source.condition, charts);
+    return countRanges(scope, source.condition);
   }
-  return groupRows(prisma, source);
+  return groupRows(scope, source);
 }
 
 /**
  * Count instances with one index range per version, status and phase. Completed instances are counted from the index
- * alone. Telling whether an instance is stuck needs its row, so the oldest rows of the other statuses are read too.
+ * alone, unless some are in doubt. Telling whether an instance is stuck needs its row, so the oldest rows of the other
+ * statuses are read too.
  */
 async function countRanges(
-  prisma: PrismaClient,
+  { prisma, charts, statuses }: Scope,
   condition: Prisma.Sql,
-  charts: readonly ChartName[],
 ): Promise<StatusGroupCount[]> {
+  const isPlain = Prisma.raw(statuses.inDoubt.length === 0 ? "p.phase = 'completed'" : "false");
   const range = Prisma.sql`
     FROM sagascope.instance i
     WHERE i.chart_id = c.chart_id AND i.status = s.status AND i.phase = p.phase AND ${condition}
@@ -124,21 +135,21 @@ async function countRanges(
     CROSS JOIN LATERAL (
       SELECT shown AS "displayStatus", count(*)::int AS count, sum(count(*)) OVER () > ${EACH_MAX} AS "atLeast"
       FROM (
-        SELECT 'completed' AS shown FROM (SELECT ${range}) AS i WHERE p.phase = 'completed'
+        SELECT 'completed' AS shown FROM (SELECT ${range}) AS i WHERE ${isPlain}
         UNION ALL
-        SELECT shown FROM (SELECT ${await readStatusSql(prisma)} AS shown ${range}) AS i WHERE p.phase <> 'completed') AS counted
+        SELECT shown FROM (SELECT ${statuses.sql} AS shown ${range}) AS i WHERE NOT (${isPlain})) AS counted
       GROUP BY 1) AS n`;
   return rows.map((row) => ({ ...row, count: Math.min(row.count, EACH_MAX) }));
 }
 
 async function groupRows(
-  prisma: PrismaClient,
+  { prisma, statuses }: Scope,
   source: InstanceSource,
 ): Promise<StatusGroupCount[]> {
   const columns = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.resumed_at`;
   const found = matchingInstances(source, { columns, ...SCAN_OPTIONS });
   const rows = await prisma.$queryRaw<Omit<StatusGroupCount, "atLeast">[]>`
-    SELECT chart_id AS "chartId", status, phase, ${await readStatusSql(prisma)} AS "displayStatus", count(*)::int AS count
+    SELECT chart_id AS "chartId", status, phase, ${statuses.sql} AS "displayStatus", count(*)::int AS count
     FROM (${found}) AS i GROUP BY 1, 2, 3, 4`;
   const looked = rows.reduce((sum, { count }) => sum + count, 0);
   const atLeast = looked >= SCAN_MAX;
@@ -150,13 +161,13 @@ async function groupRows(
  * scan was truncated even if no key matches.
  */
 async function groupKeys(
-  prisma: PrismaClient,
+  { prisma, statuses }: Scope,
   { condition }: InstanceSource,
   keys: Prisma.Sql,
 ): Promise<StatusGroupCount[]> {
   return prisma.$queryRaw<StatusGroupCount[]>`
     WITH k AS MATERIALIZED (${keys}), found AS (
-      SELECT i.chart_id, i.status, i.phase, ${await readStatusSql(prisma)} AS shown, count(*)::int AS count
+      SELECT i.chart_id, i.status, i.phase, ${statuses.sql} AS shown, count(*)::int AS count
       FROM k ${INSTANCE_OF_KEY}
       WHERE ${condition}
       GROUP BY 1, 2, 3, 4)
@@ -168,19 +179,19 @@ async function groupKeys(
 const SCAN_OPTIONS = { order: "newest", limit: SCAN_MAX, each: true } as const;
 
 async function countAttention(
-  prisma: PrismaClient,
+  scope: Scope,
   kind: AttentionKind,
   filter: InstanceFilter,
-  charts: readonly ChartName[],
 ): Promise<Facet> {
+  const { prisma, charts } = scope;
   const isRetrying = filter.is === "retrying";
   const source = await chooseSource(
     prisma,
     { ...withoutPlace(filter), attention: kind, is: isRetrying ? filter.is : undefined },
     charts,
-    filter.machine,
+    { machine: filter.machine },
   );
-  const counts = source.keys ? await groupKeys(prisma, source, source.keys) : [];
+  const counts = source.keys ? await groupKeys(scope, source, source.keys) : [];
   return sumOfFilter(kind, counts, charts, isRetrying ? { ...filter, is: undefined } : filter);
 }
 
@@ -189,11 +200,10 @@ async function countAttention(
  * bound if the scan was truncated.
  */
 async function countStates(
-  prisma: PrismaClient,
+  { prisma, charts, statuses }: Scope,
   filter: InstanceFilter,
-  charts: readonly ChartName[],
 ): Promise<Facet[]> {
-  const source = await chooseSource(prisma, { ...filter, state: undefined }, charts);
+  const source = await chooseSource(prisma, { ...filter, state: undefined }, charts, { statuses });
   const columns = Prisma.sql`i.states, i.chart_id, i.status, i.phase`;
   const limit = source.by === "place" ? STATES_SCAN_MAX : SCAN_MAX;
   const found = matchingInstances(source, { columns, order: "newest", limit, each: true });

@@ -46,6 +46,23 @@ export const INSTANCE_OF_KEY = Prisma.sql`
     SELECT ${NARROW} FROM sagascope.instance i
     WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS i`;
 
+export interface Key {
+  readonly machineId: string;
+  readonly subject: string;
+}
+
+/** A query for `machine_id` and `subject` of these instances. */
+export function keysQuery(keys: readonly Key[]): Prisma.Sql {
+  const machines = keys.map(({ machineId }) => machineId);
+  const subjects = keys.map(({ subject }) => subject);
+  return Prisma.sql`SELECT * FROM unnest(${machines}::text[], ${subjects}::text[]) AS given (machine_id, subject)`;
+}
+
+/** Whether row `i` has one of these keys. `IS TRUE` makes PostgreSQL hash them; as a join, it may compare every pair. */
+export function isAmong(keys: Prisma.Sql): Prisma.Sql {
+  return Prisma.sql`((i.machine_id, i.subject) IN (${keys})) IS TRUE`;
+}
+
 /** A query for a source's distinct rows, sorted and limited unless they are only being counted. */
 export function matchingInstances(source: InstanceSource, wanted: Wanted): Prisma.Sql {
   const condition = wanted.after

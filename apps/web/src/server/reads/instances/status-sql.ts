@@ -1,6 +1,13 @@
-import { displayStatusSql, isInDoubtSql, readChartTraits } from "@sagascope/core/internal";
+import {
+  displayStatusSql,
+  isInDoubtSql,
+  listEffectRemains,
+  readChartTraits,
+  UNKNOWN_OUTCOME_KEYS,
+} from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { INSTANCE_OF_KEY, isAmong, type Key, keysQuery } from "./matching-instances.ts";
 
 const MARK = "<traits>";
 
@@ -9,9 +16,31 @@ export function readStatusSql(prisma: PrismaClient): Promise<Prisma.Sql> {
   return withTraits(prisma, displayStatusSql);
 }
 
-/** `isInDoubtSql` for a Prisma query. */
-export function readInDoubtSql(prisma: PrismaClient): Promise<Prisma.Sql> {
-  return withTraits(prisma, isInDoubtSql);
+/** The statuses that lists filter and count by: the display statuses, with In doubt and Effect remains set apart. */
+export interface ListStatuses {
+  /** The status of a row `i`. */
+  readonly sql: Prisma.Sql;
+  readonly inDoubt: readonly Key[];
+  readonly effectRemains: readonly Key[];
+}
+
+export async function readListStatuses(prisma: PrismaClient): Promise<ListStatuses> {
+  const [status, effectRemains, inDoubt] = await Promise.all([
+    readStatusSql(prisma),
+    listEffectRemains(fromPrisma(prisma)),
+    withTraits(prisma, isInDoubtSql).then(
+      (isInDoubt) => prisma.$queryRaw<Key[]>`
+        SELECT i.machine_id AS "machineId", i.subject FROM (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) AS k ${INSTANCE_OF_KEY}
+        WHERE i.phase = 'completed' AND ${isInDoubt}`,
+    ),
+  ]);
+  const apart = [...inDoubt, ...effectRemains];
+  const sql =
+    apart.length === 0
+      ? status
+      : Prisma.sql`(CASE WHEN NOT (${isAmong(keysQuery(apart))}) THEN ${status}
+          WHEN i.phase = 'completed' THEN 'in_doubt' ELSE 'effect_remains' END)`;
+  return { sql, inDoubt, effectRemains };
 }
 
 async function withTraits(

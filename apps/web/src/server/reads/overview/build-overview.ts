@@ -15,6 +15,7 @@ import type { EndedCount } from "./count-ended.ts";
 import type { Durations } from "./measure-durations.ts";
 import type { QueueState } from "./measure-queue.ts";
 import { type Buckets, spreadOverBuckets } from "./overview-range.ts";
+import type { Roots } from "./read-roots.ts";
 
 /** The database inputs from which the overview is built. */
 export interface OverviewFacts {
@@ -23,6 +24,7 @@ export interface OverviewFacts {
   /** The engine's counts per bucket. */
   readonly counted: readonly CountedSpan[];
   readonly ended: readonly EndedCount[];
+  readonly roots: Roots;
   readonly durations: readonly Durations[];
   readonly stuck: readonly StuckGroup[];
   readonly overdue: readonly OverdueCount[];
@@ -88,6 +90,7 @@ export interface OverviewCharts {
   readonly retriedRuns: number;
 }
 
+/** Its totals and outcomes count each family of sagas by its root. Its machine lines count every instance. */
 export interface Overview {
   readonly at: Date;
   readonly inFlight: Trend & { readonly started: number };
@@ -99,6 +102,8 @@ export interface Overview {
    * `compensated` or `failed`.
    */
   readonly outcomeUnknown: number;
+  /** The number of sagas that ended in the range with the status Effect remains. They are not included in `compensated`. */
+  readonly effectRemains: number;
   /** The number of instances that ended in the range, with any status. */
   readonly endedCount: number;
   readonly stuck: { readonly count: number; readonly oldestAt: Date | undefined };
@@ -125,26 +130,32 @@ export interface Overview {
 const STUCK_SHOWN = 20; // the most stuck groups returned; more than the page displays
 
 export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview {
-  const trendOf = (...what: readonly WorkCounted[]): Trend => {
-    const rows = facts.counted.map((row) => ({
+  const { childMachines, childrenInFlight } = facts.roots;
+  const ended = facts.ended.filter(({ isRoot }) => isRoot);
+  const trendIn = (counted: readonly CountedSpan[], what: readonly WorkCounted[]): Trend => {
+    const rows = counted.map((row) => ({
       bucket: row.bucket,
       count: sum(what, (each) => row[each]),
     }));
     return { count: sum(rows, ({ count }) => count), trend: spreadOverBuckets(buckets, rows) };
   };
-  const started = trendOf("started");
+  const ofRoots = facts.counted.filter(({ machineId }) => !childMachines.includes(machineId));
+  const trendOf = (...what: readonly WorkCounted[]): Trend => trendIn(facts.counted, what);
+  const rootTrendOf = (what: WorkCounted): Trend => trendIn(ofRoots, [what]);
+  const started = rootTrendOf("started");
   return {
     at: facts.at,
     inFlight: {
-      count: sum(facts.active, (row) => row.inFlight),
+      count: Math.max(0, sum(facts.active, (row) => row.inFlight) - childrenInFlight),
       trend: started.trend,
       started: started.count,
     },
-    completed: { ...trendOf("completed"), count: countOf(facts.ended, "completed") },
-    compensated: { ...trendOf("compensated"), count: countOf(facts.ended, "compensated") },
-    failed: { ...trendOf("failed"), count: countOf(facts.ended, "failed") },
-    outcomeUnknown: countOf(facts.ended, "outcome_unknown"),
-    endedCount: sum(facts.ended, (row) => row.count),
+    completed: { ...rootTrendOf("completed"), count: countOf(ended, "completed") },
+    compensated: { ...rootTrendOf("compensated"), count: countOf(ended, "compensated") },
+    failed: { ...rootTrendOf("failed"), count: countOf(ended, "failed") },
+    outcomeUnknown: countOf(ended, "outcome_unknown"),
+    effectRemains: countOf(ended, "effect_remains"),
+    endedCount: sum(ended, (row) => row.count),
     charts: {
       sinceMs: buckets.sinceMs,
       bucketMs: buckets.bucketMs,
@@ -152,10 +163,10 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
       published: trendOf("published").trend,
       consumed: trendOf("consumed").trend,
       calls: trendOf("calls").trend,
-      completed: trendOf("completed").trend,
-      compensated: trendOf("compensated").trend,
-      failed: trendOf("failed").trend,
-      cancelled: trendOf("cancelled").trend,
+      completed: rootTrendOf("completed").trend,
+      compensated: rootTrendOf("compensated").trend,
+      failed: rootTrendOf("failed").trend,
+      cancelled: rootTrendOf("cancelled").trend,
       triedAgain: trendOf("retried", "callsRetried").trend,
       deadLettered: trendOf("deadLettered").trend,
       retriedRuns: trendOf("retriedRuns").count,

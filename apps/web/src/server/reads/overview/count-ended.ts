@@ -1,13 +1,15 @@
 import { type CountedSpan, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { DisplayStatus, FilterStatus } from "@sagascope/core/internal/status";
 import { Prisma, type PrismaClient } from "@sagascope/database";
-import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
-import { readStatusSql } from "../instances/status-sql.ts";
+import { INSTANCE_OF_KEY, keysQuery } from "../instances/matching-instances.ts";
+import { readListStatuses } from "../instances/status-sql.ts";
+import type { Roots } from "./read-roots.ts";
 
 /** Instances of one machine that ended in a time range, grouped by current status. */
 export interface EndedCount {
   readonly machineId: string;
-  readonly status: DisplayStatus;
+  readonly status: FilterStatus;
+  readonly isRoot: boolean;
   readonly count: number;
 }
 
@@ -23,15 +25,17 @@ export async function countEnded(
   prisma: PrismaClient,
   since: Date,
   counted: readonly CountedSpan[],
+  roots: Roots,
 ): Promise<EndedCount[]> {
-  const status = await readStatusSql(prisma);
-  const countIn = (from: Prisma.Sql) => prisma.$queryRaw<EndedCount[]>`
-    SELECT i.machine_id AS "machineId", ${status} AS status, count(*)::int AS count
-    FROM ${from} WHERE i.finished_at >= ${since}::timestamptz GROUP BY 1, 2`;
+  const statuses = await readListStatuses(prisma);
+  const countIn = (from: Prisma.Sql) => prisma.$queryRaw<(EndedCount & { phase: DisplayStatus })[]>`
+    SELECT i.machine_id AS "machineId", ${statuses.sql} AS status, i.phase, ${roots.isRoot} AS "isRoot", count(*)::int AS count
+    FROM ${from} WHERE i.finished_at >= ${since}::timestamptz GROUP BY 1, 2, 3, 4`;
   const fromCounters = counted.flatMap((row) =>
     (["completed", "compensated", "failed", "cancelled"] as const).map((outcome) => ({
       machineId: row.machineId,
       status: outcome,
+      isRoot: !roots.childMachines.includes(row.machineId),
       count: row[outcome],
     })),
   );
@@ -41,13 +45,11 @@ export async function countEnded(
       SELECT * FROM sagascope.instance WHERE finished_at >= ${since}::timestamptz
       ORDER BY finished_at DESC LIMIT ${2 * READ_MAX}) AS i`);
   }
-  const unknown = await countIn(Prisma.sql`(
-    SELECT i.* FROM (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) AS k ${INSTANCE_OF_KEY} WHERE i.phase = 'compensated') AS i`);
+  const apart = await countIn(Prisma.sql`(
+    SELECT i.* FROM ((${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) UNION ${keysQuery(statuses.effectRemains)}) AS k ${INSTANCE_OF_KEY}
+    WHERE i.phase IN ('compensated', 'completed')) AS i`);
   return [
     ...fromCounters,
-    ...unknown.flatMap((row) => [
-      row,
-      { ...row, status: "compensated" as const, count: -row.count },
-    ]),
+    ...apart.flatMap((row) => [row, { ...row, status: row.phase, count: -row.count }]),
   ];
 }

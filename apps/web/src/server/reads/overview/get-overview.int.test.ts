@@ -175,7 +175,12 @@ describe("getOverview", () => {
       });
     const counts = await countUnresolved(prisma);
     await prisma.deadLetter.deleteMany({ where: { reason } });
-    expect(counts).toEqual({ outcomeUnknown: 1, unknownInOtherStatus: 1, failed: 0 });
+    expect(counts).toEqual({
+      outcomeUnknown: 1,
+      unknownInOtherStatus: 1,
+      unknownCalls: 2,
+      failed: 0,
+    });
   });
 
   it("charts steps, retries and failures from the engine's counters, including counts not yet aggregated", () => {

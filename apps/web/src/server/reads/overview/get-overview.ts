@@ -17,6 +17,7 @@ import { countEnded } from "./count-ended.ts";
 import { measureDurations } from "./measure-durations.ts";
 import { measureQueue } from "./measure-queue.ts";
 import { bucketsOf, letterBucketsOf, type OverviewRange } from "./overview-range.ts";
+import { readRoots } from "./read-roots.ts";
 
 const CAUSES_SHOWN = 6;
 
@@ -43,6 +44,7 @@ export async function getOverview(
     stalled,
     held,
     inputs,
+    roots,
   ] = await Promise.all([
     prisma.machine.findMany({
       select: { machineId: true, machineVersion: { select: { version: true } } },
@@ -67,6 +69,7 @@ export async function getOverview(
     listStalledWork(sql, { exceptHeld: true }),
     listHeldInstances(sql),
     listInputs(sql, { declaredOnly: isLimitedRole }),
+    readRoots(prisma),
   ]);
   const { shared } = await readRedaction(prisma);
   const causes = letters.causes.map((cause) => ({
@@ -80,7 +83,8 @@ export async function getOverview(
     })),
     active,
     counted,
-    ended: await countEnded(prisma, new Date(buckets.sinceMs), counted),
+    ended: await countEnded(prisma, new Date(buckets.sinceMs), counted, roots),
+    roots,
     durations,
     stuck,
     overdue,

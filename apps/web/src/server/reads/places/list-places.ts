@@ -1,4 +1,5 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
+import { workLabel } from "@sagascope/core/internal/sagas";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -128,7 +129,7 @@ async function findLetters(
       {
         kind: "letter",
         title: letterTitle(letter, redaction),
-        subtitle: `${subject}, ${eventType}`,
+        subtitle: `${subject}, ${workLabel(eventType)}`,
         href: paths.deadLetter(id),
       },
     ]),

@@ -8,6 +8,7 @@ export interface LetterStep {
   readonly name: string;
   /** The state that performs the step or, if that is what failed, its compensation. */
   readonly state: string;
+  readonly isCompensation: boolean;
   /** The index of a `forEach` item. */
   readonly item?: number | undefined;
 }
@@ -27,13 +28,15 @@ export async function findLetterStep(
     const { step: name, isCompensation } = ownerOfCall(saga, { ref });
     const step = findStep(saga, name);
     const state = (isCompensation ? step?.compensation : step)?.state;
-    return state === undefined ? undefined : { name, state, item: itemIndexOf(ref) };
+    return state === undefined
+      ? undefined
+      : { name, state, isCompensation, item: itemIndexOf(ref) };
   }
   const [found, other] = saga.steps.flatMap((step) => {
     const at = progressOf(step, { ...letter, status: "active" });
     const isUndo = at.isAtCompensation || at.compensationFailure !== undefined;
     const state = at.isAtStep ? step.state : isUndo && step.compensation?.state;
-    return state ? { name: step.name, state } : [];
+    return state ? { name: step.name, state, isCompensation: !at.isAtStep } : [];
   });
   return other === undefined ? found : undefined;
 }

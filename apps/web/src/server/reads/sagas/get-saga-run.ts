@@ -1,11 +1,18 @@
-import { ownerOfCall, PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
+import type { LedgerEntry } from "@sagascope/core";
+import {
+  effectFindings,
+  ownerOfCall,
+  PAUSED_DUE_AT,
+  withDisplayStatus,
+} from "@sagascope/core/internal";
+import type { SagaModel } from "@sagascope/core/internal/sagas";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { itemCountsOf } from "../instances/list-calls.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
-import { findRoot, readChildren } from "./read-family.ts";
+import { listAncestors, readChildren } from "./read-family.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
 import type { CallRecord } from "./run-records.ts";
 import type { FamilyRun } from "./saga-run.ts";
@@ -65,7 +72,8 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
   const run = {
     ...built,
     chartId: stored.chartId,
-    root: await findRoot(prisma, key, instance.snapshot),
+    root: (await listAncestors(prisma, instance.snapshot))[0] ?? key,
+    mustRepeat: instance.status === "done" ? stepsToRepeat(saga, stored.ledger) : [],
     steps: built.steps.map((step) => ({ ...step, ...children.get(step.name) })),
   };
   if (!run.isCancelled) return run;
@@ -76,4 +84,14 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
   return typeof reason === "string"
     ? { ...run, cancelReason: redactor.redactErrorText(reason, instance.snapshot) }
     : run;
+}
+
+/** The steps for which a restart is refused unless the operator allows them to run twice. */
+function stepsToRepeat(saga: SagaModel, ledger: readonly LedgerEntry[]): string[] {
+  return saga.steps.flatMap(({ name }) => {
+    const entries = ledger.filter(({ step }) => step === name);
+    const refusals = (repeat: readonly string[]): number =>
+      effectFindings(saga, entries, repeat).filter(({ weight }) => weight === "refusal").length;
+    return refusals([name]) < refusals([]) ? name : [];
+  });
 }

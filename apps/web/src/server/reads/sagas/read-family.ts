@@ -40,18 +40,14 @@ export async function readChildren(
   );
 }
 
-/** The highest ancestor of an instance that exists and that the caller may see, or else the instance itself. */
-export async function findRoot(
-  prisma: PrismaClient,
-  key: SagaKey,
-  snapshot: unknown,
-): Promise<SagaKey> {
+/** The ancestors of the instance with this snapshot that exist and that the caller may see, from the highest down. */
+export async function listAncestors(prisma: PrismaClient, snapshot: unknown): Promise<SagaKey[]> {
   const parent = parentOf(snapshot as JsonValue);
-  if (parent === undefined) return key;
+  if (parent === undefined) return [];
   const above = { machineId: parent.machineId, subject: parent.subject };
   const row = await prisma.instance.findUnique({
     where: { machineId_subject: above },
     select: { snapshot: true },
   });
-  return row === null ? key : findRoot(prisma, above, row.snapshot);
+  return row === null ? [] : [...(await listAncestors(prisma, row.snapshot)), above];
 }

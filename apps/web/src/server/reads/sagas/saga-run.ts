@@ -119,4 +119,6 @@ export interface FamilyRun extends SagaRun {
   readonly chartId: number;
   /** Its highest ancestor that the caller may see, or else the saga itself. */
   readonly root: { readonly machineId: string; readonly subject: string };
+  /** The steps that an operator must allow to run twice before it can be restarted. */
+  readonly mustRepeat: readonly string[];
 }

@@ -1,46 +1,49 @@
-import { itemIndexOf, ownerOfCall } from "@sagascope/core/internal";
+import { itemIndexOf, ownerOfCall, parseRequestId } from "@sagascope/core/internal";
+import { findStep } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { describeInstances, rowSelect } from "../instances/describe-instances.ts";
-import { getSagaModels } from "../sagas/read-saga.ts";
+import { listAncestors } from "../sagas/read-family.ts";
+import { getSagaModels, type SagaKey } from "../sagas/read-saga.ts";
 import type { SearchHit } from "./search-hit.ts";
 
 /** A key is `<machine>/<subject>/<call>/<number>`. An item adds its index, and the id of a call may contain a slash. */
 const SEGMENTS_AFTER_SUBJECT = [2, 3, 4, 5];
-const DEPTH_MAX = 10;
+const HASHED_KEY = /^sha256-[0-9a-f]{64}(\/\d+)?$/;
+const ENDS_IN_UUID = /:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
-interface KeyedCall {
-  readonly machineId: string;
-  readonly subject: string;
-  readonly ref: string;
-}
+/** A call by its `ref`, or a request by its step. */
+type Keyed = SagaKey &
+  ({ readonly ref: string } | { readonly step: string; readonly isCompensation: boolean });
 
-/** The step whose call has this idempotency key, with its path through the family. The key's form names the instance. */
+/** The step that has this idempotency key or request id, with its path through the family. */
 export async function findByKey(prisma: PrismaClient, key: string): Promise<SearchHit[]> {
-  const call = await findCall(prisma, key);
-  if (call === undefined) return [];
-  const { machineId, subject, ref } = call;
-  const row = await prisma.instance.findUnique({
+  const found = (await findCall(prisma, key)) ?? (await findRequest(prisma, key));
+  if (found === undefined) return [];
+  const { machineId, subject } = found;
+  const stored = await prisma.instance.findUnique({
     where: { machineId_subject: { machineId, subject } },
-    select: rowSelect,
+    select: { ...rowSelect, snapshot: true },
   });
-  if (row === null) return [];
+  if (stored === null) return [];
+  const { snapshot, ...row } = stored;
   const [[instance], models, ancestors] = await Promise.all([
     describeInstances(prisma, [row]),
     getSagaModels(prisma, [row.chartId]),
-    findAncestors(prisma, subject),
+    listAncestors(prisma, snapshot),
   ]);
   const saga = models.get(row.chartId)?.saga;
-  const owner = saga && ownerOfCall(saga, call);
-  const item = itemIndexOf(ref);
+  const ref = "ref" in found ? found.ref : undefined;
+  const owner = "ref" in found ? saga && ownerOfCall(saga, found) : found;
+  const item = ref === undefined ? undefined : itemIndexOf(ref);
   const step = owner ? `${owner.step}${item === undefined ? "" : `[${item}]`}` : ref;
-  const path = [...ancestors, call].map((one) => one.machineId);
+  const path = [...ancestors, found].map((one) => one.machineId);
   return [
     {
       kind: "instance",
       id: `${machineId}/${subject}`,
       title: ancestors[0]?.subject ?? subject,
-      subtitle: `Idempotency key of ${owner?.isCompensation ? "the compensation of " : ""}${step}, in ${path.join(" › ")}`,
+      subtitle: `${ref === undefined ? "Request id" : "Idempotency key"} of ${owner?.isCompensation ? "the compensation of " : ""}${step}, in ${path.join(" › ")}`,
       href: paths.instance(machineId, subject, { step: owner?.step }),
       exact: true,
       at: row.startedAt,
@@ -51,23 +54,44 @@ export async function findByKey(prisma: PrismaClient, key: string): Promise<Sear
   ];
 }
 
-/** The calls that lead to a child saga, from its root down. A child's subject is the key of its parent's call. */
-async function findAncestors(prisma: PrismaClient, subject: string): Promise<KeyedCall[]> {
-  const ancestors: KeyedCall[] = [];
-  let parent = await findCall(prisma, subject);
-  for (; parent && ancestors.length < DEPTH_MAX; parent = await findCall(prisma, parent.subject))
-    ancestors.unshift(parent);
-  return ancestors;
-}
-
-async function findCall(prisma: PrismaClient, key: string): Promise<KeyedCall | undefined> {
+/** A readable key names its instance. A hashed one does not, so the calls are scanned, but only for a complete hash. */
+async function findCall(prisma: PrismaClient, key: string): Promise<Keyed | undefined> {
   const [machineId = "", ...rest] = key.split("/");
   const subjects = SEGMENTS_AFTER_SUBJECT.map((count) => rest.slice(0, -count).join("/"));
-  if (!subjects[0]) return undefined;
+  const isHashed = HASHED_KEY.test(key);
+  if (!isHashed && !subjects[0]) return undefined;
   const call = await prisma.effect.findFirst({
-    where: { machineId, subject: { in: subjects }, idempotencyKey: key },
+    where: { idempotencyKey: key, ...(!isHashed && { machineId, subject: { in: subjects } }) },
     select: { machineId: true, subject: true, ref: true },
     orderBy: { revision: "desc" },
   });
   return call ?? undefined;
+}
+
+/**
+ * A request id names only its machine and step, so the machine's instances are scanned, but only for a complete id. After a
+ * restart has replaced the id, it remains in the command that was sent.
+ */
+async function findRequest(prisma: PrismaClient, key: string): Promise<Keyed | undefined> {
+  const id = parseRequestId(key);
+  if (id === undefined || !ENDS_IN_UUID.test(id.ofStep)) return undefined;
+  const { machineId, step, ofStep, undo } = id;
+  const versions = await prisma.machineVersion.findMany({
+    where: { machineId },
+    select: { id: true },
+  });
+  const models = await getSagaModels(
+    prisma,
+    versions.map((version) => version.id),
+  );
+  if (![...models.values()].some((one) => one?.saga && findStep(one.saga, step))) return undefined;
+  const quoted = JSON.stringify(ofStep);
+  const [row] = await prisma.$queryRaw<{ subject: string }[]>`
+    SELECT coalesce(
+      (SELECT subject FROM sagascope.instance
+       WHERE machine_id = ${machineId} AND strpos(snapshot::text, ${`"requestId":${quoted}`}) > 0 LIMIT 1),
+      (SELECT subject FROM sagascope.event
+       WHERE machine_id = ${machineId} AND strpos(envelope::text, ${`"requestid":${quoted}`}) > 0 LIMIT 1)) AS subject`;
+  if (!row?.subject) return undefined;
+  return { machineId, subject: row.subject, step, isCompensation: undo !== undefined };
 }

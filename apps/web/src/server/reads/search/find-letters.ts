@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { letterErrors, letterTitle } from "../dead-letters/letter-errors.ts";
@@ -70,7 +71,7 @@ export async function findLetters(
     kind: "letter",
     id: letter.id,
     title: letterTitle(letter, redaction),
-    subtitle: `${letter.subject}, ${letter.eventType}${letter.resolvedAt ? ", resolved" : ""}`,
+    subtitle: `${letter.subject}, ${workLabel(letter.eventType)}${letter.resolvedAt ? ", resolved" : ""}`,
     href: paths.deadLetter(letter.id),
     exact: letter.id === text || letter.envelopeId === text,
     at: letter.lastSeenAt,

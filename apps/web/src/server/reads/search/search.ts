@@ -33,7 +33,7 @@ export interface SearchAnswer {
 /** The maximum hits per kind. */
 const HITS_MAX = 8;
 
-/** Search all kinds for a text. Every large table is searched through an index. */
+/** Search all kinds for a text. Large tables are searched through an index, except by {@link findByKey}. */
 export async function search(prisma: PrismaClient, typed: string): Promise<SearchAnswer> {
   const { text: literal, only } = parseQuery(typed);
   if (literal === "") return { groups: [] };

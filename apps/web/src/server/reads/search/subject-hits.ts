@@ -18,8 +18,9 @@ export function subjectHit({
   exact,
   field,
   instances,
-  openLetters,
+  openLetters: own,
 }: FoundSubject): SearchHit {
+  const openLetters = instances.reduce((sum, { childLetters = 0 }) => sum + childLetters, own);
   const [first] = instances;
   const parts = [
     field && `${field.field}: ${field.value}`,
@@ -55,7 +56,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     retries: row.retries,
     remains: row.remains,
     phase: row.phaseDetail ?? row.phase,
-    attention: row.openLetters > 0 ? "letters" : row.attention?.kind,
+    attention: row.openLetters > 0 || row.childLetters ? "letters" : row.attention?.kind,
   }));
 }
 

@@ -1,12 +1,13 @@
-import type { DisplayRedaction } from "@sagascope/core/internal";
+import { type DisplayRedaction, descendantsOf } from "@sagascope/core/internal";
 import { workLabel } from "@sagascope/core/internal/sagas";
-import type { PrismaClient } from "@sagascope/database";
-import { TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
+import { Prisma, type PrismaClient } from "@sagascope/database";
+import { itemSuffix, TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { readInstanceLabels, readLabels } from "../charts/chart-labels.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { numberAttempts } from "../instances/list-calls.ts";
+import { type Key, keysQuery } from "../instances/matching-instances.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 
 const ENTRIES_MAX = 200;
@@ -27,25 +28,32 @@ export interface TimelineEntry {
   readonly href: string;
 }
 
-/** The most recent history of a subject across all machines, oldest first; `more` if earlier entries exist. */
+/**
+ * The most recent history of a subject across all machines, with the failures and repairs of its child sagas, oldest first;
+ * `more` if earlier entries exist.
+ */
 export async function listTimeline(
   prisma: PrismaClient,
   subject: string,
 ): Promise<{ readonly entries: readonly TimelineEntry[]; readonly more: boolean }> {
-  const [redaction, instances] = await Promise.all([
+  const [redaction, instances, children] = await Promise.all([
     readRedaction(prisma),
     prisma.instance.findMany({
       where: { subject },
       select: { machineId: true },
       take: MACHINES_MAX,
     }),
+    listTroubledChildren(prisma, subject),
   ]);
-  const own = { subject, machineId: { in: instances.map(({ machineId }) => machineId) } };
+  const own = instances.map(({ machineId }) => ({ machineId, subject }));
+  const family = [...own, ...children];
   const parts = await Promise.all([
-    listSteps(prisma, own),
+    listSteps(prisma, {
+      OR: [...own, ...children.map((key) => ({ ...key, causeKind: "command" }))],
+    }),
     listEvents(prisma, subject),
-    listFailures(prisma, own, redaction),
-    listLetters(prisma, subject, redaction),
+    listFailures(prisma, family, redaction),
+    listLetters(prisma, [subject, ...children.map((child) => child.subject)], redaction),
   ]);
   const entries = parts
     .flatMap((part) => part.toReversed())
@@ -53,16 +61,28 @@ export async function listTimeline(
   return { entries: entries.slice(-ENTRIES_MAX), more: entries.length > ENTRIES_MAX };
 }
 
-interface Own {
-  readonly subject: string;
-  readonly machineId: { in: string[] };
+/** The subject's descendants that have a dead letter or a failed call. */
+function listTroubledChildren(prisma: PrismaClient, subject: string): Promise<Key[]> {
+  return prisma.$queryRaw<Key[]>`
+    SELECT d.machine_id AS "machineId", d.subject
+    FROM sagascope.instance i CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d
+    WHERE i.subject = ${subject} AND (
+      EXISTS (SELECT FROM sagascope.dead_letter l WHERE l.subject = d.subject OFFSET 0)
+      OR EXISTS (
+        SELECT FROM sagascope.effect e
+        WHERE e.machine_id = d.machine_id AND e.subject = d.subject AND e.errors::text <> '[]' OFFSET 0))
+    ORDER BY d.finished_at DESC LIMIT ${take}`;
 }
 
-async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntry[]> {
+async function listSteps(
+  prisma: PrismaClient,
+  where: Prisma.HistoryWhereInput,
+): Promise<TimelineEntry[]> {
   const rows = await prisma.history.findMany({
     where,
     select: {
       machineId: true,
+      subject: true,
       revision: true,
       chartId: true,
       at: true,
@@ -78,14 +98,14 @@ async function listSteps(prisma: PrismaClient, where: Own): Promise<TimelineEntr
     const { state, event } = labels(row);
     return { ...row, states: row.states.map((path) => state(path)), event: event(row.event) };
   });
-  return labelled.map(({ machineId, revision, at, event, states, causeKind }) => ({
-    id: `step ${machineId} ${revision}`,
+  return labelled.map(({ machineId, subject, revision, at, event, states, causeKind }) => ({
+    id: `step ${machineId} ${subject} ${revision}`,
     kind: "step",
     at,
     actor: machineId,
     title: `→ ${states.join(", ")}`,
     detail: `${event === TERMINATE_EVENT ? "terminated without compensation" : triggerWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
-    href: paths.instance(machineId, where.subject, { rev: revision }),
+    href: paths.instance(machineId, subject, { rev: revision }),
   }));
 }
 
@@ -119,7 +139,7 @@ async function listEvents(prisma: PrismaClient, subject: string): Promise<Timeli
 
 async function listFailures(
   prisma: PrismaClient,
-  { subject, machineId }: Own,
+  keys: readonly Key[],
   redaction: DisplayRedaction,
 ): Promise<TimelineEntry[]> {
   const rows = await prisma.$queryRaw<
@@ -128,14 +148,15 @@ async function listFailures(
       machineId: string;
       subject: string;
       src: string;
+      ref: string;
       errors: unknown;
       call: unknown;
       createdAt: Date;
     }[]
   >`
-    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.errors, e.call, e.created_at AS "createdAt"
-    FROM sagascope.effect e
-    WHERE e.machine_id = ANY (${machineId.in}::text[]) AND e.subject = ${subject} AND e.errors::text <> '[]'
+    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.ref, e.errors, e.call, e.created_at AS "createdAt"
+    FROM (${keysQuery(keys)}) AS k JOIN sagascope.effect e USING (machine_id, subject)
+    WHERE e.errors::text <> '[]'
     ORDER BY e.created_at DESC LIMIT ${take}`;
   const labels = await readInstanceLabels(prisma, rows);
   return rows.flatMap((row) =>
@@ -146,9 +167,9 @@ async function listFailures(
           kind: "failure",
           at,
           actor: row.machineId,
-          title: `${labels(row).call(row.src)} failed`,
+          title: `${labels(row).call(row.src)}${itemSuffix(row.ref)} failed`,
           detail: `attempt ${attempt}: ${message || name}`,
-          href: paths.instance(row.machineId, subject),
+          href: paths.instance(row.machineId, row.subject),
         }),
       )
       .reverse(),
@@ -157,11 +178,11 @@ async function listFailures(
 
 async function listLetters(
   prisma: PrismaClient,
-  subject: string,
+  subjects: string[],
   redaction: DisplayRedaction,
 ): Promise<TimelineEntry[]> {
   const rows = await prisma.deadLetter.findMany({
-    where: { subject },
+    where: { subject: { in: subjects } },
     select: {
       id: true,
       machineId: true,

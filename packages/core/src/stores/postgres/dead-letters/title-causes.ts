@@ -1,4 +1,5 @@
 import { distinctTitle, sharedTitle, type TitledCause } from "../../../dead-letters/group-title.ts";
+import { workLabel } from "../../../sagas/call-labels.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
@@ -27,6 +28,7 @@ export async function titleCauses<Row extends { readonly sample: CauseSample }>(
       ...row
     }) => ({
       ...names,
+      eventType: workLabel(names.eventType),
       row,
       title: sharedTitle([mask(latest), ...others.map(mask)]),
     }),

@@ -165,5 +165,6 @@ export const STORED_AS = {
   compensated: { statuses: ["done"], phases: ["compensated"] },
   cancelled: { statuses: ["cancelled"], phases: ["cancelled"] },
   in_doubt: { statuses: ["done"], phases: ["completed"] },
+  effect_remains: { statuses: ["done", "cancelled"], phases: ["compensated", "cancelled"] },
   completed: { statuses: ["done"], phases: ["completed"] },
 } as const satisfies Record<FilterStatus, { statuses: string[]; phases: string[] }>;

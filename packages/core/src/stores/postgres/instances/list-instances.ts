@@ -15,7 +15,12 @@ import {
   STORED_AS,
   UNKNOWN_OUTCOME_KEYS,
 } from "./display-status-sql.ts";
-import { remainsSql, type WithStoredRemains, withRemains } from "./read-remains.ts";
+import {
+  listEffectRemains,
+  remainsSql,
+  type WithStoredRemains,
+  withRemains,
+} from "./read-remains.ts";
 
 const COLUMNS = `
   machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
@@ -38,6 +43,10 @@ const LIST_RETRYING = listText(`JOIN (${RETRYING_KEYS}) k USING (machine_id, sub
 const LIST_IN_DOUBT = listText(
   `JOIN (${UNKNOWN_OUTCOME_KEYS}) k USING (machine_id, subject)`,
   isInDoubtSql("$6::jsonb"),
+);
+
+const LIST_OF_KEYS = listText(
+  "JOIN unnest($7::text[], $8::text[]) AS k (machine_id, subject) USING (machine_id, subject)",
 );
 
 const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
@@ -82,7 +91,10 @@ export async function listInstances(
       ? [LIST_RETRYING]
       : filter.is === "in_doubt"
         ? [LIST_IN_DOUBT, "completed" as const]
-        : [LIST_INSTANCES, filter.is];
+        : filter.is === "effect_remains"
+          ? [LIST_OF_KEYS]
+          : [LIST_INSTANCES, filter.is];
+  const keys = filter.is === "effect_remains" ? await listEffectRemains(sql) : undefined;
   const rows = await sql.query<
     Omit<ListedInstance, "retries" | "remains"> & WithStoredRetries & WithStoredRemains
   >("list instances", text, [
@@ -92,6 +104,7 @@ export async function listInstances(
     is ?? null,
     is ? STORED_AS[is].phases : [],
     await readChartTraits(sql),
+    ...(keys ? [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)] : []),
   ]);
   return withRemains(sql, await maskRetries(sql, rows));
 }

@@ -20,7 +20,7 @@ const COLUMNS = `
 
 const READ = `SELECT ${COLUMNS} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
-const READ_CHILDREN = `
+const READ_MANY = `
   SELECT ${COLUMNS} FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
   CROSS JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i`;
@@ -40,6 +40,16 @@ export async function readLedger(
 ): Promise<SagaReading | undefined> {
   const rows = await sql.query<Row>("read ledger", READ, [machineId, subject]);
   return (await readingsOf(sql, rows))[0];
+}
+
+/** Like {@link readLedger}, in one statement for each level of the families. Omits what is not a saga. */
+export async function readLedgers(
+  sql: Sql,
+  keys: readonly InstanceKey[],
+): Promise<readonly (SagaReading & InstanceKey)[]> {
+  if (keys.length === 0) return [];
+  const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
+  return readingsOf(sql, await sql.query<Row>("read child ledgers", READ_MANY, values));
 }
 
 /** See {@link SagaPast}. */
@@ -82,11 +92,9 @@ async function readChildren(
 ): Promise<ReadonlyMap<string, ChildLedger>> {
   const linked = parents.flatMap(({ calls }) => calls.flatMap(({ child }) => child ?? []));
   const machines = new Map(linked.map(({ subject, machineId }) => [subject, machineId]));
-  if (machines.size === 0) return new Map();
-  const values = [[...machines.values()], [...machines.keys()]];
-  const readings = await readingsOf(
+  const readings = await readLedgers(
     sql,
-    await sql.query<Row>("read child ledgers", READ_CHILDREN, values),
+    [...machines].map(([subject, machineId]) => ({ machineId, subject })),
   );
   return new Map(
     readings.map(({ machineId, subject, instance: { phase }, ledger }) => [

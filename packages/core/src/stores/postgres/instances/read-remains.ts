@@ -1,12 +1,13 @@
 import type { DisplayStatus, Remains } from "../../../kernel/display-status.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { ANSWER_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
+import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { leavesOf, remainsInEffect } from "../../../ports/ledger-standing.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import type { Sql } from "../sql.ts";
-import { isInDoubtSql } from "./display-status-sql.ts";
-import { descendantsOf } from "./family-sql.ts";
-import { readLedger } from "./read-ledger.ts";
+import { readChartTraits } from "./chart-traits.ts";
+import { displayStatusSql, isInDoubtSql } from "./display-status-sql.ts";
+import { descendantsOf, withAncestors } from "./family-sql.ts";
+import { readLedgers } from "./read-ledger.ts";
 
 /**
  * Whether an operator may have kept an effect of the row's instance, or skipped one of its compensations. `OFFSET 0` keeps
@@ -49,21 +50,64 @@ export async function withRemains<Row extends WithStoredRemains>(
   sql: Sql,
   rows: readonly Row[],
 ): Promise<(Omit<Row, "remains"> & { readonly remains?: Remains })[]> {
-  const confirmed = [];
-  for (const row of rows) {
+  const suspected = rows.filter(
+    ({ remains, displayStatus }) =>
+      remains === "in-effect" && (displayStatus === "compensated" || displayStatus === "cancelled"),
+  );
+  const readings = await readLedgers(sql, suspected);
+  const confirmed = new Set(readings.filter(({ ledger }) => hasAcceptedEffect(ledger)).map(nameOf));
+  return rows.map((row) => {
     const { remains, ...rest } = row;
-    const isShown = remains === "in-effect" ? await hasAcceptedEffect(sql, row) : remains !== null;
-    confirmed.push(remains && isShown ? { ...rest, remains } : rest);
-  }
-  return confirmed;
+    const isShown = remains !== "in-effect" || confirmed.has(nameOf(row));
+    return remains && isShown ? { ...rest, remains } : rest;
+  });
+}
+
+function nameOf({ machineId, subject }: InstanceKey): string {
+  return JSON.stringify([machineId, subject]);
 }
 
 /** A resolution without an answer declares that nothing remains, whereas a skip without one leaves the effect. */
-async function hasAcceptedEffect(sql: Sql, row: WithStoredRemains): Promise<boolean> {
-  if (row.displayStatus !== "compensated" && row.displayStatus !== "cancelled") return false;
-  const { ledger = [] } = (await readLedger(sql, row)) ?? {};
+function hasAcceptedEffect(ledger: readonly LedgerEntry[]): boolean {
   return leavesOf(ledger).some(
     ({ entry }) =>
       remainsInEffect(entry) && (entry.answer === "kept" || entry.declared === "undone"),
   );
+}
+
+const REPAIRS_MAX = 5_000;
+const SAGAS_MAX = 1_000;
+
+/**
+ * The sagas of the latest repairs that can leave an effect. Commands and dead letters expire independently, and bulk jobs
+ * crowd out the latter, so both are read.
+ */
+const REPAIRED = `
+  SELECT machine_id, subject FROM (
+    SELECT machine_id, subject, resolution FROM sagascope.dead_letter WHERE resolved_at IS NOT NULL
+    ORDER BY resolved_at DESC LIMIT ${REPAIRS_MAX}) resolved
+  WHERE resolution IN ('${ANSWER_RESOLUTIONS.kept}', 'skipped')
+  UNION
+  SELECT coalesce(l.machine_id, c.target ->> 'machineId'), coalesce(l.subject, c.target ->> 'subject') FROM (
+    SELECT target FROM sagascope.operator_command
+    WHERE finished_at IS NOT NULL AND parameters ->> 'jobId' IS NULL AND NOT dry_run
+      AND parameters::text LIKE ANY (ARRAY['%"skip"%', '%"send"%', '%"kept"%'])
+    ORDER BY finished_at DESC LIMIT ${REPAIRS_MAX}) c
+  LEFT JOIN sagascope.dead_letter l ON l.id = c.target ->> 'letterId'`;
+
+const LIST_SUSPECTED = `
+  SELECT i.machine_id AS "machineId", i.subject, ${displayStatusSql("$1::jsonb")} AS "displayStatus", ${remainsSql("$1::jsonb")} AS remains
+  FROM (
+    SELECT found.* FROM (${withAncestors(REPAIRED)}) k CROSS JOIN LATERAL (
+      SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) found
+    WHERE found.phase IN ('compensated', 'cancelled') ORDER BY found.finished_at DESC LIMIT ${SAGAS_MAX}) i`;
+
+/** The sagas that are shown as `effect_remains`. Only a ledger can tell, so this covers the latest repairs. */
+export async function listEffectRemains(sql: Sql): Promise<readonly InstanceKey[]> {
+  const rows = await sql.query<WithStoredRemains>("list repaired sagas", LIST_SUSPECTED, [
+    await readChartTraits(sql),
+  ]);
+  return (await withRemains(sql, rows))
+    .filter(({ remains }) => remains === "in-effect")
+    .map(({ machineId, subject }) => ({ machineId, subject }));
 }

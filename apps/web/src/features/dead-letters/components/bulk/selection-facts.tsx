@@ -1,3 +1,4 @@
+import { workLabel } from "@sagascope/core/internal/sagas";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
@@ -67,7 +68,11 @@ function LetterNames(props: {
       </p>
       <ul aria-label={title} className="flex flex-wrap gap-x-3.5">
         {named.map(({ id, subject, eventType }) => (
-          <li key={id} className="mono truncate" title={`${subject}, ${eventType}`}>
+          <li
+            key={id}
+            className="mono min-w-0 wrap-anywhere"
+            title={`${subject}, ${workLabel(eventType)}`}
+          >
             {subject || id}
           </li>
         ))}
