@@ -9,7 +9,7 @@ import { JsonInline } from "@/ui/json-view.tsx";
 import { effectStyle } from "../saga/step-styles.ts";
 import { pathText, stepName } from "./cause-words.ts";
 
-const SHOWN_AT_FIRST = 4;
+const SHOWN_AT_FIRST = 3;
 
 /** The steps of a family that are or may be in effect: those in doubt, and then the latest first. */
 export function InEffectList({
@@ -78,7 +78,9 @@ function Row({
         {isIrreversible && <span className="text-ink-3">has no compensation</span>}
       </div>
       <div className="flex flex-wrap items-baseline gap-x-2.5">
-        {key !== undefined && <IdText id={key} lengthMax={key.length} className="text-ink-2" />}
+        {key !== undefined && (
+          <IdText id={key} lengthMax={key.length} className="break-all text-ink-2" />
+        )}
         {result !== undefined && (
           <span className="line-clamp-2 min-w-0 *:whitespace-normal!">
             <JsonInline value={result} />

@@ -44,7 +44,7 @@ export function RepairForm({ cause, repair, ...props }: RepairFormProps) {
   const all = cause && !isBusy && me ? choicesOf(cause, props.inEffect) : [];
   const [first, ...others] = all.filter(({ permission }) => me?.permissions.includes(permission));
   return (
-    <div {...outcomeProps} className="grid grid-cols-1 gap-2.5">
+    <div {...outcomeProps} className="grid grid-cols-1 gap-2 wrap-anywhere drawer:[&_textarea]:h-9">
       <CommandResult
         command={{ real: run, verdictOf: outcomeVerdict }}
         action={action}
@@ -139,7 +139,8 @@ function Choices(
                   Look up {stepName(asked)} in its service
                   {asked.key && (
                     <>
-                      , by the key <IdText id={asked.key} lengthMax={asked.key.length} />
+                      , by the key{" "}
+                      <IdText id={asked.key} lengthMax={asked.key.length} className="break-all" />
                     </>
                   )}
                 </span>
@@ -226,7 +227,7 @@ function Prediction({
   // The report covers one transition of one saga.
   const movesSaga = "kind" in report && report.kind !== "retry";
   const detail = movesSaga
-    ? `${first} The saga and its parents then continue with their remaining steps or compensations.`
+    ? `${first} The remaining steps or compensations follow, also in a parent saga.`
     : first;
   const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
   const warnings = checksOf(report).filter(({ kind }) => kind === "warning");

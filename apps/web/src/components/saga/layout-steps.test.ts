@@ -18,17 +18,27 @@ describe.each([368, 740, 1_187])("the saga diagram at %i px", (width) => {
     );
   });
 
-  it.each([2, 3, 12])("frames %i parallel steps, and clips and overlaps nothing", (count) => {
-    const { steps, groups, height } = layoutSteps(
-      [...stepsOf(count, "check"), ...stepsOf(9)],
-      width,
-    );
-    for (const { name, box } of steps) {
-      expect(box.x >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);
-      expect(steps.filter((other) => overlap(other.box, box))).toHaveLength(1);
-      expect(groups.some((group) => overlap(group.box, box))).toBe(name.startsWith("check"));
-    }
-  });
+  it.each([
+    [2, undefined],
+    [3, undefined],
+    [12, undefined],
+    [3, 0],
+    [12, 0],
+  ])(
+    "frames %i parallel steps, and clips and overlaps nothing (compact above %s)",
+    (count, compactAbove) => {
+      const { steps, groups, height } = layoutSteps(
+        [...stepsOf(count, "check"), ...stepsOf(9)],
+        width,
+        compactAbove,
+      );
+      for (const { name, box } of steps) {
+        expect(box.x >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);
+        expect(steps.filter((other) => overlap(other.box, box))).toHaveLength(1);
+        expect(groups.some((group) => overlap(group.box, box))).toBe(name.startsWith("check"));
+      }
+    },
+  );
 });
 
 it("draws nine short steps in one row on a laptop", () => {

@@ -13,6 +13,8 @@ import { GroupNode, StepNode, type StepNodeType } from "./step-node.tsx";
 import "@xyflow/react/dist/base.css";
 
 const NODE_TYPES = { step: StepNode, parallel: GroupNode } as const;
+/** What fits below a repair form on a laptop's first screen. */
+const REGULAR_HEIGHT_MAX = 290;
 
 interface SagaDiagramProps {
   readonly steps: readonly ModelStep[];
@@ -20,15 +22,16 @@ interface SagaDiagramProps {
   /** The step to scroll to, if the diagram is higher than `className` allows. */
   readonly focus?: string | undefined;
   readonly selected?: string | undefined;
-  /** See {@link layoutSteps}. */
-  readonly compactAbove?: number;
+  /** Whether a long saga may omit the statuses that are not prominent, in order to leave room for a repair form. */
+  readonly mayBeCompact?: boolean;
   readonly onSelect: (step: string) => void;
   readonly className?: string;
 }
 
 /** A saga's declared steps. It always fits its width, so it scrolls with the page instead of panning and zooming. */
 export function SagaDiagram(props: SagaDiagramProps) {
-  const { steps, marks, focus, selected, compactAbove, onSelect, className } = props;
+  const { steps, marks, focus, selected, mayBeCompact, onSelect, className } = props;
+  const compactAbove = mayBeCompact ? REGULAR_HEIGHT_MAX : undefined;
   const scroller = useRef<HTMLElement>(null);
   const { width, height } = useSize(scroller);
   const layout = useMemo(

@@ -51,7 +51,7 @@ export function FailedSagasPage() {
         title="Step failures"
         sub={
           data && data.sagaCount > 0
-            ? `${formatPlural(data.sagaCount, "saga")}${scope} ended after a step failed${endedRangeSuffix(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error. Each is Compensated, Outcome unknown or Failed.`
+            ? `${formatPlural(data.sagaCount, "saga")}${scope} ended after a step failed${endedRangeSuffix(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error. Their statuses say what was undone.`
             : "Grouped by failed step and error."
         }
       />

@@ -186,7 +186,14 @@ function stuckItems({ stuckGroups, at }: Overview): AttentionItem[] {
     weight: weightOf(group.count, at, { firstAt: group.oldestAt }),
     action: {
       label: "List",
-      href: paths.instances({ is: "stuck", machine: group.machineId }),
+      href: paths.instances({
+        is: "stuck",
+        machine: group.machineId,
+        // The list must not include the machine's other groups.
+        state: stuckGroups.some((other) => other !== group && other.machineId === group.machineId)
+          ? group.states[0]
+          : undefined,
+      }),
     },
   }));
 }

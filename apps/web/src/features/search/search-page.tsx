@@ -109,8 +109,8 @@ function HitLink({ item }: { readonly item: PaletteItem }) {
     <Link href={item.href} className="flex items-center gap-2.5 px-3.5 py-1.5 hover:bg-surface-2">
       <Glyph name={item.glyph} className={item.tone ? TONE_TEXT[item.tone] : "text-ink-2"} />
       <span className="min-w-0 flex-1">
-        <b className="block truncate font-strong">{item.title}</b>
-        <span className="block truncate text-12 text-ink-2">{item.subtitle}</span>
+        <b className="line-clamp-2 font-strong wrap-anywhere">{item.title}</b>
+        <span className="line-clamp-3 text-12 wrap-anywhere text-ink-2">{item.subtitle}</span>
       </span>
       {item.aside && <span className="text-11 text-ink-3">{item.aside}</span>}
     </Link>

@@ -130,7 +130,9 @@ function StepsCard(props: ReturnType<typeof compareRuns> & { readonly sides: rea
                 )}
               >
                 <Td className="py-1.5">
-                  <span className="mono">{name}</span>
+                  <span className="mono max-narrow:inline-block max-narrow:w-32 max-narrow:whitespace-normal max-narrow:wrap-anywhere">
+                    {name}
+                  </span>
                   {name === divergence && (
                     <span className="ml-1.5 text-11 text-amber">diverges</span>
                   )}
@@ -139,12 +141,14 @@ function StepsCard(props: ReturnType<typeof compareRuns> & { readonly sides: rea
                   const { durationMs, error, compensation } = steps[side] ?? {};
                   const problem = compensation?.error ?? error;
                   return (
-                    <Td key={side} className="w-1/2 max-w-0 truncate py-1.5" title={problem}>
-                      <span className={differs ? "font-strong" : undefined}>
-                        {marks[side]?.get(name)?.label ?? "no such step"}
-                      </span>{" "}
-                      <span className="text-11 text-ink-3">
-                        {problem ?? (durationMs !== undefined && formatDuration(durationMs))}
+                    <Td key={side} className="w-1/2 max-w-0 py-1.5" title={problem}>
+                      <span className="line-clamp-4 whitespace-normal wrap-anywhere">
+                        <span className={differs ? "font-strong" : undefined}>
+                          {marks[side]?.get(name)?.label ?? "no such step"}
+                        </span>{" "}
+                        <span className="text-11 text-ink-3">
+                          {problem ?? (durationMs !== undefined && formatDuration(durationMs))}
+                        </span>
                       </span>
                     </Td>
                   );

@@ -61,11 +61,11 @@ function CauseButton(props: {
       <span className="mt-0.5 block text-12 wrap-anywhere text-ink-2">
         {cause.consumers.join(", ")} <span className="mono text-ink-3">{name ?? cause.reason}</span>
       </span>
+      <span className="mono line-clamp-2 text-12 wrap-anywhere text-ink-3" title={types}>
+        {types}
+      </span>
       <span className="flex items-end gap-2">
         <span className="min-w-0 flex-1 text-12">
-          <span className="mono line-clamp-2 wrap-anywhere text-ink-3" title={types}>
-            {types}
-          </span>
           <span className="flex flex-wrap items-center gap-x-2 whitespace-nowrap text-ink-3">
             <Span firstAt={cause.firstAt} lastAt={cause.lastAt} />
             {cause.cameBack > 0 && (

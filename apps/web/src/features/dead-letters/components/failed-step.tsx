@@ -42,6 +42,7 @@ export function FailedStep({
             marks={run ? marksOfRun(run) : undefined}
             focus={sagaStep?.name ?? (run ? focusOf(run) : undefined)}
             selected={sagaStep?.name}
+            mayBeCompact
             onSelect={(step) =>
               router.push(
                 run ? paths.instance(machineId, subject, { step }) : paths.machine(machineId),

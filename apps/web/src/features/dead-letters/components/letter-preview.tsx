@@ -58,7 +58,10 @@ function Preview({ letter }: { readonly letter: Letter }) {
         <p className="mono mb-1.5 text-12 font-strong break-words">
           {error ? errorText(error) : deadLetterReasonLabel(letter.reason)}
         </p>
-        <KeyValues entries={factsOf(letter, labels)} />
+        <KeyValues
+          entries={factsOf(letter, labels)}
+          className="[&_dd]:whitespace-normal [&_dd]:wrap-anywhere"
+        />
       </Pane>
       <Pane
         title={isBrokerMessage(letter) ? "Message" : "Data"}

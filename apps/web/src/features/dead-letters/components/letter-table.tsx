@@ -49,8 +49,7 @@ export function LetterTable(props: {
             </Th>
           )}
           <Th>Subject</Th>
-          <Th>Error</Th>
-          <Th className="max-narrow:hidden">Type</Th>
+          <Th>Error and type</Th>
           <Th className={MACHINE_HIDDEN}>Machine</Th>
           <Th end>Captured</Th>
         </TableHead>
@@ -82,14 +81,20 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
   const type = workLabel(row.eventType);
   return (
     <>
-      <Td className="max-w-44 truncate" title={row.subject}>
-        <Link href={paths.deadLetter(row.id)} className="mono font-strong hover:underline">
+      <Td title={row.subject}>
+        <Link
+          href={paths.deadLetter(row.id)}
+          className="mono line-clamp-2 w-max max-w-40 font-strong break-all whitespace-normal hover:underline max-narrow:line-clamp-3 max-narrow:max-w-24"
+        >
           {row.subject || "(no subject)"}
         </Link>
       </Td>
-      <Td className="w-full max-w-0">
+      <Td className="w-full max-w-0 py-1">
         <span className="flex items-center gap-1.5">
-          <span className="min-w-12 flex-1 truncate" title={row.causeTitle}>
+          <span
+            className="line-clamp-3 min-w-12 flex-1 whitespace-normal wrap-anywhere"
+            title={row.causeTitle}
+          >
             {splitTitle(row.causeTitle).text}
           </span>
           <span className="flex min-w-0 gap-1.5 overflow-hidden empty:hidden max-narrow:hidden">
@@ -105,9 +110,9 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
             )}
           </span>
         </span>
-      </Td>
-      <Td className="mono max-w-36 truncate text-ink-2 max-narrow:hidden" title={type}>
-        {type}
+        <span className="mono block truncate text-ink-3" title={type}>
+          {type}
+        </span>
       </Td>
       <Td
         className={`max-w-28 truncate text-ink-2 ${MACHINE_HIDDEN}`}

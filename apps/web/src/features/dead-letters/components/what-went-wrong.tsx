@@ -27,6 +27,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
     <Card label="What went wrong" className="flex-none">
       <CardHeader
         title="What went wrong"
+        className="h-auto! min-h-9.5 py-1 [&>span]:whitespace-normal"
         sub={
           <>
             <Link

@@ -10,9 +10,6 @@ import { Card } from "@/ui/card.tsx";
 import { type FoundDiagnosis, InstanceDiagnosis } from "../components/instance-diagnosis.tsx";
 import { StepList } from "./step-list.tsx";
 
-/** A higher diagram would not fit on the first screen below a repair form. The step list repeats what the compact one omits. */
-const DIAGRAM_HEIGHT_MAX = 290;
-
 interface SagaViewProps extends FoundDiagnosis {
   /** Notices to show below the banner. */
   readonly children: React.ReactNode;
@@ -52,9 +49,9 @@ function Run({ run, children, ...found }: SagaViewProps & { readonly run: SagaRu
           steps={run.declared}
           marks={marksOfRun(run)}
           selected={open}
-          compactAbove={DIAGRAM_HEIGHT_MAX}
+          mayBeCompact
           onSelect={reveal}
-          className="border-line py-1 max-narrow:order-last max-narrow:border-t narrow:border-b"
+          className="border-line max-narrow:order-last max-narrow:border-t narrow:border-b"
         />
         <div ref={list}>
           <StepList

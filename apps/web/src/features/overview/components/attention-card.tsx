@@ -50,7 +50,7 @@ function NeedRow({ need }: { readonly need: AttentionItem }) {
     <li className="flex min-h-11 items-center gap-x-3 border-line px-3.5 not-last:border-b max-narrow:flex-wrap">
       <StateGlyph state={need.state} size="md" />
       <span
-        className="my-1.5 line-clamp-3 min-w-0 flex-1 wrap-anywhere"
+        className="my-1.5 line-clamp-3 max-narrow:line-clamp-5 min-w-0 flex-1 wrap-anywhere"
         title={`${need.what} ${need.detail}`}
       >
         <b className="font-strong">{need.what}</b> <span className="text-ink-2">{need.detail}</span>

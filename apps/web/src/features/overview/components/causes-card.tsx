@@ -39,7 +39,7 @@ export function CausesCard({
                 href={paths.deadLetters({ cause: cause.fingerprint })}
                 className="flex min-h-9 items-center gap-3 px-3.5 py-1 text-12 hover:bg-surface-2"
               >
-                <span className="line-clamp-3 min-w-0 flex-1 wrap-anywhere" title={cause.title}>
+                <span className="line-clamp-4 min-w-0 flex-1 wrap-anywhere" title={cause.title}>
                   {cause.title} <span className="text-ink-3">{cause.consumer}</span>
                 </span>
                 <Bars

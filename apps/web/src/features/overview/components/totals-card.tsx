@@ -1,6 +1,7 @@
 import { SHOWN_STATUS_TEXTS, STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
+import { cx } from "@/lib/cx.ts";
 import { formatAge, formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPercent, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -25,7 +26,12 @@ export function TotalsCard({
   return (
     <Card
       label="Numbers"
-      className="grid flex-none grid-cols-2 overflow-hidden *:shadow-[1px_0_var(--line),0_1px_var(--line)] gap-px narrow:grid-cols-3 drawer:auto-cols-auto drawer:grid-flow-col drawer:grid-cols-none max-narrow:*:odd:last:col-span-2"
+      className={cx(
+        "grid flex-none grid-cols-2 overflow-hidden *:shadow-[1px_0_var(--line),0_1px_var(--line)] gap-px",
+        effectRemains > 0
+          ? "drawer:grid-cols-5"
+          : "narrow:grid-cols-3 drawer:grid-cols-[repeat(9,auto)] max-narrow:*:last:col-span-2",
+      )}
     >
       <Stat
         state="active"

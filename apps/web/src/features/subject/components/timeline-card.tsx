@@ -69,7 +69,7 @@ function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonl
         <span className="w-36 flex-none font-strong wrap-anywhere max-narrow:flex-1">{actor}</span>
         <span className="flex min-w-0 flex-1 gap-2 max-narrow:basis-full">
           <Glyph name={glyph} size="sm" className={cx("mt-0.5 flex-none", TONE_TEXT[tone])} />
-          <span className="line-clamp-3 min-w-0 wrap-anywhere">
+          <span className="line-clamp-3 max-drawer:line-clamp-6 min-w-0 wrap-anywhere">
             {title} <span className="text-ink-3">{detail}</span>
           </span>
         </span>

@@ -1,7 +1,9 @@
 import { countOpenLetters, listFailureRises } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
-import type { PrismaClient } from "@sagascope/database";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
+import { listChartNames } from "../instances/instance-source.ts";
+import { readFamilies } from "../instances/root-condition.ts";
 import { bucketsOf } from "../overview/overview-range.ts";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
 import { hasOnlySources } from "./has-only-sources.ts";
@@ -48,7 +50,7 @@ export async function getShellCounts(
 ): Promise<ShellCounts> {
   const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS} ORDER BY project`;
   const [instancesActive, projects, lettersOpen, workersAlive, failures] = await Promise.all([
-    prisma.instance.count({ where: { status: "active" } }),
+    countRootsInFlight(prisma),
     fromPg(pool).query<{ project: string }>("list projects", listProjects),
     countOpenLetters(fromPg(pool)),
     countWorkersAlive(prisma),
@@ -62,6 +64,14 @@ export async function getShellCounts(
     workersAlive,
     hasOnlySources: await hasOnlySources(pool, isLimitedRole),
   };
+}
+
+async function countRootsInFlight(prisma: PrismaClient): Promise<number> {
+  const { isRoot = Prisma.sql`true` } =
+    (await readFamilies(prisma, await listChartNames(prisma))) ?? {};
+  const [row] = await prisma.$queryRaw<{ count: number }[]>`
+    SELECT count(*)::int AS count FROM sagascope.instance i WHERE i.status = 'active' AND ${isRoot}`;
+  return row?.count ?? 0;
 }
 
 async function countRecentFailures(pool: pg.Pool): Promise<RecentFailures> {
