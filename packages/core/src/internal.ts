@@ -105,7 +105,6 @@ export {
   previewLetters,
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
-export { parseRequestId } from "./planner/saga/request-id.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
@@ -131,6 +130,7 @@ export { type DueWorkResult, runDueWork } from "./runtime/run-due-work.ts";
 export { wrongSealKey } from "./runtime/seal-guard.ts";
 export { childSagasOf } from "./sagas/chart-children.ts";
 export { requestsOf } from "./sagas/chart-requests.ts";
+export { parseRequestId } from "./sagas/request-id.ts";
 export { nextOccurrences, SKIP_REASONS } from "./schedules/schedule-state.ts";
 export { compileSchema } from "./schemas/compile-schema.ts";
 export { partOf } from "./schemas/resolve-schema.ts";
