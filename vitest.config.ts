@@ -3,6 +3,7 @@ import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { IS_SOAK } from "./packages/core/src/testing/fixtures/soak.ts";
 import { FileOrder } from "./scripts/vitest/file-order.ts";
+import { otherClients } from "./scripts/vitest/other-clients.ts";
 import { selectTier, TIER } from "./scripts/vitest/test-tier.ts";
 
 const NEVER = [
@@ -26,6 +27,7 @@ function project({
 }: NonNullable<TestProjectInlineConfiguration["test"]>): TestProjectInlineConfiguration {
   const files = selectTier(include, TIER);
   return {
+    plugins: otherClients(),
     resolve: {
       alias: [
         { find: "@", replacement: path.resolve("apps/web/src") },

@@ -2,6 +2,7 @@
 // .reports/, and prints the totals on the last line.
 //   npm test                     the quick tier: every test file without `.slow` in its name
 //   npm test -- int              any of: unit, int, e2e, sql or rabbitmq (the int tests that depend on that server's version)
+//   npm test -- clients          the adapters' tests with the newest version of each client; part of the soak
 //   … --tier slow                the other files; `npm run test:full` runs both tiers
 //   … --soak                     full-size soak, hostile-input and property tests: `npm run test:soak`
 //   … --suffix pg15              add a suffix to the report names: int-quick-pg15.json

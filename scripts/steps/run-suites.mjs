@@ -13,6 +13,7 @@ import {
   NOTHING,
   withoutUnselected,
 } from "./count-results.mjs";
+import { installNewestClients } from "./newest-clients.mjs";
 import { fromRoot } from "./paths.mjs";
 import { runNode } from "./run-node.mjs";
 
@@ -37,6 +38,9 @@ const RABBITMQ_CONTRACTS = [
   "packages/core/src/runtime/rabbitmq-round-trip",
 ];
 
+/** The files that test the adapters on their servers. */
+const ADAPTERS = ["packages/core/src/brokers/", "packages/core/src/runtime/rabbitmq-round-trip"];
+
 const SUITES = {
   unit: (run) =>
     runVitest(run, [
@@ -49,6 +53,11 @@ const SUITES = {
   // Run two files at a time, to stay within a default PostgreSQL server's 100 connections.
   sql: (run) => runVitest(run, ["--project=int", "--maxWorkers=2", ...VERSION_DEPENDENT]),
   rabbitmq: (run) => runVitest(run, ["--project=int", ...RABBITMQ_CONTRACTS], /RabbitMQ/),
+  clients: ({ report, env }) =>
+    runVitest({ report, env: { ...env, SAGASCOPE_TEST_CLIENTS: installNewestClients() } }, [
+      "--project=int",
+      ...ADAPTERS,
+    ]),
 };
 /** `.ci/run` also names these, to run the slow tier in two stages. */
 const DEFAULT_SUITES = ["unit", "int", "e2e"];
@@ -65,7 +74,8 @@ export async function runSuites(names, { tiers, suffix, noSkips }) {
   requireKnown("suite", names, Object.keys(SUITES));
   requireKnown("tier", tiers, TIERS);
   mkdirSync(fromRoot(".reports"), { recursive: true });
-  const suites = names.length > 0 ? names : DEFAULT_SUITES;
+  const soakSuites = process.env.SAGASCOPE_SOAK === "1" ? ["clients"] : [];
+  const suites = names.length > 0 ? names : [...DEFAULT_SUITES, ...soakSuites];
   // The browser tests run one at a time and often wait, so the other suites run concurrently with them.
   const queues = [suites.filter((name) => name === "e2e"), suites.filter((name) => name !== "e2e")];
   let totals = NOTHING;
