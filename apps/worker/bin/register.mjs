@@ -23,6 +23,8 @@ if (node.localeCompare(since, "en", { numeric: true }) >= 0) {
 
 // Patch the private CommonJS resolver, because Node 20 has no public hook for `require`.
 const resolveFilename = Module._resolveFilename;
+if (typeof resolveFilename !== "function" || typeof Module._extensions?.[".js"] !== "function")
+  throw new Error(`Node ${node} lacks the CommonJS hooks that load a project: use Node 20 to 24`);
 Module._resolveFilename = (specifier, parent, ...rest) => {
   const url = engine.findEngineUrl(specifier);
   if (url) return fileURLToPath(url);

@@ -25,6 +25,7 @@ const RULES = new Map<string | undefined, string>([
 /** Describe the rules of one part of a zod schema that validation against its JSON Schema does not apply. */
 export function unappliedRulesIn({ zodSchema, path = [] }: ConvertedPart): readonly string[] {
   const { type, coerce, checks = [] } = zodSchema?._zod?.def ?? {};
+  if (type === undefined) return ["any refinement or transform, which this version of zod hides"];
   const rules = [type, ...checks.map(({ _zod }) => _zod?.def?.check)].flatMap(
     (name) => RULES.get(name) ?? [],
   );

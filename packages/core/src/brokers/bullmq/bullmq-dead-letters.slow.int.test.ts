@@ -63,6 +63,16 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       },
     );
 
+    it("reports a failed job whose private fields it does not know, instead of skipping it", async (context) => {
+      const { queue, source, admin } = await start(context, "~* +@all");
+      await admin.send(["DEL", `bull:${queue.name}:1`]);
+      expect(await (await source.open()).read(context.signal)).toEqual([]);
+      await admin.send(["HSET", `bull:${queue.name}:1`, "packed", "{}"]);
+      await expect((await source.open()).read(context.signal)).rejects.toThrow(
+        "none of the fields",
+      );
+    });
+
     it("counts a Python BullMQ worker as a consumer, recognising it by its Redis connection name", async (context) => {
       const { queue, source, admin } = await start(context, "~* +@all");
       const failed = await (await source.open()).read(context.signal);

@@ -1,9 +1,10 @@
 import { valueAt } from "../../kernel/json-pointer.ts";
 import { sleep } from "../../kernel/wait.ts";
 import type { DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
+import { BrokerNotReadyError } from "../errors.ts";
 import { bodyJson } from "../message-field.ts";
 import { countOf, textOf, timeOf } from "../raw-headers.ts";
-import { evaluate, type QueueKeys } from "./bullmq-keys.ts";
+import { evaluate, NAME, type QueueKeys } from "./bullmq-keys.ts";
 
 const PAGE = 100;
 /** Minimum interval between scans of the failed set. The actual interval grows with the size of the set. */
@@ -13,6 +14,7 @@ const SCAN_MS_PER_JOB = 0.5;
 const FAILED_PAGE = "return redis.call('ZRANGE', KEYS[1], ARGV[1], ARGV[2], 'WITHSCORES')";
 const FAILED_JOB = `
 if not redis.call('ZSCORE', KEYS[1], ARGV[1]) then return {} end
+if redis.call('EXISTS', KEYS[2]) == 0 then return {} end
 return redis.call('HMGET', KEYS[2], 'data', 'name', 'opts', 'failedReason', 'stacktrace', 'atm', 'attemptsMade', 'timestamp', 'finishedOn', 'parentKey')`;
 
 /**
@@ -56,6 +58,12 @@ export async function findFailedJob(
   jobId: string,
 ): Promise<FailedMessage | undefined> {
   const [data, ...fields] = await evaluate(keys, FAILED_JOB, ["failed", jobId], [jobId]);
+  // The fields are private to BullMQ. A hash with only some of them is what remains of a removed job.
+  if (!data && fields.length > 0 && fields.every((field) => !field))
+    throw new BrokerNotReadyError(
+      NAME,
+      `failed job '${jobId}' has none of the fields of BullMQ 5 and 6, so it cannot be imported`,
+    );
   if (!data) return undefined;
   const [name, opts, reason, stacks = "", atm, attemptsMade, timestamp, finishedOn, parentKey] =
     fields.map(textOf);

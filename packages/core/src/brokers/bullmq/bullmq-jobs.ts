@@ -1,7 +1,7 @@
 import querystring from "node:querystring";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
-import { BrokerAddressMissingError } from "../errors.ts";
+import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { countOf, textOf } from "../raw-headers.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { NAME, type QueueKeys } from "./bullmq-keys.ts";
@@ -10,8 +10,13 @@ import { NAME, type QueueKeys } from "./bullmq-keys.ts";
 interface Queue {
   on(event: "error", hear: () => void): unknown;
   getWorkers(): Promise<readonly unknown[]>;
-  getJob(id: string): Promise<{ retry(state: "failed"): Promise<void> } | undefined>;
+  getJob(id: string): Promise<Job | undefined>;
   close(): Promise<void>;
+}
+
+interface Job {
+  readonly attemptsMade: number;
+  retry(state: "failed"): Promise<void>;
 }
 
 /** The operations that need the `bullmq` package. */
@@ -61,7 +66,8 @@ export function bullMqJobs(
       return queue;
     },
     close: (queue) => queue.close(),
-    isAnswer: (error) => error instanceof BrokerAddressMissingError,
+    isAnswer: (error) =>
+      error instanceof BrokerAddressMissingError || error instanceof BrokerRefusedError,
     isDenied: () => false,
   });
   const use = <Result>(act: (queue: Queue) => Promise<Result>) =>
@@ -79,6 +85,12 @@ export function bullMqJobs(
       use(async (queue) => {
         const job = await queue.getJob(id);
         if (job === undefined) throw new BrokerAddressMissingError(NAME, `failed job '${id}'`);
+        // The attempts were reset directly in the job's hash, whose fields are private to BullMQ.
+        if (job.attemptsMade > 0)
+          throw new BrokerRefusedError(
+            NAME,
+            `the attempts of job '${id}' cannot be reset with this version of BullMQ: retry it with BullMQ's own tools`,
+          );
         await job.retry("failed");
       }),
     close: queues.close,

@@ -1,6 +1,7 @@
 import type { AnyActorLogic, AnyEventObject, AnyStateMachine, Snapshot } from "xstate";
 import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
 import type { ActorSource } from "../../charts/xstate/loaded-machine.ts";
+import { InvalidConfigError } from "../../kernel/errors.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { createStepRecord, type StepRecord } from "../step-record.ts";
 import { withEndedCalls } from "./ended-calls.ts";
@@ -28,6 +29,7 @@ export const ACTOR_REJECT = "xstate.promise.reject";
  * endlessly.
  */
 const RELAYS_MAX = 100_000;
+const ACTOR_INTERNALS = ["_actorScope", "_parent", "_processingStatus", "_send", "_stop"];
 /** `CallLogic` needs no scope, so a cached tree does not keep the one that XState created. */
 const UNUSED_SCOPE = {} as LiveActor["_actorScope"];
 
@@ -36,6 +38,7 @@ const UNUSED_SCOPE = {} as LiveActor["_actorScope"];
  * `spawnChild` or a restore), it gets logic and a scope that have no effects outside the step.
  */
 export function adoptActor(run: TreeRun, actor: LiveActor): void {
+  requireInternals(run, actor);
   const parent = actor._parent === undefined ? undefined : run.nodes.get(actor._parent);
   const source = parent === undefined ? undefined : sourceOf(run, parent, actor);
   const stored = actor.options.snapshot as StoredActor | undefined;
@@ -59,6 +62,18 @@ export function adoptActor(run: TreeRun, actor: LiveActor): void {
   if (parent === undefined) adoptSystem(run, actor);
   actor.logic = logicOf(run, node);
   actor._actorScope = isCall(node) ? UNUSED_SCOPE : recordingScope(run, node);
+}
+
+/**
+ * Fail the step if an actor lacks a private member that a step uses. The engine's XState is pinned, but `spawn` and
+ * `spawnChild` create actors with the application's own version.
+ */
+function requireInternals(run: TreeRun, actor: LiveActor): void {
+  const missing = ACTOR_INTERNALS.find((name) => !(name in actor));
+  if (missing === undefined) return;
+  const problem = `is a version whose actors lack '${missing}': install xstate@5.33.3`;
+  run.failure ??= { error: new InvalidConfigError("xstate", problem) };
+  throw run.failure.error;
 }
 
 /**

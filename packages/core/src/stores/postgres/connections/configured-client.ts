@@ -3,6 +3,7 @@ import pg from "pg";
 import { STEADY_CONNECTION } from "../steady-connection.ts";
 import { connectionAdvice } from "./connection-advice.ts";
 import { DEFAULT_TYPES } from "./default-types.ts";
+import { withDriverCheck } from "./driver-internals.ts";
 import { prefixTransactions } from "./prefix-transactions.ts";
 import { SERVER_IDENTITY, type ServerPin } from "./server-pin.ts";
 import { type SessionSettings, settingsSql } from "./session-settings.ts";
@@ -100,8 +101,10 @@ export class ConfiguredClient extends pg.Client {
     const { pin, connectionString = "" } = this.#options;
     const {
       rows: [server],
-    } = await this.query<{ pid: number; identity: string }>(
-      `SELECT pg_backend_pid() AS pid, ${SERVER_IDENTITY} AS identity`,
+    } = await withDriverCheck(this, () =>
+      this.query<{ pid: number; identity: string }>(
+        `SELECT pg_backend_pid() AS pid, ${SERVER_IDENTITY} AS identity`,
+      ),
     );
     const guard = pin?.guard(this.connection, server?.identity ?? "") ?? "NULL";
     if (server?.pid !== this.processID) {
