@@ -302,4 +302,51 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
       stdout: "no open dead letters have the source 'billing'",
     });
   });
+
+  it("dlq put-back names a message whose headers are too large, also in its dry run, and returns the others", async () => {
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    const rabbit = await rabbitTopology(url);
+    onTestFinished(() => rabbit.close());
+    const queue = await rabbit.queue("dlq");
+    // amqplib can send the second trace, but not with a marker beside it.
+    for (const bytes of [1, 65_500, 1])
+      rabbit.channel.sendToQueue(queue, Buffer.from("{}"), {
+        headers: { trace: "x".repeat(bytes) },
+      });
+    const start = async (paused: boolean) => {
+      const deadLetterSources = [{ name: "billing", url, queue, paused }];
+      const engine = await startTestEngine(
+        database,
+        defineProject({ name: "ops", deadLetterSources }),
+      );
+      onTestFinished(() => engine.stop(0));
+      return engine;
+    };
+    const dlq = (...args: string[]) => runHere({ DATABASE_URL: database.url }, ["dlq", ...args]);
+    const open = async () => JSON.parse((await dlq("list", "--json")).stdout).dead_letters;
+    const importing = await start(false);
+    await eventually("the import", async () => (await open()).length === 3);
+    await importing.stop();
+    await start(true);
+
+    const dryRun = await dlq("put-back", "--source", "billing");
+    const real = await dlq(
+      "put-back",
+      "--source",
+      "billing",
+      "--no-dry-run",
+      "--yes",
+      "--reason",
+      "undo",
+    );
+    const [left, ...others] = await open();
+    expect([others, await rabbit.depth(queue)]).toEqual([[], 2]);
+    for (const { code, stdout } of [dryRun, real]) {
+      expect(code).toBe(2);
+      expect(stdout).toContain(
+        `put back 2 dead letters\nrefused ${left.id}: rabbitmq: the headers have`,
+      );
+    }
+  });
 });

@@ -242,3 +242,10 @@ it("importedLetter keeps the error at the end of a long Python traceback", () =>
   expect(error?.stack).toMatch(/^Traceback.*KeyError: sku$/s);
   expect(error?.stack).toHaveLength(4_000);
 });
+
+it("importedLetter masks the secrets of a message that a report holds as text, as EasyNetQ's does", () => {
+  const error = { name: "Error", message: "cannot log in with hunter22" };
+  const body = JSON.stringify({ Message: '{"password":"hunter22"}', Exception: error.message });
+  const { sealed: _sealed, ...shown } = imported(body, {}, { error });
+  expect(JSON.stringify(shown)).not.toContain("hunter22");
+});

@@ -1,3 +1,4 @@
+import type { ReplayReport } from "@sagascope/core";
 import { plural } from "../../services/plural.ts";
 import { argumentsOf } from "../arguments.ts";
 import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
@@ -20,7 +21,9 @@ export const dlqPutBack = defineCommand({
   options: {
     ...CLIENT_OPTIONS,
     ...ACT_OPTIONS,
-    source: text("all open dead letters of this source, oldest first; a dry run checks the first"),
+    source: text(
+      "all open dead letters of this source, oldest first; a dry run checks the first 1,000",
+    ),
     force: flag("put back a dead letter that is already resolved"),
   },
   run: async (invocation) => {
@@ -42,34 +45,73 @@ export const dlqPutBack = defineCommand({
       return throwUnlessDone(act.kind, report);
     }
     argumentsOf(positionals, []);
-    const count = await withClient(invocation, (client) => putBackAll(client, source, act));
-    const text = act.dryRun
-      ? `would put back ${count === PAGE ? "at least " : ""}${plural(count, "dead letter")}`
-      : `put back ${plural(count, "dead letter")}`;
+    const { count, refused, isPartial } = await withClient(invocation, (client) =>
+      putBackAll(client, source, act),
+    );
+    const verb = act.dryRun ? `would put back${isPartial ? " at least" : ""}` : "put back";
+    const lines = [
+      `${verb} ${plural(count, "dead letter")}`,
+      ...refused.map(({ id, why }) => `refused ${id}: ${why}`),
+    ];
     const none = `no open dead letters have the source '${source}'`;
-    output.result({ source, dryRun: act.dryRun, count }, count === 0 ? none : text);
+    const text = count + refused.length === 0 ? none : lines.join("\n");
+    output.result({ source, dryRun: act.dryRun, count, refused }, text);
+    if (refused.length > 0)
+      throw new UsageError(`refused: ${plural(refused.length, "dead letter")} cannot be put back`);
   },
 });
 
+interface PutBackTotals {
+  readonly count: number;
+  readonly refused: readonly { readonly id: string; readonly why: string }[];
+  /** Whether a dry run may have left dead letters unchecked. */
+  readonly isPartial: boolean;
+}
+
 /**
- * Put back all open dead letters of a source, stopping at the first refusal. Those handled before the refusal are
- * already resolved, so the command can safely be run again.
+ * Put back all open dead letters of a source. A message that the broker refuses stays open, and any other problem stops
+ * the command. Those handled before are already resolved, so it can safely be run again.
  */
-async function putBackAll(client: OperatorClient, source: string, act: PutBack): Promise<number> {
-  const filter = { all: false, archived: false, machineId: source, limit: PAGE };
+async function putBackAll(
+  client: OperatorClient,
+  source: string,
+  act: PutBack,
+): Promise<PutBackTotals> {
   const done = new Set<string>();
+  const refused = new Map<string, string>();
   for (;;) {
-    const letters = await client.listLetters(filter);
-    if (letters.length + done.size === 0) await requireSource(client, source);
-    for (const { id: letterId, project } of act.dryRun ? letters.slice(0, 1) : letters) {
+    const limit = PAGE + refused.size;
+    const open = await client.listLetters({
+      all: false,
+      archived: false,
+      machineId: source,
+      limit,
+    });
+    if (open.length + done.size === 0) await requireSource(client, source);
+    const letters = open.filter(({ id }) => !refused.has(id));
+    for (const { id: letterId, project } of letters) {
       if (done.has(letterId))
         throw new UsageError(`a worker still imports '${source}': restart it with 'paused: true'`);
-      throwUnlessDone(act.kind, (await client.act({ ...act, letterId, project })).report);
-      done.add(letterId);
+      const { report } = await client.act({ ...act, letterId, project });
+      if (report.outcome === "refused") {
+        const why = report.refusals.join("; ");
+        if (!isAboutMessage(report)) throw new UsageError(`refused at ${letterId}: ${why}`);
+        refused.set(letterId, why);
+      } else {
+        throwUnlessDone(`${act.kind} of ${letterId}`, report);
+        done.add(letterId);
+      }
     }
-    if (act.dryRun) return letters.length;
-    if (letters.length === 0) return done.size;
+    if (act.dryRun || letters.length === 0) {
+      const listed = [...refused].map(([id, why]) => ({ id, why }));
+      return { count: done.size, refused: listed, isPartial: open.length === limit };
+    }
   }
+}
+
+/** Whether a refusal concerns only this message, and not its source or queue. */
+function isAboutMessage({ checks }: ReplayReport): boolean {
+  return checks.every(({ ok, code }) => ok || code === "message" || code === "status");
 }
 
 async function requireSource(client: OperatorClient, source: string): Promise<void> {

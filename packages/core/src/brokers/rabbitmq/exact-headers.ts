@@ -1,14 +1,29 @@
 import { isUtf8 } from "node:buffer";
 import type { ChannelModel, Message } from "amqplib";
 import type { HeaderValue, RawHeaders } from "../../envelope/messages/raw-message.ts";
+import { isBytes } from "../../kernel/realm.ts";
+import { BrokerNotReadyError } from "../errors.ts";
+import { NAME } from "./rabbitmq-errors.ts";
 
-/** The part of amqplib's connection that turns received bytes into frames. */
+/** The private part of amqplib's connection that turns received bytes into frames. */
 interface FrameSource {
+  /** The bytes that are not yet parsed, in amqplib 2.3.1. */
   rest?: unknown;
-  recvFrame?: () => false | { readonly fields?: { readonly headers?: unknown } };
+  /** The same in amqplib 2.4.4. */
+  unparsed?: { readonly bytes?: unknown };
+  recvFrame?: () => false | Frame;
+}
+
+interface Frame {
+  readonly channel?: number;
+  /** Absent from heartbeats and body frames. */
+  readonly id?: number;
+  readonly fields?: { readonly headers?: object };
 }
 
 const CONTENT_HEADER_FRAME = 2;
+/** The offset of a frame's class id. In a method frame, the method id follows. */
+const ID_AT = 7;
 /**
  * The offset of the property flags in a content header frame: after the frame header (7 bytes), class, weight and body
  * size.
@@ -22,31 +37,78 @@ const tables = new WeakMap<object, Buffer>();
 /**
  * Keep the bytes of every header table that a connection receives. amqplib decodes all numbers as doubles, which rounds 64-bit
  * integers and loses their width, and it has no option to prevent that.
+ *
+ * @returns a check that throws unless the bytes of the frames received so far could be read. Call it before consuming,
+ *   because a quorum queue counts every delivery that is not acknowledged.
  */
-export function keepHeaderBytes(model: ChannelModel): void {
+export function keepHeaderBytes(model: ChannelModel): () => void {
   const source = model.connection as FrameSource;
   const receive = source.recvFrame?.bind(source);
-  if (receive === undefined) return;
-  source.recvFrame = () => {
-    const bytes = source.rest;
-    const frame = receive();
-    const headers = frame ? frame.fields?.headers : undefined;
-    // Record each table only once. `recvFrame` calls itself until a frame is complete, so the innermost call is the
-    // first to see the whole frame.
-    const isNew = typeof headers === "object" && headers !== null && !tables.has(headers);
-    if (isNew && Buffer.isBuffer(bytes) && bytes[0] === CONTENT_HEADER_FRAME)
-      tables.set(headers, tableBytes(bytes));
-    return frame;
+  const seen = new WeakSet<object>();
+  let isWorking: boolean | undefined;
+  if (receive !== undefined)
+    source.recvFrame = () => {
+      const bytes = source.unparsed?.bytes ?? source.rest;
+      const frame = receive();
+      // `recvFrame` calls itself until a frame is complete, so only the innermost call sees the whole frame.
+      if (!frame || frame.id === undefined || seen.has(frame)) return frame;
+      seen.add(frame);
+      const isFrame = Buffer.isBuffer(bytes) && startsWithFrame(bytes, frame);
+      isWorking = isFrame && isWorking !== false;
+      const headers = frame.fields?.headers;
+      if (isFrame && headers !== undefined) tables.set(headers, tableBytes(bytes));
+      return frame;
+    };
+  return () => {
+    if (!isWorking) throw unreadableHeaders();
   };
 }
 
 /**
  * A message's headers, with numbers in amqplib's `{ "!": type, value }` notation so that they are resent with their
  * original types.
+ *
+ * @throws {BrokerNotReadyError} if their bytes were not kept
  */
-export function exactHeaders({ properties: { headers = {} } }: Message): RawHeaders {
+export function exactHeaders({ properties: { headers } }: Message): RawHeaders {
+  if (headers === undefined) return [];
   const bytes = tables.get(headers);
-  return bytes === undefined ? Object.entries(headers) : readTable(bytes);
+  if (bytes === undefined) throw unreadableHeaders();
+  return readTable(bytes);
+}
+
+/** The encoded size of a header table. A number without a type counts as the widest. */
+export function tableSize(entries: RawHeaders): number {
+  return entries.reduce(
+    (sum, [name, value]) => sum + 1 + Buffer.byteLength(name) + valueSize(value),
+    4,
+  );
+}
+
+function valueSize(value: HeaderValue): number {
+  if (typeof value === "string" || isBytes(value)) return 5 + Buffer.byteLength(value);
+  if (typeof value === "boolean") return 2;
+  if (typeof value !== "object") return 9;
+  if (value === null) return 1;
+  if (Array.isArray(value)) return value.reduce<number>((sum, one) => sum + valueSize(one), 5);
+  const table = value as Readonly<Record<string, HeaderValue>>;
+  const [width] = Object.values(NUMBERS).find(([, type]) => type === table["!"]) ?? [];
+  const entries = Object.entries(table["!"] === "object" ? (table.value ?? {}) : table);
+  return 1 + (width ?? tableSize(entries));
+}
+
+function unreadableHeaders(): BrokerNotReadyError {
+  return new BrokerNotReadyError(
+    NAME,
+    "nothing is imported, because the exact bytes of headers cannot be read with this version of amqplib: install amqplib@2.4.4",
+  );
+}
+
+/** Whether the bytes start with a method or content header frame that has this frame's channel and id. */
+function startsWithFrame(bytes: Buffer, { channel, id }: Frame): boolean {
+  if (bytes.length < ID_AT + 4 || bytes.readUInt16BE(1) !== channel) return false;
+  const isHeader = bytes[0] === CONTENT_HEADER_FRAME;
+  return id === (isHeader ? bytes.readUInt16BE(ID_AT) : bytes.readUInt32BE(ID_AT));
 }
 
 function tableBytes(frame: Buffer): Buffer {

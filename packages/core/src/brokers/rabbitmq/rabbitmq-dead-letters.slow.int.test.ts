@@ -78,6 +78,44 @@ describe
       context.expect([await rabbit.depth(archive), await rabbit.depth(namesake)]).toEqual([1, 0]);
     });
 
+    it("keeps the exact value and type of every number in a header", async (context) => {
+      const { rabbit, dlq, source, take } = await service(context);
+      const headers = {
+        orderId: { "!": "int64", value: 1234567890123456789n },
+        nested: { version: { "!": "int32", value: 5 }, rates: [{ "!": "double", value: 2 }] },
+      };
+      const queue = source();
+      rabbit.channel.sendToQueue(dlq, BODY, { headers });
+      await (await queue.planPutBack?.((await take(queue)).message, "marker"))?.send();
+      const { rawHeaders } = (await take(queue)).message;
+      context
+        .expect(Object.fromEntries(rawHeaders))
+        .toEqual({ ...headers, "sagascope-replay": "marker" });
+    });
+
+    it("puts back the largest headers that amqplib can send, and refuses one more byte in the plan", async (context) => {
+      const { rabbit, dlq, source } = await service(context);
+      const queue = source();
+      const others = { n: { "!": "int16", value: 1 }, list: [true, null, { a: Buffer.alloc(3) }] };
+      const plan = async (bytes: number) =>
+        queue.planPutBack?.(stored({ ...others, trace: "x".repeat(bytes) }), "marker");
+      await context.expect(plan(65_461)).rejects.toThrow("the headers have 65537 bytes");
+      await (await plan(65_460))?.send();
+      context.expect((await rabbit.next(dlq)).properties.headers?.trace).toHaveLength(65_460);
+    });
+
+    it("does not send EasyNetQ's report to the consumer whose failure it describes", async (context) => {
+      const { rabbit, work, dlq, source, take } = await service(context);
+      const report = JSON.stringify({ Queue: work, Exception: "System.Exception: no stock" });
+      rabbit.channel.sendToQueue(dlq, Buffer.from(report), {
+        type: "EasyNetQ.SystemMessages.Error, EasyNetQ",
+      });
+      const queue = source();
+      const { message, origin } = await take(queue);
+      context.expect(origin).toBe(work);
+      await context.expect(queue.planReplay(message, work, "marker")).rejects.toThrow("Hosepipe");
+    });
+
     it("preserves an empty routing key and the CC header on replay, so that a second failure still reaches the dead-letter queue", async (context) => {
       const { rabbit, key, events, work, source, take } = await service(context);
       const queue = source();

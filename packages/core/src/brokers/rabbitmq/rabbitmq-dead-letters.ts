@@ -52,6 +52,7 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
         missingPermissions(inspector, { queue, copy }, destinations),
       async open() {
         await inspector.getQueue(queue);
+        await consuming.use(async (session) => session.requireHeaderBytes?.());
         if (copy !== undefined) await declareCopy(sender, copy);
         return consuming.use(async ({ openChannel }) =>
           openRabbitReader(await openChannel(), {

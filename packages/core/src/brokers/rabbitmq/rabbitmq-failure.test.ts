@@ -105,3 +105,87 @@ it.each([
     expect(() => adapter("sagascope.ops.billing", { copy: copy as CopySetting })).toThrow(problem);
   },
 );
+
+it("a Spring exception without a message or stack trace keeps its origin and routing key", () => {
+  const failed = message({
+    "x-exception-message": null,
+    "x-original-exchange": "orders",
+    "x-original-routingKey": "placed",
+  });
+  expect(rabbitFailure(failed, "errors", "/")).toMatchObject({
+    origin: "exchange:orders",
+    error: { name: "Error", message: "no message recorded" },
+  });
+  expect(originalRoutingKey(failed, "work")).toBe("placed");
+  expect(replayedMessage(failed, "marker").rawHeaders).toEqual([["sagascope-replay", "marker"]]);
+});
+
+const TIMEOUT = "System.TimeoutException: timed out\r\n   at Shop.Handler.Handle()";
+const WRAPPED =
+  "Shop.NoStock: no stock\r\n ---> Npgsql.NpgsqlException (0x80004005): Failed to connect\r\n   at Npgsql.Open()";
+const NO_STOCK = {
+  name: "Shop.NoStock",
+  message: "no stock",
+  cause: { name: "Npgsql.NpgsqlException", message: "Failed to connect" },
+};
+const TIMED_OUT = { name: "System.TimeoutException", message: "timed out" };
+
+it.each([
+  [
+    `2 unhandled exceptions: 1/31/2026 9:30:00 AM +01:00: ${TIMEOUT}\r\n\r\n1/31/2026 9:30:01 AM +01:00: ${WRAPPED}`,
+    NO_STOCK,
+    2,
+  ],
+  [
+    `5 unhandled exceptions: 31.01.2026 09:30:00 -05:00: ${TIMEOUT}\n\n31.01.2026 09:30:01 -05:00: System.Ti`,
+    TIMED_OUT,
+    5,
+  ],
+  [`timed out: ${TIMEOUT}`, TIMED_OUT, undefined],
+  ["", { name: "Error", message: "no message recorded" }, undefined],
+])(
+  "rabbitFailure reads Rebus's last error, and a replay drops it (case %#)",
+  (details, error, attempts) => {
+    const own = { "rbs2-msg-id": "m", "rbs2-msg-type": "Shop.PlaceOrder, Shop" };
+    const failed = message({
+      ...own,
+      "rbs2-source-queue": "sales",
+      "rbs2-error-details": details,
+      "rbs2-delivery-count": "6",
+    });
+    expect(rabbitFailure(failed, "error", "/")).toMatchObject({
+      origin: "sales",
+      type: "Shop.PlaceOrder",
+      messageId: "m",
+      error,
+      attempts,
+    });
+    expect(replayedMessage(failed, "marker").headers).toEqual({
+      ...own,
+      "sagascope-replay": "marker",
+    });
+  },
+);
+
+it.each([
+  ["EasyNetQ.SystemMessages.Error, EasyNetQ", (json: string) => json],
+  [
+    "EasyNetQ.SystemMessages.Error:EasyNetQ",
+    (json: string) => json.replace(/"\w(?=\w*":)/g, (start) => start.toLowerCase()),
+  ],
+])("rabbitFailure reads the report in a message of type %s", (type, rename) => {
+  const report = JSON.stringify({
+    Queue: "sales",
+    Exception: WRAPPED,
+    DateTime: "2026-01-31T09:30:00.1234567Z",
+    BasicProperties: { Type: "Shop.PlaceOrder, Shop", CorrelationId: "c" },
+  });
+  const failed = { ...message({}), body: Buffer.from(rename(report)), properties: { type } };
+  expect(rabbitFailure(failed, "EasyNetQ_Default_Error_Queue", "/")).toMatchObject({
+    origin: "sales",
+    error: NO_STOCK,
+    type: "Shop.PlaceOrder",
+    correlationId: "c",
+    failedAt: new Date("2026-01-31T09:30:00.123Z"),
+  });
+});

@@ -3,7 +3,9 @@ import { type Failure, unrecordedError } from "../dead-letter-queue.ts";
 import { frameworkFailure } from "../framework-failure.ts";
 import { textOf } from "../raw-headers.ts";
 import { celeryTask } from "./frameworks/celery.ts";
+import { easyNetQFailure } from "./frameworks/easynetq.ts";
 import { rascalFailure } from "./frameworks/rascal.ts";
+import { rebusFailure } from "./frameworks/rebus.ts";
 import { cloudStreamQueue, springFailure } from "./frameworks/spring.ts";
 import { type Death, deathsOf, type Routing, wasDelivered } from "./rabbitmq-deaths.ts";
 import { exchangeDestination, queueOfReplayExchange } from "./rabbitmq-names.ts";
@@ -34,7 +36,11 @@ export interface RabbitFailure extends Failure {
 /** Why and where a message failed, according to its framework's headers, or else RabbitMQ's `x-death` header. */
 export function rabbitFailure(message: RawMessage, queue: string, vhost: string): RabbitFailure {
   const { properties } = message;
-  const failure = frameworkFailure(message, queue, vhost) ?? recordedFailure(message, queue);
+  const failure =
+    frameworkFailure(message, queue, vhost) ??
+    rebusFailure(message) ??
+    easyNetQFailure(message) ??
+    recordedFailure(message, queue);
   const task = celeryTask(message);
   return {
     ...failure,

@@ -3,7 +3,10 @@ import type { Redelivery } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { frameworkFailure } from "../framework-failure.ts";
 import { textHeaders, withMarker } from "../raw-headers.ts";
+import { tableSize } from "./exact-headers.ts";
 import { celeryTask } from "./frameworks/celery.ts";
+import { easyNetQFailure } from "./frameworks/easynetq.ts";
+import { rebusFailure } from "./frameworks/rebus.ts";
 import { deathsOf, shortString } from "./rabbitmq-deaths.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { exchangeOfDestination } from "./rabbitmq-names.ts";
@@ -14,6 +17,9 @@ import {
   replayedMessage,
 } from "./rabbitmq-replayed-message.ts";
 import { type RabbitClient, type Route, routeToExchange, routeToQueue } from "./rabbitmq-routes.ts";
+
+/** amqplib encodes a message's headers in a buffer of this size. Other clients send larger ones. */
+const HEADERS_BYTES_MAX = 65_536;
 
 /** A source's connections, its account and its dead-letter queue. */
 export interface RabbitSender extends RabbitClient {
@@ -40,6 +46,10 @@ export async function planRabbitReplay(
     refuse(
       `Celery would discard the task, which expired at ${task.expiresAt.toISOString()}; to run it anyway, remove the header 'expires'`,
     );
+  if (easyNetQFailure(stored)?.origin === destination)
+    refuse(
+      "this is EasyNetQ's report of a failed message, which the consumer cannot handle; put it back, and retry it with EasyNetQ.Hosepipe",
+    );
   const message = replayedMessage(given, marker);
   const exchange = exchangeOfDestination(destination);
   if (exchange !== undefined) {
@@ -60,9 +70,10 @@ export async function planRabbitReplay(
     routingKey: routingKey ?? destination,
     isRetryAddress: task !== undefined,
   });
-  // Do not warn about an unknown key for MassTransit and NServiceBus, which do not use routing keys.
+  // Do not warn about an unknown key for MassTransit, NServiceBus and Rebus, which do not use routing keys.
   const isKeyUnknown =
-    routingKey === undefined && frameworkFailure(stored, sender.queue, sender.vhost) === undefined;
+    routingKey === undefined &&
+    (frameworkFailure(stored, sender.queue, sender.vhost) ?? rebusFailure(stored)) === undefined;
   const unknown = isKeyUnknown
     ? ["the message records no routing key, so it is sent with the queue's name as its key"]
     : [];
@@ -97,6 +108,11 @@ function sending(
   const rawHeaders = given.rawHeaders.filter(
     ([name]) => name !== "BCC" && (name !== "CC" || route.ignoresCc),
   );
+  const bytes = tableSize([...rawHeaders, ...(route.addedHeaders ?? [])]);
+  if (bytes > HEADERS_BYTES_MAX)
+    refuse(
+      `the headers have ${bytes} bytes, and amqplib sends at most ${HEADERS_BYTES_MAX}; a replay leaves out the failure headers, and its edit can remove others`,
+    );
   const message: RawMessage = {
     body: given.body,
     rawHeaders,

@@ -3,6 +3,7 @@ import { FRAMEWORK_FAILURE_HEADERS } from "../framework-failure.ts";
 import { withMarker } from "../raw-headers.ts";
 import { celeryTask } from "./frameworks/celery.ts";
 import { rascalFailure, withoutRascalFailure } from "./frameworks/rascal.ts";
+import { REBUS_FAILURE_HEADERS } from "./frameworks/rebus.ts";
 import { SPRING_FAILURE_HEADERS, springFailure } from "./frameworks/spring.ts";
 import { deathsOf, type Routing, wasDelivered } from "./rabbitmq-deaths.ts";
 
@@ -19,7 +20,7 @@ export function replayedMessage(message: RawMessage, marker: string): RawMessage
     return isCelery && name === "retries" ? { "!": "int32", value: 0 } : value;
   };
   const rawHeaders = message.rawHeaders.map(([name, value]) => [name, reset(name, value)] as const);
-  const removed = [DEATH_HEADERS, FRAMEWORK_FAILURE_HEADERS];
+  const removed = [DEATH_HEADERS, FRAMEWORK_FAILURE_HEADERS, REBUS_FAILURE_HEADERS];
   if (springFailure(message) !== undefined) removed.push(SPRING_FAILURE_HEADERS);
   const pattern = new RegExp(removed.map(({ source }) => source).join("|"));
   return withMarker({ ...message, rawHeaders }, marker, pattern);

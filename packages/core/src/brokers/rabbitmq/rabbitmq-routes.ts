@@ -1,4 +1,4 @@
-import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import type { RawHeaders, RawMessage } from "../../envelope/messages/raw-message.ts";
 import { BrokerAddressMissingError, BrokerDeniedError, BrokerRefusedError } from "../errors.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
@@ -17,6 +17,8 @@ export interface Route {
   readonly warnings: readonly string[];
   /** Whether the route ignores a `CC` header, so that the header cannot send a copy to another queue. */
   readonly ignoresCc: boolean;
+  /** Headers that `send` adds. */
+  readonly addedHeaders?: RawHeaders;
   /** Resolves once the broker has confirmed that a queue accepted the message. */
   send(message: RawMessage): Promise<void>;
 }
@@ -57,13 +59,15 @@ export async function routeToQueue(client: RabbitClient, target: QueueTarget): P
     return byName(client, queue, [
       `the routing key '${routingKey}' is replaced by the queue's name: a consumer that dispatches by key may not handle the message, and a dead-letter exchange that routes by key drops it if it fails again; ${advice}`,
     ]);
+  const addedHeaders: RawHeaders = [["BCC", [queue]]];
   return {
+    addedHeaders,
     warnings: [
       `the routing key is kept by BCC: if the message fails again, the dead-letter exchange also routes it by the queue's name; ${advice}`,
     ],
     ignoresCc: false,
     async send(message) {
-      const rawHeaders = [...message.rawHeaders, ["BCC", [queue]] as const];
+      const rawHeaders = [...message.rawHeaders, ...addedHeaders];
       if (!(await publish(client, "", routingKey, { ...message, rawHeaders }))) throw gone(queue);
     },
   };

@@ -17,6 +17,8 @@ export interface RabbitSession {
     exchange?: string,
   ): Promise<boolean>;
   openChannel(): Promise<Channel>;
+  /** With `keepsHeaderBytes`, throws if the installed amqplib does not allow that. */
+  requireHeaderBytes?(): void;
   close(): Promise<void>;
 }
 
@@ -43,8 +45,9 @@ export async function openSession(
   const destroy = new AbortController();
   const socketOptions = { timeout: timeoutMs, noDelay: true, signal: destroy.signal, ...socket };
   const model = await connect(withHeartbeat.href, socketOptions);
-  if (keepsHeaderBytes) keepHeaderBytes(model);
-  return startSession(model, { timeoutMs, onLost, destroy: () => destroy.abort() });
+  const requireHeaderBytes = keepsHeaderBytes ? keepHeaderBytes(model) : undefined;
+  const parts = { timeoutMs, onLost, requireHeaderBytes, destroy: () => destroy.abort() };
+  return startSession(model, parts);
 }
 
 interface Unconfirmed {
@@ -54,7 +57,7 @@ interface Unconfirmed {
   isReturned: boolean;
 }
 
-interface SessionParts {
+interface SessionParts extends Pick<RabbitSession, "requireHeaderBytes"> {
   readonly timeoutMs: number;
   readonly onLost: (session: RabbitSession) => void;
   /** Destroys the socket. Needed because a blocked or silent server never answers a close request. */
@@ -64,7 +67,7 @@ interface SessionParts {
 /** Make a session of an open connection, or close the connection if that fails. */
 export async function startSession(
   model: ChannelModel,
-  { timeoutMs, onLost, destroy }: SessionParts,
+  { timeoutMs, onLost, destroy, requireHeaderBytes }: SessionParts,
 ): Promise<RabbitSession> {
   model.on("error", () => undefined); // calls in flight reject; an unhandled event would crash the process
   const close = () => withinTime({ timeoutMs }, () => model.close()).catch(destroy);
@@ -124,6 +127,7 @@ export async function startSession(
       });
     },
     openChannel: () => withinTime({ timeoutMs }, () => model.createChannel()),
+    requireHeaderBytes,
     close,
   };
   for (const emitter of [model, channel]) emitter.on("close", () => onLost(session));

@@ -45,6 +45,9 @@ export function collectSecrets(
       }
     } else if (secret && (typeof part === "string" || typeof part === "number")) {
       if (String(part).length >= SECRET_LENGTH_MIN) secrets.add(String(part));
+    } else if (typeof part === "string") {
+      const inner = documentIn(part);
+      if (inner !== undefined) queue.push({ part: inner, secret: false, key: heldAt });
     }
   }
   secrets.delete(MASK);
@@ -59,6 +62,15 @@ export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): st
   const quoted = [...secrets].flatMap(spellingsOf).filter((secret) => text.includes(secret));
   const longestFirst = quoted.sort((a, b) => b.length - a.length);
   return longestFirst.reduce((masked, secret) => masked.replaceAll(secret, () => MASK), text);
+}
+
+/** The JSON document in a string, whose secrets redaction masks too. */
+function documentIn(text: string): unknown {
+  try {
+    return /^\s*[{[]/.test(text) ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 function spellingsOf(secret: string): readonly string[] {

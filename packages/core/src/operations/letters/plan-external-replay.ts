@@ -16,7 +16,7 @@ type Dependencies = Pick<OperationDependencies, "env" | "keys" | "findSource" | 
 
 type Prepared =
   | ({ readonly kind: "ready" } & PreparedRedelivery)
-  | { readonly kind: "refused"; readonly why: string };
+  | { readonly kind: "refused"; readonly why: string; readonly isAboutMessage: boolean };
 
 /**
  * Send an imported message to the consumer that failed, or put it back into its dead-letter queue. The broker confirms
@@ -39,7 +39,11 @@ export async function planExternalReplay(
   };
   const prepared = await prepareRedelivery(deps, command, letter).then(
     (ready): Prepared => ({ kind: "ready", ...ready }),
-    (error): Prepared => ({ kind: "refused", why: describe(error) }),
+    (error): Prepared => ({
+      kind: "refused",
+      why: describe(error),
+      isAboutMessage: error?.fault === "message",
+    }),
   );
   const twins = twinWarnings.map((warning) => finding("Same message", "warning", warning));
   const earlier = await unconfirmedSendFindings(deps.commands, [letter, ...sameMessage]);
@@ -83,8 +87,11 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
             "the dead letter is resolved, so a replay may send a duplicate",
           ),
         ];
-  if (prepared.kind === "refused")
-    return [...status, finding("Destination", "refusal", prepared.why)];
+  if (prepared.kind === "refused") {
+    // A bulk put-back continues only after a refusal that does not apply to every message.
+    const name = prepared.isAboutMessage && command.kind === "put-back" ? "Message" : "Destination";
+    return [...status, finding(name, "refusal", prepared.why)];
+  }
   const { destination, consumers, warnings } = prepared.redelivery;
   const isIdle = consumers === 0 && command.kind !== "put-back";
   return [

@@ -1,5 +1,6 @@
 import type { RawMessage } from "../../../envelope/messages/raw-message.ts";
 import type { Failure } from "../../dead-letter-queue.ts";
+import { withRootCause } from "../../java-causes.ts";
 import { headerValue, type Routing, shortString } from "../rabbitmq-deaths.ts";
 
 /**
@@ -11,12 +12,18 @@ export const SPRING_FAILURE_HEADERS =
 /** The exception that Spring recorded, and how the listener had received the message. Spring does not record the queue. */
 export function springFailure(message: RawMessage): (Routing & Pick<Failure, "error">) | undefined {
   const { "x-exception-message": text, "x-exception-stacktrace": stack } = message.headers;
-  if (text === undefined && stack === undefined) return undefined;
+  // Since Spring AMQP 4.1, an exception without a message leaves only a null `x-exception-message` by default.
+  const isSpring = message.rawHeaders.some(([name]) => name === "x-exception-message");
+  if (!isSpring && stack === undefined) return undefined;
   // Take the name from the first cause, as Spring does for the message, since the outer exception is only the listener
   // container's wrapper.
   const name = /^Caused by: ([\w.$]+)/m.exec(stack ?? "") ?? /^([\w.$]+)(?::|$)/m.exec(stack ?? "");
   return {
-    error: { name: name?.[1] ?? "Error", message: text ?? "no message recorded", stack },
+    error: withRootCause({
+      name: name?.[1] ?? "Error",
+      message: text ?? "no message recorded",
+      stack,
+    }),
     exchange: shortString(headerValue(message, "x-original-exchange")),
     routingKey: shortString(headerValue(message, "x-original-routingKey")),
   };
