@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import * as xstate from "xstate";
 import { lostAnswer, outage, refusal } from "../../packages/core/src/acceptance/forward-shop.ts";
 import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-engine.ts";
@@ -11,19 +11,30 @@ const DAY_MS = 86_400_000;
 const PROVIDERS = ["bank", "carrier", "mail", "fleet", "stock", "licences"];
 const page = readFileSync(fromRoot("docs/how-to/saga-recipes.md"), "utf8");
 
-/** Run a recipe as printed. Every call first meets an outage, then loses its response, and then gets its answer. */
-async function start(name, input, refused = []) {
+/**
+ * Run a recipe as printed. Every call first meets an outage, then loses its response, and then gets its answer. With
+ * `down`, only the call that it names fails, for a time.
+ */
+async function start(name, input, refused = [], down = undefined) {
+  const calls = new Set();
+  let downUntilMs;
   const books = new Map();
   const attempts = new Map();
   const method =
     (verb) =>
     async (what, key = `undo ${what}`) => {
+      const call = `${verb} ${what}`;
+      calls.add(call);
+      if (call === down?.call) {
+        downUntilMs ??= engine.clock.now().getTime() + down.forMs;
+        if (engine.clock.now().getTime() < downUntilMs) throw outage;
+      }
       attempts.set(key, (attempts.get(key) ?? 0) + 1);
-      if (attempts.get(key) === 1) throw outage;
-      if (refused.includes(`${verb} ${what}`)) throw refusal;
+      if (!down && attempts.get(key) === 1) throw outage;
+      if (refused.includes(call)) throw refusal;
       if (verb === "reverse") books.delete(what);
-      else books.set(key, `${verb} ${what}`);
-      if (attempts.get(key) === 2) throw lostAnswer;
+      else books.set(key, call);
+      if (!down && attempts.get(key) === 2) throw lostAnswer;
       return { id: "1Z" };
     };
   const provider = new Proxy({}, { get: (_, verb) => method(verb) });
@@ -41,6 +52,7 @@ async function start(name, input, refused = []) {
   );
   await engine.client.start(name, "s-1", input);
   return {
+    calls,
     send: (event) => engine.client.send(name, "s-1", event),
     /** The providers' books and the open dead letters after some days. */
     async after(days = 1) {
@@ -101,4 +113,51 @@ it("an order books every shipment, or is refunded", async () => {
 it("a subscription refunds only the period that fails", async () => {
   const { after } = await start("subscription", undefined, ["extend 3"]);
   expect(await after(200)).toEqual(["charge 900", "charge 900", "extend 1", "extend 2"]);
+});
+
+/** A run of each recipe that reaches all of its steps, and the call whose refusal undoes it. */
+const STORIES = {
+  purchase: { input: { cents: 5, address: "home" }, undoneBy: "ship home" },
+  expense: { input: { iban: "DE1" }, event: { type: "APPROVE" }, eventDay: 5 },
+  payouts: { input: { ibans: ["a", "b"] }, undoneBy: "pay b" },
+  ride: {
+    input: { cents: 5, waitMs: 60_000 },
+    event: { type: "DRIVER_ACCEPTED", plate: "B-1" },
+    undoneBy: "dispatch B-1",
+  },
+  order: { input: { cents: 5, skus: ["a"] }, undoneBy: "book a" },
+  subscription: { undoneBy: "extend 1" },
+};
+
+it("has a story for every recipe", () => {
+  const titles = [...page.matchAll(/title="(\w+)\.ts"/g)].map(([, name]) => name);
+  expect(Object.keys(STORIES)).toEqual(titles);
+});
+
+describe.each(Object.entries(STORIES))("the recipe %s", (name, story) => {
+  const { input, event, eventDay = 0, undoneBy } = story;
+  async function play(refused, down = {}) {
+    const run = await start(name, input, refused, down);
+    await run.after(eventDay);
+    if (event) await run.send(event);
+    return { books: await run.after(2), calls: [...run.calls] };
+  }
+  const hasLetter = (books) => books.some((entry) => entry.startsWith("dead letter"));
+
+  it("ends the same if any call or compensation is down for five minutes", async () => {
+    for (const refused of undoneBy ? [[], [undoneBy]] : [[]]) {
+      const { books, calls } = await play(refused);
+      for (const call of calls)
+        expect((await play(refused, { call, forMs: 300_000 })).books, call).toEqual(books);
+    }
+  });
+
+  it("is undone, or has a dead letter, if any call or compensation is refused", async () => {
+    for (const refused of undoneBy ? [[], [undoneBy]] : [[]])
+      for (const call of (await play(refused)).calls) {
+        const { books } = await play([...refused, call]);
+        // An expense has nothing to undo, and must not be dropped.
+        expect(hasLetter(books) || (undoneBy !== undefined && books.length === 0), call).toBe(true);
+      }
+  });
 });

@@ -368,10 +368,10 @@ export {
   type OnceRunnerOptions,
 } from "./runtime/run-once.ts";
 export type { EnvelopeOutcome, HandleOutcome, RunResult } from "./runtime/run-result.ts";
+export type { SagaBuilder, SagaMachine } from "./sagas/builder-types.ts";
 export { fromSaga } from "./sagas/child-saga.ts";
 export { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./sagas/retry-policy.ts";
-export type { SagaMachine } from "./sagas/saga-builder.ts";
-export { type SagaBuilder, sagaBuilder } from "./sagas/saga-builder.ts";
+export { sagaBuilder } from "./sagas/saga-builder.ts";
 export type { SagaStep, SagaStepOptions } from "./sagas/saga-step.ts";
 export type { SagaCall, SagaContext } from "./sagas/saga-types.ts";
 export type { DataSchema } from "./schemas/data-schema.ts";

@@ -17,10 +17,13 @@ export type {
   Route,
   SagaBuilder,
   SagaCall,
+  SagaContext,
+  SagaMachine,
   SagaStepOptions,
   Service,
   ServiceCall,
   StartResult,
+  TypedMachine,
 } from "@sagascope/core";
 export { assign, cancel, enqueueActions, raise } from "xstate";
 export type { CallLimit } from "../../core/src/charts/call-limit.ts";
@@ -43,11 +46,12 @@ export { defineMachine } from "../../core/src/projects/define-machine.ts";
 export { defineProject } from "../../core/src/projects/define-project.ts";
 export { InvalidProjectError } from "../../core/src/projects/errors.ts";
 export { fromXState } from "../../core/src/projects/from-xstate.ts";
+export type { XStateTypes } from "../../core/src/projects/machine-types.ts";
+export type { SagaOptions } from "../../core/src/sagas/builder-types.ts";
 export { fromSaga } from "../../core/src/sagas/child-saga.ts";
 export type { ForEachOptions, ItemCall } from "../../core/src/sagas/for-each.ts";
 export type { RequestOptions } from "../../core/src/sagas/request-types.ts";
 export { RetryPolicy } from "../../core/src/sagas/retry-policy.ts";
-export type { SagaOptions } from "../../core/src/sagas/saga-builder.ts";
 export { sagaBuilder } from "../../core/src/sagas/saga-builder.ts";
 export type {
   CompensationCall,

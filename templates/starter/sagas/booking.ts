@@ -14,9 +14,6 @@ export const bookingSchema = {
   },
 };
 
-const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 500 });
-const compensateRetry = new RetryPolicy({ maxAttempts: 5 });
-
 // Each function runs at least once, so pass `idempotencyKey` to the system that it calls.
 export const booking = sagaBuilder<Booking>("booking", {
   startEvent: "booking.requested",
@@ -24,15 +21,18 @@ export const booking = sagaBuilder<Booking>("booking", {
   pauseOn: "programming-error",
   // A step that fails with an unfamiliar error may have taken effect, and gets a dead letter. Throw NonRetryableError for refusals.
   unrecognizedErrors: "unknown",
+  // Without these, each step and each compensation gets one attempt.
+  defaults: {
+    retry: new RetryPolicy({ maxAttempts: 3, baseMs: 500 }),
+    compensateRetry: new RetryPolicy({ maxAttempts: 5 }),
+  },
 })
   .step("reserve", {
     invoke: async ({ context, idempotencyKey }) => ({
       room: context.input.room,
       reservation: idempotencyKey,
     }),
-    retry,
     compensate: async ({ context }) => console.log(`released room ${context.input.room}`),
-    compensateRetry,
   })
   .step("charge", {
     async invoke({ context }) {
@@ -40,9 +40,7 @@ export const booking = sagaBuilder<Booking>("booking", {
       if (amount > 1000) throw new NonRetryableError("card declined");
       return { charged: `${amount} ${currency}` };
     },
-    retry,
     // Refunds by the charge's idempotency key, not by its result, so it also works if the charge's response was lost.
     compensate: async ({ stepIdempotencyKey }) => console.log(`refunded ${stepIdempotencyKey}`),
-    compensateRetry,
   })
   .machine();

@@ -1,7 +1,8 @@
 import { defineProject } from "../projects/define-project.ts";
 import type { ServicePolicy } from "../projects/project.ts";
+import type { SagaOptions } from "../sagas/builder-types.ts";
 import type { RetryPolicy } from "../sagas/retry-policy.ts";
-import { type SagaOptions, sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 
 export interface Payee {
   readonly name: string;

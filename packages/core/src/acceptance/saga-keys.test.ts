@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { ServiceCall } from "../charts/logic.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
+import type { SagaBuilder } from "../sagas/builder-types.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
-import { type SagaBuilder, sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { publishedBy, type SagaBench, sagaBench } from "../testing/fixtures/saga-bench.ts";
 
 const RESTART = { kind: "restart" } as const;

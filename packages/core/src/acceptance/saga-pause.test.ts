@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
+import type { SagaOptions } from "../sagas/builder-types.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
-import { type SagaOptions, sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { sagaBench } from "../testing/fixtures/saga-bench.ts";
 
 const DAY_MS = 86_400_000;

@@ -2,7 +2,7 @@ import type { ServiceCall } from "../charts/logic.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
-import type { SagaBuilder } from "../sagas/saga-builder.ts";
+import type { SagaBuilder } from "../sagas/builder-types.ts";
 
 /** A fake service. `n` is the zero-based call count. A service without a fake returns `<service>-ok`. */
 export type FakeService = (call: ServiceCall, n: number) => Promise<JsonValue> | JsonValue;

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { defineProject } from "../projects/define-project.ts";
+import type { SagaBuilder, SagaOptions } from "../sagas/builder-types.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
-import { type SagaBuilder, type SagaOptions, sagaBuilder } from "../sagas/saga-builder.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { publishedBy, type SagaBench, sagaBench } from "../testing/fixtures/saga-bench.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";

@@ -503,8 +503,8 @@ describe("declaring a request step", () => {
     });
     expect(projectWarningsOf(project)).toEqual([
       "no relay, feed or route on topic 'events' delivers the command 'charge' of step 'charge' of saga 'order', so it would time out",
-      "no route delivers the reply 'charged' to saga 'order'",
-      "no route delivers the reply 'declined' to saga 'order'",
+      "no route delivers the reply 'charged' to saga 'order'; add one, or set the project's 'keepDefaultRoutes'",
+      "no route delivers the reply 'declined' to saga 'order'; add one, or set the project's 'keepDefaultRoutes'",
     ]);
   });
 

@@ -1,6 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { publicationsOf } from "../charts/publications.ts";
+import { START_EVENT } from "../envelope/event-names.ts";
 import { acceptsEvent } from "../sagas/accepts-event.ts";
 import { requestsOf } from "../sagas/chart-requests.ts";
 import type { AsyncapiOptions, InboundRoute } from "./asyncapi-options.ts";
@@ -63,8 +64,14 @@ function inboundOf(
   schemas: DeclaredSchemas,
 ): Direction[] {
   if (routes !== undefined) return routedInbound(chart, routes, schemas);
-  const messages = consumedEventsOf(chart).map((event) => commandMessage(chart, event, schemas));
+  const messages = receivedEventsOf(chart).map((event) => commandMessage(chart, event, schemas));
   return [inbound(chart, "", inboundTopic ?? chart.id, messagesByKey("consume", messages))];
+}
+
+/** The chart's events, after its start if the chart declares a schema for that. */
+function receivedEventsOf(chart: Chart): readonly string[] {
+  const hasInputSchema = START_EVENT in declaredSchemas(chart);
+  return [...(hasInputSchema ? [START_EVENT] : []), ...consumedEventsOf(chart)];
 }
 
 /** One channel per topic, plus one without an address for unrouted events. */
@@ -73,7 +80,7 @@ function routedInbound(
   routes: readonly InboundRoute[],
   schemas: DeclaredSchemas,
 ): Direction[] {
-  const events = consumedEventsOf(chart);
+  const events = receivedEventsOf(chart);
   const taken = routes.filter(({ event }) => acceptsEvent(chart, event));
   const lone = events
     .filter((event) => !taken.some((route) => route.event === event))

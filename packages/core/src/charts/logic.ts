@@ -1,5 +1,6 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Revival } from "../kernel/stored-value.ts";
+import type { StandardSchema } from "../schemas/standard-schema.ts";
 import type { CallLimit } from "./call-limit.ts";
 import type { LoadedMachine } from "./xstate/loaded-machine.ts";
 
@@ -175,6 +176,8 @@ export interface MachineLogic {
   readonly context?: JsonObject | (() => JsonObject);
   /** The event that `client.start` sends, with the input as its payload. Default: the input goes to `context.input`. */
   readonly startEvent?: string;
+  /** Set by `sagaBuilder`: the schema that parses the saga's input before its first step. */
+  readonly inputSchema?: StandardSchema;
   /** Set by `fromXState`: the machine object that computes the transitions. */
   readonly xstate?: LoadedMachine;
 }

@@ -16,9 +16,9 @@ import {
   DEFAULT_RESULT_TIMEOUT_MS,
   eventJson,
   idOfMachine,
-  inputJson,
   requireSubject,
   requireTimeout,
+  startInputJson,
 } from "./requests.ts";
 
 /** The longest time that one HTTP request waits for a result. It is below the idle timeouts of common proxies. */
@@ -129,7 +129,7 @@ export function createHttpClient(options: HttpClientOptions): Client {
 
   return {
     async start(machine, subject, ...[input, options]) {
-      const body = { input: inputJson(input), ...bodyOptions(options) };
+      const body = { input: startInputJson(machine, input), ...bodyOptions(options) };
       const { alreadyKnown } = await request({ machine, subject, path: "/start", body });
       return { alreadyKnown: alreadyKnown === true } as never;
     },

@@ -5,6 +5,8 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { NotDurableError, storeValue } from "../kernel/stored-value.ts";
 import { machineIdOf } from "../projects/machine-names.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
+import type { MachineDefinition } from "../projects/project.ts";
+import { parseWith } from "../schemas/standard-schema.ts";
 
 export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
 
@@ -40,6 +42,20 @@ export function requireTimeout(timeoutMs: number): void {
  */
 export function inputJson(input: unknown): JsonValue | undefined {
   return jsonOf("input", input);
+}
+
+/**
+ * Like {@link inputJson}, and check it against the saga's schema if the caller has the saga. The input is sent as given,
+ * because the worker runs the schema itself.
+ *
+ * @throws {InvalidConfigError} naming the field that the schema refuses
+ */
+export function startInputJson(machine: MachineRef, input: unknown): JsonValue | undefined {
+  const json = inputJson(input);
+  const schema = (machine as Partial<MachineDefinition> | null)?.logic?.inputSchema;
+  const refuse = (field: string, problem: string): Error => new InvalidConfigError(field, problem);
+  if (schema !== undefined) parseWith(schema, json, "input", refuse);
+  return json;
 }
 
 /** Like {@link inputJson}, for an event, which is split into its type and its other fields. */

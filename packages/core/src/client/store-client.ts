@@ -13,9 +13,9 @@ import {
   DEFAULT_RESULT_TIMEOUT_MS,
   eventJson,
   idOfMachine,
-  inputJson,
   requireSubject,
   requireTimeout,
+  startInputJson,
 } from "./requests.ts";
 
 /** The `source` of events that clients send, which scopes their idempotency ids. */
@@ -70,7 +70,7 @@ export function createStoreClient(
 
   return {
     async start(machine, subject, ...[input, options]) {
-      const event = { type: START_EVENT, data: inputJson(input) };
+      const event = { type: START_EVENT, data: startInputJson(machine, input) };
       const key = await keyOf(machine, subject);
       const envelope = envelopeOf(key, event, options);
       const transaction = options?.transaction;

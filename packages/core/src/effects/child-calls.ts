@@ -11,7 +11,7 @@ import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { childCommand } from "../planner/saga/child-commands.ts";
 import { findChild } from "../planner/saga/child-links.ts";
 import { mustStop } from "../planner/saga/stop-steps.ts";
-import { takeStep } from "../planner/take-step.ts";
+import { parseInput, takeStep } from "../planner/take-step.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
 import {
@@ -163,7 +163,8 @@ async function restart(
   }
   let commit: StepCommit;
   try {
-    const input = inputOf(env, effect, machineId) ?? null;
+    const given = inputOf(env, effect, machineId);
+    const input = atEngineTime(env.clock, () => parseInput(lookup.runtime.compiled, given)) ?? null;
     const parent = linkOf(env, effect);
     commit = planChildRestart(env, lookup.runtime, effect, { instance, ledger, input, parent });
   } catch (thrown) {
@@ -245,5 +246,8 @@ function checkStart(
   const { type, data } = envelope;
   const mismatch = env.dataCheck(machineId, topic, type, definition)?.(data ?? {});
   if (mismatch !== undefined) throw new DataMismatchError(type, mismatch.field, mismatch.problem);
-  atEngineTime(env.clock, () => takeStep(compiled, undefined, { type, payload: data }, subject));
+  const parse = env.dataParser?.(machineId, topic, type);
+  atEngineTime(env.clock, () =>
+    takeStep(compiled, undefined, { type, payload: parse ? parse(data) : data }, subject),
+  );
 }

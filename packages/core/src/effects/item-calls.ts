@@ -89,8 +89,8 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const { undoes } = declared;
     const ofStep = undoes ? await store().listItems(group, undoes.step) : [];
     const conclude = async (count: number): Promise<EffectOutcome> => {
-      const tolerate = runtime.saga?.calls.get(group.ref)?.tolerate;
-      const outcome = outcomeOfGroup(group, declared, count, made, tolerate);
+      const step = runtime.saga?.calls.get(group.ref);
+      const outcome = outcomeOfGroup(group, declared, count, made, step);
       if (outcome.kind !== "answered" || undoes === undefined) return outcome;
       const ledger = await deps.lanes.findLedger?.(group);
       return { ...outcome, output: outputOfUndo(group, undoes, ofStep, ledger) };

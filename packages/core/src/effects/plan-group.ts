@@ -24,7 +24,8 @@ import {
   settleOnly,
 } from "../ports/step-commit.ts";
 import { callLabel } from "../sagas/call-labels.ts";
-import { failuresMaxOf, type ItemOutcome, type Tolerance } from "../sagas/tolerance.ts";
+import type { ModelStep } from "../sagas/saga-model.ts";
+import { failuresMaxOf, type ItemOutcome } from "../sagas/tolerance.ts";
 
 /** Maximum failed items named in their group's error. */
 const NAMED_MAX = 10;
@@ -190,14 +191,14 @@ export function outcomeOfGroup(
   { undoes }: ItemGroup,
   total: number,
   calls: ReadonlyMap<number, ItemRecord>,
-  tolerate: Tolerance | undefined,
+  { tolerate, isReadOnly = false }: Partial<Pick<ModelStep, "tolerate" | "isReadOnly">> = {},
 ): EffectOutcome {
   const items = [...calls.values()].sort((one, other) => one.index - other.index);
   const done = items.filter(({ status }) => status === "done");
   const failed = items.filter(({ status }) => status === "failed");
   const isTolerated = tolerate !== undefined && failed.length <= failuresMaxOf(tolerate, total);
   if (isTolerated && done.length + failed.length === total)
-    return { kind: "answered", output: items.map(outcomeOfItem) };
+    return { kind: "answered", output: items.map((item) => outcomeOfItem(item, isReadOnly)) };
   if (done.length === total) {
     return { kind: "answered", output: undoes ? null : done.map(({ output }) => output) };
   }
@@ -214,11 +215,11 @@ export function outcomeOfGroup(
   return { kind: "failed", error: new ItemsFailedError(message, errors[0], child) };
 }
 
-function outcomeOfItem(item: ItemRecord): ItemOutcome<JsonValue> {
+function outcomeOfItem(item: ItemRecord, isReadOnly: boolean): ItemOutcome<JsonValue> {
   if (item.status === "done") return { status: "succeeded", result: item.output };
   const { name = "Error", message = "", code } = item.errors.at(-1) ?? {};
   return {
-    status: unconfirmedBecause(item) === undefined ? "failed" : "unknown",
+    status: isReadOnly || unconfirmedBecause(item) === undefined ? "failed" : "unknown",
     error: { name, message, ...(code !== undefined && { code }) },
   };
 }

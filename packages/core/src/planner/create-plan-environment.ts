@@ -6,7 +6,7 @@ import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import type { RetentionPolicy } from "../ports/retention.ts";
-import { dataChecksOf, declaredChecksOf } from "../projects/data-schemas.ts";
+import { dataChecksOf, dataParsersOf, declaredChecksOf } from "../projects/data-schemas.ts";
 import type { Project } from "../projects/define-project.ts";
 import { mayStartOf } from "../projects/subscriptions.ts";
 import { DEFAULT_CAUSATION_DEPTH_MAX } from "./causation-depth.ts";
@@ -57,6 +57,7 @@ export function createPlanEnvironment(
     clock: options.clock ?? systemClock,
     newId: options.newId ?? (() => newId()),
     dataCheck: dataChecksOf(project),
+    dataParser: dataParsersOf(project),
     mayStart: mayStartOf(project.routes),
     declaredCheck: declaredChecksOf(project),
     causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,

@@ -20,6 +20,7 @@ import { settleOnly } from "../ports/step-commit.ts";
 import { MISSING_KEY } from "../projects/instance-key.ts";
 import { requestsOf } from "../sagas/chart-requests.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
+import { DataMismatchError } from "../schemas/errors.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import {
@@ -142,6 +143,8 @@ function planResolved(handling: ResolvedHandling): Plan {
   try {
     return atEngineTime(env.clock, () => processedPlan(handling, mapped.event, fingerprint));
   } catch (error) {
+    if (error instanceof DataMismatchError)
+      return refusedPlan(handling, { reason: "corrupt", error });
     return failedPlan(handling, error);
   }
 }
@@ -204,7 +207,13 @@ function matchesRounded({ work, envelope }: ResolvedHandling, { type }: MachineE
 function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerprint: string): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { instance, delivery } = work;
-  const step = takeStep(runtime.compiled, instance, event, delivery.subject);
+  const parent = parentCommandOf(envelope, delivery.topic)?.parent;
+  const isFromParent = event.type === CANCEL_EVENT && parent !== undefined;
+  const parse = isFromParent
+    ? undefined
+    : env.dataParser?.(delivery.sink, delivery.topic, envelope.type);
+  const parsed = parse ? { ...event, payload: parse(event.payload) } : event;
+  const step = takeStep(runtime.compiled, instance, parsed, delivery.subject);
   if (event.type === CANCEL_EVENT && isIgnoredCancel(runtime, step)) {
     const where = step.states.join("', '");
     const error = new Error(
@@ -240,7 +249,7 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     {
       // A reply that is repeated after a restart already has a receipt.
       receipt: work.receipt ? undefined : receiptOf(handling, fingerprint, step.states),
-      parent: parentCommandOf(envelope, delivery.topic)?.parent,
+      parent,
     },
   );
   return { outcome: "processed", step, commit };

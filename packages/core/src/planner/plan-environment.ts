@@ -1,6 +1,6 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { Clock } from "../kernel/clock.ts";
-import type { DataCheckOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
+import type { DataCheckOf, DataParserOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
 import type { MayStart } from "../projects/subscriptions.ts";
 import type { MachineCatalog } from "./machines/machine-runtime.ts";
 import type { MarkNewerRoutes } from "./newer-routes.ts";
@@ -18,6 +18,8 @@ export interface PlanEnvironment {
   readonly newId: () => string;
   /** Schema checks for routes that validate their data. */
   readonly dataCheck: DataCheckOf;
+  /** The schemas that routes run on their data. If absent, none does. */
+  readonly dataParser?: DataParserOf;
   /** Decides whether a route may start an instance. If absent, every route may. */
   readonly mayStart?: MayStart;
   /** Schema checks for data that an operator edited. */

@@ -1,9 +1,10 @@
 import { type DeclaredSchemas, schemaFor } from "../asyncapi/declared-schemas.ts";
 import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
-import type { JsonObject } from "../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { compileSchema, type SchemaCheck } from "../schemas/compile-schema.ts";
-import { toJsonSchema, unappliedRulesOf } from "../schemas/data-schema.ts";
-import { InvalidSchemaError } from "../schemas/errors.ts";
+import { originalOf, toJsonSchema, unappliedRulesOf } from "../schemas/data-schema.ts";
+import { DataMismatchError, InvalidSchemaError } from "../schemas/errors.ts";
+import { parseWith, type StandardSchema } from "../schemas/standard-schema.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { versionsOf } from "./machine-versions.ts";
 import { directTopicOf } from "./names.ts";
@@ -32,7 +33,9 @@ export function declaredDataSchemas({
 }: ProjectDefinition): DeclaredSchemas {
   for (const [index, machine] of machines.entries()) {
     const own = chartSchemasOf(machine);
-    if (own !== undefined) schemasAt(`machines[${index}].chart.meta.schemas`, own);
+    // A saga runs its input schema itself, so the converted one need not compile.
+    if (own !== undefined && machine.logic?.inputSchema === undefined)
+      schemasAt(`machines[${index}].chart.meta.schemas`, own);
   }
   return schemasAt("schemas", schemas);
 }
@@ -43,9 +46,12 @@ export function requireRouteSchemas(
   schemas: DeclaredSchemas,
 ): void {
   for (const [index, route] of routes.entries()) {
-    if (route.validate !== true || routeSchema(route, machines, schemas) !== undefined) continue;
+    if (!isValidated(route) || routeSchema(route, machines, schemas) !== undefined) continue;
     const problem = `needs a schema for '${route.type}', in 'schemas' or in the chart's meta.schemas`;
-    throw new InvalidProjectError(`routes[${index}].validate`, problem);
+    throw new InvalidProjectError(
+      `routes[${index}].${route.parse ? "parse" : "validate"}`,
+      problem,
+    );
   }
 }
 
@@ -56,11 +62,12 @@ export function schemaWarningsOf({
   schemas = {},
 }: ProjectDefinition): readonly string[] {
   const warnings = routes.flatMap((route) => {
-    const schema = route.validate && routeSchema(route, machines, schemas as DeclaredSchemas);
+    const schema =
+      route.validate && !route.parse && routeSchema(route, machines, schemas as DeclaredSchemas);
     const rules = schema ? unappliedRulesOf(schema) : [];
     return rules.length === 0
       ? []
-      : `'${route.type}' is validated as JSON Schema, which does not apply ${rules.join(", ")}; use built-in checks such as positive(), or parse the data in the first step`;
+      : `'${route.type}' is validated as JSON Schema, which does not apply ${rules.join(", ")}; set the route's 'parse' to run the whole schema`;
   });
   return [...new Set(warnings)];
 }
@@ -84,25 +91,65 @@ export function declaredChecksOf(project: CheckedProject): DeclaredCheckOf {
   };
 }
 
-/** Compiled validators for the routes that set `validate`. */
+/**
+ * Looks up the function that runs a route's whole schema; undefined if the route does not. The function returns the
+ * schema's output, or throws a {@link DataMismatchError}.
+ */
+export type DataParserOf = (
+  machine: string,
+  topic: string,
+  type: string,
+) => ((data: JsonValue | undefined) => JsonValue) | undefined;
+
+/** The parsers of the routes that set `parse`. */
+export function dataParsersOf(project: CheckedProject): DataParserOf {
+  const parsers = new Map<string, ReturnType<DataParserOf>>();
+  for (const route of project.routes) {
+    const schema = parsedSchemaOf(route, project);
+    if (schema === undefined) continue;
+    const refuse = (field: string, problem: string): Error =>
+      new DataMismatchError(route.type, field, problem);
+    for (const key of keysOf(route, project))
+      parsers.set(key, (data) => parseWith(schema, data, "data", refuse));
+  }
+  return (...names) => (parsers.size === 0 ? undefined : parsers.get(JSON.stringify(names)));
+}
+
+function isValidated({ validate, parse }: Route): boolean {
+  return validate === true || parse === true;
+}
+
+function parsedSchemaOf(route: Route, project: CheckedProject): StandardSchema | undefined {
+  if (route.parse !== true) return undefined;
+  const schema = routeSchema(route, project.machines, project.schemas ?? {});
+  return schema && originalOf(schema);
+}
+
+/** The keys of a route, and of the direct sends of its event. */
+function keysOf(route: Route, { machines }: CheckedProject): readonly string[] {
+  const { machine, topic, type } = route;
+  const direct = directEventsOf(route, machines).map((event) => [directTopicOf(machine), event]);
+  return [[topic, type], ...direct].map((names) => JSON.stringify([machine, ...names]));
+}
+
+/** Compiled validators for the routes that validate their data against a JSON Schema. */
 export function dataChecksOf(project: CheckedProject): DataCheckOf {
   const checks = new Map<string, ReadonlyMap<MachineDefinition | undefined, SchemaCheck>>();
-  const keyOf = (...names: readonly string[]) => JSON.stringify(names);
-  for (const route of project.routes.filter(({ validate }) => validate === true)) {
+  const isChecked = (route: Route): boolean =>
+    isValidated(route) && parsedSchemaOf(route, project) === undefined;
+  for (const route of project.routes.filter(isChecked)) {
     const schema = routeSchema(route, project.machines, project.schemas ?? {});
     if (schema !== undefined) {
       const byVersion = new Map<MachineDefinition | undefined, SchemaCheck>();
       byVersion.set(undefined, compileSchema(schema));
       for (const [version, own] of schemasByVersion(route, project.machines, project.schemas ?? {}))
         if (own !== schema) byVersion.set(version, compileSchema(own));
-      checks.set(keyOf(route.machine, route.topic, route.type), byVersion);
-      for (const event of directEventsOf(route, project.machines)) {
-        checks.set(keyOf(route.machine, directTopicOf(route.machine), event), byVersion);
-      }
+      for (const key of keysOf(route, project)) checks.set(key, byVersion);
     }
   }
   return (machine, topic, type, version) => {
-    const byVersion = checks.size === 0 ? undefined : checks.get(keyOf(machine, topic, type));
+    const byVersion =
+      checks.size === 0 ? undefined : checks.get(JSON.stringify([machine, topic, type]));
     return byVersion?.get(version) ?? byVersion?.get(undefined);
   };
 }

@@ -33,7 +33,7 @@ export function machineStartsOf(project: Project, machine: MachineDefinition): M
     .map(({ topic, type, event }) => ({ topic, type, event: event ?? defaultEventName(type) }));
   const startBy = (takes: MachineStart["takes"], event: string | undefined): MachineStart => {
     const route = routes.find((each) => each.event === (event ?? START_EVENT));
-    const names = [route?.type, event].filter((name) => name !== undefined);
+    const names = [route?.type, event ?? START_EVENT].filter((name) => name !== undefined);
     const { declared } = schemaFor(schemas, ...names);
     return {
       takes,

@@ -1,6 +1,6 @@
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import { START_EVENT } from "../envelope/event-names.ts";
+import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
@@ -11,13 +11,13 @@ import type { MachineDefinition, ProjectDefinition, Route, TopicDefinition } fro
 export type ProjectOptions = Pick<ProjectDefinition, "name"> & Partial<ProjectDefinition>;
 
 /**
- * Fill in topics and routes. A machine gets default routes if the project lists none, or if it comes from `fromXState` and no route
- * names it. Without `topics`, the project has those that its machines and routes use.
+ * Fill in topics and routes. A machine gets default routes if the project lists none or keeps them, or if it comes from `fromXState`
+ * and no route names it. Without `topics`, the project has those that its machines and routes use.
  *
  * @throws {InvalidProjectError} if a machine object was listed without `fromXState`
  */
 export function withDefaults(options: ProjectOptions): ProjectDefinition {
-  const { name, machines = [], routes: given } = options;
+  const { name, machines = [], routes: given, keepDefaultRoutes } = options;
   for (const [index, machine] of machines.entries()) {
     if (!("__xstatenode" in Object(machine))) continue;
     throw new InvalidProjectError(
@@ -28,9 +28,19 @@ export function withDefaults(options: ProjectOptions): ProjectDefinition {
   const isRouted = ({ chart }: MachineDefinition) =>
     given?.some(({ machine }) => machine === (chart as { readonly id?: unknown }).id);
   const inbound = `${name}.commands`;
+  const isReplaced = (route: Route) =>
+    given?.some(
+      ({ machine, topic, type, event = defaultEventName(type) }) =>
+        machine === route.machine &&
+        (event === route.event || (topic === route.topic && type === route.type)),
+    );
   const added = machines
-    .filter((machine) => given === undefined || (machine.logic?.xstate && !isRouted(machine)))
-    .flatMap((machine) => defaultRoutes(machine, inbound));
+    .filter(
+      (machine) =>
+        given === undefined || keepDefaultRoutes || (machine.logic?.xstate && !isRouted(machine)),
+    )
+    .flatMap((machine) => defaultRoutes(machine, inbound))
+    .filter((route) => !isReplaced(route));
   const routes = [...(given ?? []), ...added];
   const topics =
     options.topics ?? withOutboundTopics([...new Set(routes.map(({ topic }) => topic))], machines);

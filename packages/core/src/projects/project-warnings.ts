@@ -8,6 +8,7 @@ import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 import { requestWarningsOf } from "./request-delivery.ts";
 import { scheduleWarningsOf } from "./schedule.ts";
 import { renamedLimitsOf, replacedSettingsOf } from "./shared-settings.ts";
+import { unknownSettingsOf } from "./unknown-settings.ts";
 
 /** Likely mistakes that do not stop a project from loading, one sentence each. */
 export function projectWarningsOf(project: ProjectDefinition): readonly string[] {
@@ -20,6 +21,7 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
     ...omittedEventWarningsOf(project, machine),
   ]);
   return [
+    ...unknownSettingsOf(project),
     ...ofMachines,
     ...schemaWarningsOf(project),
     ...(project.schedules ?? []).flatMap(scheduleWarningsOf),

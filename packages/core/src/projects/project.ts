@@ -23,6 +23,8 @@ export interface ProjectDefinition {
   readonly topics: readonly (string | TopicDefinition)[];
   /** Which envelope types go to which machines. Default: one route per chart event, on the topic `<name>.commands`. */
   readonly routes: readonly Route[];
+  /** Keep the default routes beside those in `routes`, which replace only the ones for the same machine and event. Default: false. */
+  readonly keepDefaultRoutes?: boolean;
   /** Forward a topic's envelopes to a broker or function, in order per subject. Default: none. */
   readonly relays?: readonly RelayDefinition[];
   /** External services whose envelopes are recorded, so that they appear in conversations. Default: none. */
@@ -117,8 +119,10 @@ export interface Route {
   readonly machine: string;
   /** The chart event to send. Default: EVENT for a type `xsm.<machine>.<EVENT>`, otherwise the whole type. */
   readonly event?: string;
-  /** Validate the data against the type's schema; a mismatch becomes a dead letter that names the field. */
+  /** Validate the data against the type's JSON Schema; a mismatch becomes a dead letter that names the field. */
   readonly validate?: boolean;
+  /** Like `validate`, but runs the schema itself, with its refinements, defaults and transforms, and delivers its output. */
+  readonly parse?: boolean;
   /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
   readonly keyFrom?: string;
   /**

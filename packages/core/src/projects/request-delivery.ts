@@ -25,7 +25,10 @@ export function requestWarningsOf(
       .map((request) => `${undelivered(machine, request)}, so it would time out`),
     ...replyTypesOf(requests)
       .filter((type) => !routed.includes(type))
-      .map((type) => `no route delivers the reply '${type}' to saga '${id}'`),
+      .map(
+        (type) =>
+          `no route delivers the reply '${type}' to saga '${id}'; add one, or set the project's 'keepDefaultRoutes'`,
+      ),
   ];
 }
 

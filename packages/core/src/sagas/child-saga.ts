@@ -32,7 +32,7 @@ type SagaSnapshot<Results> =
   | { status: "stopped"; output: undefined; error: undefined };
 
 /** XState actor logic, typed structurally because the application may use a different XState version. */
-interface SagaActor<Input, Results> {
+type SagaActor<Input, Results> = {
   transition(
     snapshot: SagaSnapshot<Results>,
     event: { type: string },
@@ -40,7 +40,7 @@ interface SagaActor<Input, Results> {
   ): SagaSnapshot<Results>;
   getInitialSnapshot(scope: unknown, input: Input): SagaSnapshot<Results>;
   getPersistedSnapshot(snapshot: SagaSnapshot<Results>): SagaSnapshot<unknown>;
-}
+};
 
 /**
  * Actor logic with which an XState machine invokes a saga as its own instance. `onDone` receives the saga's results,

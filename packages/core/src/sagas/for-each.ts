@@ -6,15 +6,11 @@ import { InvalidSagaError } from "./errors.ts";
 import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
 import type { Limits, SagaCall, SagaContext, Stored } from "./saga-types.ts";
+import { optionsOf } from "./step-options.ts";
 import { checkTolerance, type Tolerance } from "./tolerance.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 
 const CONCURRENCY_MAX = 1_000;
-const OPTIONS = [
-  ...["items", "concurrency", "invoke", "timeoutMs", "retry", "when", "readOnly"],
-  ...["compensate", "compensateRetry", "compensateTimeoutMs", "compensateOnFailure"],
-  ...["tolerate", "pauseOn", "limit", "compensateLimit"],
-];
 
 /** The arguments of an item's call. All items share one frozen `context`. */
 export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results> {
@@ -106,7 +102,7 @@ export type ForEachLogic = Required<
  */
 export function declareForEach(name: string, options: AnyForEachOptions) {
   checkIdentifier("step", name);
-  refuseUnknownOptions(`step '${name}'`, options, OPTIONS);
+  refuseUnknownOptions(`step '${name}'`, options, optionsOf("forEach"));
   const { items, invoke, compensate, concurrency = 1, compensateOnFailure, tolerate } = options;
   checkTolerance(name, tolerate);
   if (tolerate !== undefined && compensateOnFailure) {

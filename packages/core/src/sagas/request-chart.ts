@@ -5,6 +5,7 @@ import { isPromise } from "../kernel/realm.ts";
 import { resendLogic, resendTimer } from "./request-retry.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
 import type { Targets } from "./saga-step.ts";
+import type { SagaFailure } from "./saga-types.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
 import { stepMeta } from "./step-facts.ts";
 
@@ -145,6 +146,12 @@ function recordFailure(
       type: "Rejected",
       message: `${service} replied '${event.type}' to '${command}'${detail}`,
       ...(typeof code === "string" || typeof code === "number" ? { code: String(code) } : {}),
+      ...rejectionData(event),
     },
   };
+}
+
+/** The field of a failure that keeps the data of a rejecting event or reply, if it has any. */
+export function rejectionData({ payload = {} }: LogicArgs["event"]): Pick<SagaFailure, "data"> {
+  return Object.keys(payload ?? {}).length === 0 ? {} : { data: payload };
 }

@@ -12,6 +12,7 @@ import {
   declareCompensation,
   declareReadOnly,
 } from "./saga-step.ts";
+import { optionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 
 /** One command, and how long its reply may take. */
@@ -51,20 +52,10 @@ export interface RequestDeclaration extends CommandDeclaration {
 }
 
 const COMMAND_OPTIONS = ["command", "data", "success", "failure", "timeoutMs", "retry"];
-const STEP_OPTIONS = [
-  "service",
-  ...COMMAND_OPTIONS,
-  "compensate",
-  "compensateOnFailure",
-  "when",
-  "readOnly",
-  "pivot",
-  "pauseOn",
-];
 
 /** @throws {InvalidSagaError} if an option is missing, unknown or invalid */
 export function requestStage(name: string, options: RequestDeclaration): RequestStage {
-  refuseUnknownOptions(`step '${name}'`, options, STEP_OPTIONS);
+  refuseUnknownOptions(`step '${name}'`, options, optionsOf("request"));
   const { service, success, timeoutMs, compensate, compensateOnFailure, pivot, pauseOn } = options;
   checkFlag("pivot", pivot);
   if (![undefined, "retryable-error", "any-error"].includes(pauseOn))

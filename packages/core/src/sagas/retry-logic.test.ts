@@ -47,9 +47,7 @@ describe("retryLogic", () => {
       "waiting",
       "gone",
     ]);
-    expect(results.flatMap(({ timers }) => timers.map(({ delayMs }) => delayMs))).toEqual([
-      200, 400,
-    ]);
+    expect(results.flatMap(({ timers }) => timers.map(({ delayMs }) => delayMs))).toEqual([200, 0]);
     expect(results.at(-1)?.context.tries).toBe(2);
   });
 

@@ -14,7 +14,7 @@ export interface RetryNames {
 
 /**
  * Express a retry policy as chart logic. `<prefix>Bump` counts a failure, `<prefix>CanRetry` checks whether an attempt
- * is left, `<prefix>Delay` is the backoff before it, and `<prefix>Reset` clears the count and the error after a
+ * is left, `<prefix>Delay` is the backoff before it, or 0 if there is none, and `<prefix>Reset` clears the count and the error after a
  * success. With `decorrelated` jitter, the previous delay is kept in the context field `<counter>_delay_ms`. A
  * non-retryable error sets `<counter>_final`, which ends the retries without a delay. An error with `retryAfterMs` sets
  * the delay before the next attempt. With `maxElapsedMs`, `<counter>_since` holds the time of the first failure.
@@ -38,6 +38,9 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
     maxElapsedMs === undefined
       ? Infinity
       : Math.max(0, (context[sinceField] ?? engineNow()) + maxElapsedMs - engineNow());
+
+  const canRetry = ({ context }: LogicArgs): boolean =>
+    !context[finalField] && policy.canRetry(countOf(context[counter]));
 
   const bump = ({ context, event }: LogicArgs) => {
     const counted = { ...context, [counter]: countOf(context[counter]) + 1 };
@@ -65,15 +68,13 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
       [`${prefix}Reset`]: assign(markPureLogic(reset)),
     },
     guards: {
-      [`${prefix}CanRetry`]: ({ context }) =>
-        !context[finalField] && policy.canRetry(countOf(context[counter])),
+      [`${prefix}CanRetry`]: canRetry,
     },
     delays: {
       [`${prefix}Delay`]: (args) => {
-        if (args.context[finalField]) return 0;
+        if (!canRetry(args)) return 0;
         const askedMs: unknown = args.event?.error?.retryAfterMs;
-        if (typeof askedMs === "number" && policy.canRetry(countOf(args.context[counter])))
-          return askedMs;
+        if (typeof askedMs === "number") return askedMs;
         const backoffMs = isDecorrelated
           ? (args.context[delayField] ?? policy.baseMs)
           : delayMs(args);

@@ -1,4 +1,5 @@
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
 import { InvalidRetryPolicyError } from "./errors.ts";
 
 const JITTERS = ["none", "full", "equal", "decorrelated"] as const;
@@ -39,6 +40,23 @@ export interface DelayCircumstances {
   readonly rng?: () => number;
 }
 
+const OPTIONS = fieldsOf<RetryPolicyOptions>({
+  maxAttempts: true,
+  maxElapsedMs: true,
+  baseMs: true,
+  factor: true,
+  maxMs: true,
+  jitter: true,
+  rng: true,
+});
+
+const warnings = new WeakMap<RetryPolicy, readonly string[]>();
+
+/** A warning for each unknown option that a policy was given. */
+export function warningsOfPolicy(policy: RetryPolicy): readonly string[] {
+  return warnings.get(policy) ?? [];
+}
+
 /** Exponential backoff with jitter, bounded by attempts or by time. Immutable. */
 export class RetryPolicy {
   readonly maxAttempts: number;
@@ -60,6 +78,7 @@ export class RetryPolicy {
     this.jitter = options.jitter ?? "full";
     this.rng = options.rng;
     checkPolicy(this);
+    warnings.set(this, describeUnknownOptions("the RetryPolicy", options, OPTIONS));
     Object.freeze(this);
   }
 

@@ -5,9 +5,10 @@ import { type PublicationSpec, publicationsOf } from "../charts/publications.ts"
 import { structureHashOf } from "../charts/structure-hash.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
 import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
+import type { SagaBuilder } from "./builder-types.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { RetryPolicy } from "./retry-policy.ts";
-import { type SagaBuilder, sagaBuilder } from "./saga-builder.ts";
+import { sagaBuilder } from "./saga-builder.ts";
 
 interface SagaCase {
   readonly declaration: SagaGolden;

@@ -1,6 +1,9 @@
 import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
+import type { StandardSchema } from "../schemas/standard-schema.ts";
+import type { SagaBuilder, SagaOptions } from "./builder-types.ts";
 import { childLogic, withChildCalls } from "./child-saga.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { pauseLogic, unrecognizedErrorLogic } from "./error-policies.ts";
@@ -9,13 +12,11 @@ import {
   type AnyForEachOptions,
   declareForEach,
   type ForEachLogic,
-  type ForEachOptions,
   mergeForEachLogic,
-  type Tolerant,
 } from "./for-each.ts";
+import { describeInput } from "./input-schema.ts";
 import { checkPivot, findPivot } from "./pivot.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
-import type { RequestOptions } from "./request-types.ts";
 import { buildSagaChart } from "./saga-chart.ts";
 import { sagaLogic } from "./saga-logic.ts";
 import { checkReplyTypes, checkStageNames, compensationsOf, type SagaStage } from "./saga-stage.ts";
@@ -27,210 +28,70 @@ import {
   declareStep,
   type SagaStep,
 } from "./saga-step.ts";
-import type {
-  BranchResults,
-  Conditional,
-  ConditionalNames,
-  DataOf,
-  Limits,
-  Merged,
-  Received,
-  SagaContext,
-  SagaEvent,
-  SleepOptions,
-  StepOptions,
-  Stored,
-  WaitOptions,
-  WaitResult,
-  WithResult,
-} from "./saga-types.ts";
+import type { Limits, SagaEvent, StepOptions, Stored } from "./saga-types.ts";
 import { type SleepDeclaration, sleepStage } from "./sleep-stage.ts";
+import { checkDefaults, DEFAULTABLE_OPTIONS, withDefaults } from "./step-defaults.ts";
 import { type ServiceLimits, withStageLimits } from "./step-limits.ts";
-import type { ItemOutcome, Tolerance } from "./tolerance.ts";
-import { unknownOptionsOf } from "./unknown-options.ts";
+import { optionsOf, type StepKind } from "./step-options.ts";
+import { unknownPolicyOptionsOf } from "./unknown-options.ts";
 import { type WaitDeclaration, waitStage } from "./wait-stage.ts";
 
-/** Settings of a saga as a whole. */
-export interface SagaOptions {
-  /**
-   * The event that starts the saga; its payload becomes `context.input`. Without one, the first step starts
-   * immediately.
-   */
-  readonly startEvent?: string;
-  /**
-   * The chart's version, which migrations and filters refer to. Increase it whenever the steps change. Default:
-   * `0.0.0`.
-   */
-  readonly version?: string;
-  /**
-   * Errors that pause the saga with a dead letter, instead of failing it, once a step's attempts are exhausted.
-   * `programming-error` matches a `TypeError`, `ReferenceError`, `RangeError` or `SyntaxError` that is not a network
-   * failure. Default: none.
-   */
-  readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
-  /**
-   * What an error means if it shows neither a refusal nor a lost response, such as a plain `Error`. With `unknown`, the
-   * call may have taken effect, so throw `NonRetryableError` for refusals. Default: `assume-no-effect`.
-   */
-  readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
-  /**
-   * Whether to publish `<saga>.<step>.completed` and `.skipped`. With `false`, the saga writes one row fewer per step.
-   * It still publishes its commands, failures, compensations and end, and its history records every step. Default:
-   * `true`.
-   */
-  readonly stepEvents?: boolean;
+const SAGA_OPTIONS = [
+  ...fieldsOf<SagaOptions>({
+    startEvent: true,
+    version: true,
+    pauseOn: true,
+    unrecognizedErrors: true,
+    stepEvents: true,
+    defaults: true,
+    input: true,
+  }),
+  // Listed so that they are suggested for an option that belongs in `defaults`.
+  ...DEFAULTABLE_OPTIONS.map((option) => `defaults.${option}`),
+];
+
+/** What a builder has declared. It is replaced and never changed, so that branches can share it. */
+interface Declared {
+  readonly stages: readonly SagaStage[];
+  readonly onFailure: readonly string[];
+  readonly functions: Readonly<Record<string, Service>>;
+  readonly warnings: readonly string[];
+  readonly itemLogic: readonly ForEachLogic[];
+  readonly limits: ServiceLimits;
+  readonly conditions: ReadonlyMap<string, FromContext>;
 }
+
+const NOTHING_DECLARED: Declared = {
+  stages: [],
+  onFailure: [],
+  functions: {},
+  warnings: [],
+  itemLogic: [],
+  limits: {},
+  conditions: new Map(),
+};
 
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
-
-/** A saga as an entry of a project's `machines`. */
-export interface SagaMachine<Input, Event extends SagaEvent, Results> {
-  readonly chart: JsonObject;
-  readonly logic: MachineLogic;
-  /** Exists only for the type checker. */
-  readonly "~types"?: {
-    readonly input: Input;
-    readonly event: Event;
-    readonly context: SagaContext<Input, Partial<Results>>;
-    readonly value: JsonValue;
-    readonly output: Results;
-  };
-}
-
-/** Declares a saga step by step. Each method returns the same builder; `build` and `logic` return new objects on every call. */
-export interface SagaBuilder<
-  Input = unknown,
-  Event extends SagaEvent = AnyEvent,
-  Results = unknown,
-> {
-  /**
-   * Add a step, after those declared before.
-   *
-   * @throws {InvalidSagaError} if the name or an option is invalid, or conflicts with an earlier step
-   */
-  step<Name extends string, Result = unknown, Holds extends boolean = never, ChildInput = unknown>(
-    name: Name,
-    options: StepOptions<Input, Results, Name, Result, ChildInput> &
-      Conditional<Input, Results, Holds>,
-  ): SagaBuilder<Input, Event, WithResult<Results, Name, Stored<Result>, NoInfer<Holds>>>;
-  /**
-   * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
-   * those that succeeded.
-   *
-   * @throws {InvalidSagaError} as `step` does, or if there is no step
-   */
-  parallel<Branches extends Record<string, unknown>, Holds = unknown>(
-    name: string,
-    steps: {
-      readonly [Name in keyof Branches]: StepOptions<Input, Results, Name & string, Branches[Name]>;
-    } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> },
-  ): SagaBuilder<Input, Event, Merged<Results & BranchResults<Branches, ConditionalNames<Holds>>>>;
-  /**
-   * Add a step that calls a service for each item of a list. The step's result is the list of item results, in order.
-   * After a cancellation, or more failures than it tolerates, no more items start, and exactly those that succeeded are
-   * compensated.
-   *
-   * @throws {InvalidSagaError} as `step` does
-   */
-  forEach<
-    Name extends string,
-    Item,
-    Result = unknown,
-    Holds extends boolean = never,
-    Tolerated extends Tolerance = never,
-    ChildInput = unknown,
-  >(
-    name: Name,
-    options: ForEachOptions<Input, Results, Item, Result, ChildInput> &
-      Tolerant<Tolerated> &
-      Conditional<Input, Results, Holds>,
-  ): SagaBuilder<
-    Input,
-    Event,
-    WithResult<
-      Results,
-      Name,
-      readonly ([NoInfer<Tolerated>] extends [never]
-        ? Stored<Result>
-        : ItemOutcome<Stored<Result>>)[],
-      NoInfer<Holds>
-    >
-  >;
-  /**
-   * Add a step that waits for an event, such as an approval.
-   *
-   * @throws {InvalidSagaError} as `step` does
-   */
-  waitFor<
-    Name extends string,
-    const Awaited extends Event["type"] | readonly Event["type"][],
-    Holds extends boolean = never,
-    OnTimeout extends "fail" | "continue" = "fail",
-  >(
-    name: Name,
-    options: WaitOptions<
-      Input,
-      Results,
-      Name,
-      Awaited,
-      Event["type"],
-      OnTimeout,
-      NoInfer<Received<Event, Awaited, OnTimeout>>
-    > &
-      Conditional<Input, Results, Holds>,
-  ): SagaBuilder<
-    Input,
-    Event,
-    WithResult<Results, Name, WaitResult<Event, Awaited, OnTimeout>, NoInfer<Holds>>
-  >;
-  /**
-   * Add a step that another service performs: publish a command, and wait for its reply.
-   *
-   * @throws {InvalidSagaError} as `step` does
-   */
-  request<Name extends string, Success extends Event["type"], Holds extends boolean = never>(
-    name: Name,
-    options: RequestOptions<Input, Results, Name, Success, DataOf<Event, NoInfer<Success>>> &
-      Conditional<Input, Results, Holds>,
-  ): SagaBuilder<Input, Event, WithResult<Results, Name, DataOf<Event, Success>, NoInfer<Holds>>>;
-  /**
-   * Add a step that sleeps on a durable timer. Cancelling the saga ends the sleep immediately.
-   *
-   * @throws {InvalidSagaError} as `step` does
-   */
-  sleep(name: string, options: SleepOptions<Input, Results>): SagaBuilder<Input, Event, Results>;
-  /**
-   * Side-effect actions to run once the saga has failed and compensation is complete.
-   *
-   * @throws {InvalidSagaError} if a name is blank
-   */
-  onFailure(...actions: readonly string[]): SagaBuilder<Input, Event, Results>;
-  /**
-   * The saga as chart JSON.
-   *
-   * @throws {InvalidSagaError} if there is no step
-   */
-  build(): JsonObject;
-  /**
-   * The implementations of the actions, guards, delays and services that the chart from `build` refers to. Excludes the
-   * services and actions that were given only by name.
-   */
-  logic(): MachineLogic;
-  /**
-   * Return the chart and the logic together, typed for the client.
-   *
-   * @param named - implementations of the services and `onFailure` actions that were given only by name
-   */
-  machine(named?: Pick<MachineLogic, "services" | "actions">): SagaMachine<Input, Event, Results>;
-  /** Frozen copies of the steps declared so far that call a service. */
-  readonly steps: readonly SagaStep[];
-}
-
 type When = { readonly when?: FromContext };
 type AnyStepOptions = StepOptions<unknown, unknown, string, unknown> & When;
 type AnyWaitOptions = Omit<WaitDeclaration, "compensate"> &
   Pick<AnyStepOptions, "compensate" | "compensateLimit" | "when">;
+type NamedCode = Pick<MachineLogic, "services" | "actions">;
 
+type GivenOf<Schema> = Schema extends StandardSchema<infer Given> ? Given : never;
+type ParsedOf<Schema> = Schema extends StandardSchema<unknown, infer Parsed> ? Parsed : never;
+
+/**
+ * Start declaring a saga whose input has a schema, from which its type is inferred.
+ *
+ * @typeParam Schema - `typeof schema`; needed only to declare `Event`
+ */
+export function sagaBuilder<Schema, Event extends SagaEvent = AnyEvent>(
+  name: string,
+  options: Omit<SagaOptions, "input"> & {
+    readonly input: Schema extends StandardSchema ? Schema : never;
+  },
+): SagaBuilder<Stored<ParsedOf<Schema>>, Event, unknown, GivenOf<Schema>>;
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
@@ -242,8 +103,18 @@ type AnyWaitOptions = Omit<WaitDeclaration, "compensate"> &
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
-  { startEvent, version, pauseOn, unrecognizedErrors, stepEvents = true }: SagaOptions = {},
-): SagaBuilder<Input, Event> {
+  options?: SagaOptions<NoInfer<Input>>,
+): SagaBuilder<Input, Event>;
+export function sagaBuilder(name: string, options: SagaOptions<unknown> = {}): unknown {
+  return createBuilder(name, options, NOTHING_DECLARED);
+}
+
+function createBuilder(
+  name: string,
+  sagaOptions: SagaOptions<unknown>,
+  inherited: Declared,
+): object {
+  const { startEvent, version, stepEvents = true, defaults = {}, input } = sagaOptions;
   checkIdentifier("saga", name);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
   if (version !== undefined) checkText("version", version);
@@ -251,33 +122,48 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     throw new InvalidSagaError(
       `stepEvents must be true or false, got ${JSON.stringify(stepEvents)}`,
     );
-  const errorPolicies = { ...pauseLogic(pauseOn), ...unrecognizedErrorLogic(unrecognizedErrors) };
-  const stages: SagaStage[] = [];
-  const onFailure: string[] = [];
-  const functions: Record<string, Service> = {};
-  const warnings: string[] = [];
-  const itemLogic: ForEachLogic[] = [];
-  let limits: ServiceLimits = {};
-  let conditions: ReadonlyMap<string, FromContext> = new Map();
-  const allSteps = (): SagaStep[] => stages.flatMap(({ steps }) => steps);
-  const withChild = <Options extends object>(step: string, options: Options): Options =>
-    withChildCalls(step, options, findPivot(stages) !== undefined);
+  checkDefaults(defaults);
+  const described = describeInput(name, input);
+  const ownWarnings = [
+    ...describeUnknownOptions(`saga '${name}'`, sagaOptions, SAGA_OPTIONS),
+    ...unknownPolicyOptionsOf(`the defaults of saga '${name}'`, defaults),
+    ...described.warnings,
+  ];
+  const policies = {
+    ...pauseLogic(sagaOptions.pauseOn),
+    ...unrecognizedErrorLogic(sagaOptions.unrecognizedErrors),
+    ...(startEvent !== undefined && { startEvent }),
+    ...(input && { inputSchema: input }),
+  };
+  let declared = inherited;
+  let isBuilt = false;
 
+  const allSteps = (): SagaStep[] => declared.stages.flatMap(({ steps }) => steps);
+  const warn = (warnings: readonly string[]): void => {
+    declared = { ...declared, warnings: [...declared.warnings, ...warnings] };
+  };
+  /** The options with which a step is declared. The types reject unknown ones, but a project is loaded without them. */
+  const prepare = <Options extends object>(kind: StepKind, step: string, given: Options) => {
+    const options = withChildCalls(step, given, findPivot(declared.stages) !== undefined);
+    const owner = `step '${step}' of saga '${name}'`;
+    if (kind !== "forEach") warn(describeUnknownOptions(owner, options, optionsOf(kind)));
+    warn(unknownPolicyOptionsOf(owner, options));
+    return withDefaults(options, defaults);
+  };
   const add = (
     kind: "step" | "parallel",
     stageName: string,
     given: Readonly<Record<string, AnyStepOptions>>,
     ofItems?: Pick<SagaStep, "child" | "tolerate">,
-  ) => {
+  ): object => {
     const steps: SagaStep[] = [];
     const services: Record<string, Service> = {};
     for (const [step, own] of Object.entries(given)) {
-      const { invoke, compensate, ...options } = withChild(step, own);
+      const { invoke, compensate, ...options } = ofItems ? own : prepare("step", step, own);
       const named = {
         invoke: nameOf(invoke as string | Service, step, services),
         compensate: nameOf(compensate, `compensate_${step}`, services),
       };
-      warnings.push(...unknownOptionsOf(name, "step", step, options));
       const facts = ofItems ?? { child: childOf(invoke)?.machineId };
       steps.push(declareStep(step, { ...options, ...named }, [...allSteps(), ...steps], facts));
     }
@@ -289,35 +175,43 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   const push = (
     stage: SagaStage,
     services: Record<string, Service>,
-    given: Readonly<Record<string, When & Limits<never>>> = {},
-  ) => {
-    const all = new Map(conditions);
+    given: Readonly<Record<string, When & Limits<never>>>,
+  ): object => {
+    const conditions = new Map(declared.conditions);
     for (const [step, { when }] of Object.entries(given)) {
       checkFromContext(step, "when", when);
-      if (when !== undefined) all.set(step, when);
+      if (when !== undefined) conditions.set(step, when);
     }
-    checkStageNames(stage, stages, all);
-    checkPivot(stage, stages, all);
-    checkReplyTypes([...stages, stage], startEvent);
-    const compensations = compensationsOf([...stages, stage]);
+    const stages = [...declared.stages, stage];
+    checkStageNames(stage, declared.stages, conditions);
+    checkPivot(stage, declared.stages, conditions);
+    checkReplyTypes(stages, startEvent);
+    const compensations = compensationsOf(stages);
     for (const own of compensationsOf([stage])) checkSharedCompensation(own, compensations);
-    limits = withStageLimits(limits, stage, given);
-    stages.push(stage);
-    conditions = all;
-    Object.assign(functions, services);
+    const limits = withStageLimits(declared.limits, stage, given);
+    if (isBuilt) warn([sharedStepsWarning(name, declared.stages, stage)]);
+    isBuilt = false;
+    const functions = { ...declared.functions, ...services };
+    declared = { ...declared, stages, conditions, limits, functions };
     return builder;
   };
-  const stepLogic = (): MachineLogic => ({
-    ...sagaLogic(stages, conditions),
-    ...errorPolicies,
-    ...(startEvent === undefined ? {} : { startEvent }),
-    ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
-    ...(Object.keys(limits).length === 0 ? {} : { limits }),
-    ...(warnings.length === 0 ? {} : { warnings: [...warnings] }),
-  });
   const logic = (): MachineLogic => {
-    const merged = itemLogic.reduce<MachineLogic>(mergeForEachLogic, stepLogic());
+    const { stages, conditions, functions, limits, itemLogic } = declared;
+    const warnings = [...ownWarnings, ...declared.warnings];
+    const merged = itemLogic.reduce<MachineLogic>(mergeForEachLogic, {
+      ...sagaLogic(stages, conditions),
+      ...policies,
+      ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
+      ...(Object.keys(limits).length === 0 ? {} : { limits }),
+      ...(warnings.length === 0 ? {} : { warnings }),
+    });
     return { ...merged, ...childLogic(merged.services) };
+  };
+  const build = (): JsonObject => {
+    if (declared.stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");
+    isBuilt = true;
+    const inputSchema = described.jsonSchema;
+    return buildSagaChart({ ...declared, name, version, startEvent, stepEvents, inputSchema });
   };
 
   const builder = {
@@ -328,55 +222,51 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
     parallel: (stageName: string, steps: Record<string, AnyStepOptions>) =>
       add("parallel", stageName, steps),
     forEach(stepName: string, given: AnyForEachOptions & When) {
-      const options = withChild(stepName, given);
-      const declared = declareForEach(stepName, options);
+      const options = prepare("forEach", stepName, given);
+      const ofItems = declareForEach(stepName, options);
       const { when, limit, compensateLimit, tolerate, invoke } = options;
-      const step = { ...declared.step, when, limit, compensateLimit } as AnyStepOptions;
+      const step = { ...ofItems.step, when, limit, compensateLimit } as AnyStepOptions;
       add("step", stepName, { [stepName]: step }, { child: childOf(invoke)?.machineId, tolerate });
-      itemLogic.push(declared.logic);
+      declared = { ...declared, itemLogic: [...declared.itemLogic, ofItems.logic] };
       return builder;
     },
-    waitFor(stepName: string, { compensate, ...options }: AnyWaitOptions) {
+    waitFor(stepName: string, given: AnyWaitOptions) {
+      const { compensate, ...options } = prepare("waitFor", stepName, given);
       const services: Record<string, Service> = {};
       const named = { compensate: nameOf(compensate, `compensate_${stepName}`, services) };
-      warnings.push(...unknownOptionsOf(name, "wait", stepName, options));
       return push(waitStage(stepName, { ...options, ...named }), services, { [stepName]: options });
     },
-    request: (stepName: string, options: RequestDeclaration & When) =>
-      push(requestStage(stepName, options), {}, { [stepName]: options }),
+    request(stepName: string, options: RequestDeclaration & When) {
+      const stage = requestStage(stepName, options);
+      warn(unknownPolicyOptionsOf(`step '${stepName}' of saga '${name}'`, options));
+      return push(stage, {}, { [stepName]: options });
+    },
     sleep: (stepName: string, options: SleepDeclaration & When = {}) =>
       push(sleepStage(stepName, options), {}, { [stepName]: options }),
     onFailure(...actions: readonly string[]) {
       for (const action of actions) checkText("onFailure", action);
-      onFailure.push(...actions);
+      declared = { ...declared, onFailure: [...declared.onFailure, ...actions] };
       return builder;
     },
-    build(): JsonObject {
-      if (stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");
-      return buildSagaChart({
-        name,
-        version,
-        startEvent,
-        stages,
-        conditions,
-        onFailure,
-        stepEvents,
-      });
-    },
+    branch: (ownName = name, options: Pick<SagaOptions, "version"> = {}) =>
+      createBuilder(ownName, { ...sagaOptions, ...options }, declared),
+    build,
     logic,
-    machine(named: Pick<MachineLogic, "services" | "actions"> = {}) {
+    machine(named: NamedCode = {}) {
       const own = logic();
       const services = { ...own.services, ...named.services };
-      return {
-        chart: builder.build(),
-        logic: { ...own, services, actions: { ...own.actions, ...named.actions } },
-      };
+      const actions = { ...own.actions, ...named.actions };
+      return { chart: build(), logic: { ...own, services, actions } };
     },
     get steps(): readonly SagaStep[] {
       return Object.freeze(allSteps());
     },
-  } as unknown as SagaBuilder<Input, Event>;
+  };
   return builder;
+}
+
+function sharedStepsWarning(saga: string, before: readonly SagaStage[], added: SagaStage): string {
+  return `step '${added.name}' was added after saga '${saga}' had been built, so the new saga also has all steps of that one, up to '${before.at(-1)?.name}'; to share only the first steps, call branch() on their builder`;
 }
 
 /**

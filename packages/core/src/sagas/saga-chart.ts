@@ -1,3 +1,4 @@
+import { START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { compensationStates } from "./compensation-chart.ts";
 import { choice, choiceState } from "./conditions.ts";
@@ -18,12 +19,17 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
   const awaited = saga.stages.flatMap((stage) =>
     stage.kind === "wait" ? [stage.events, stage.rejectEvent ?? []].flat() : [],
   );
+  const { startEvent = START_EVENT, inputSchema } = saga;
+  const meta = {
+    ...(awaited.length > 0 && { defer: [...new Set(awaited)] }),
+    ...(inputSchema && { schemas: { [startEvent]: structuredClone(inputSchema) } }),
+  };
   return {
     id: saga.name,
     ...(saga.version === undefined ? {} : { version: saga.version }),
     initial: saga.startEvent === undefined ? "steps" : "idle",
     context: initialContext(saga),
-    ...(awaited.length === 0 ? {} : { meta: { defer: [...new Set(awaited)] } }),
+    ...(Object.keys(meta).length === 0 ? {} : { meta }),
     states: {
       ...idleState(saga),
       steps: { initial: entryOf(saga, saga.stages[0]?.name ?? ""), states: stepStates(saga) },

@@ -1,3 +1,4 @@
+import type { JsonObject } from "../kernel/json.ts";
 import type { Conditions } from "./conditions.ts";
 import type { SagaStage } from "./saga-stage.ts";
 import type { SagaEvents } from "./step-events.ts";
@@ -6,6 +7,8 @@ import type { SagaEvents } from "./step-events.ts";
 export interface SagaDeclaration extends SagaEvents {
   readonly version: string | undefined;
   readonly startEvent: string | undefined;
+  /** The JSON Schema of the input, for documents and the console. */
+  readonly inputSchema: JsonObject | undefined;
   readonly stages: readonly SagaStage[];
   readonly conditions: Conditions;
   readonly onFailure: readonly string[];

@@ -4,7 +4,7 @@ import { markPureLogic } from "../charts/pure-logic.ts";
 import { type Conditions, conditionLogic, wasSkipped } from "./conditions.ts";
 import { compensatesItems } from "./for-each.ts";
 import { followsPivot } from "./pivot.ts";
-import { requestLogic } from "./request-chart.ts";
+import { rejectionData, requestLogic } from "./request-chart.ts";
 import { retryLogic } from "./retry-logic.ts";
 import { attemptField } from "./saga-names.ts";
 import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
@@ -136,7 +136,11 @@ function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWai
   const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
   const { name, message, code, child } =
     reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
-  const details = { ...(code === undefined ? {} : { code }), ...(child && { child }) };
+  const details = {
+    ...(code === undefined ? {} : { code }),
+    ...(child && { child }),
+    ...(reason === "rejected" && rejectionData(event)),
+  };
   return { error: { step, reason, type: name, message, ...details } };
 }
 

@@ -8,8 +8,9 @@ import type { PlannedEffect, StepResult } from "../instances/step-result.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
 import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
+import type { SagaBuilder } from "./builder-types.ts";
 import { RetryPolicy } from "./retry-policy.ts";
-import { type SagaBuilder, sagaBuilder } from "./saga-builder.ts";
+import { sagaBuilder } from "./saga-builder.ts";
 
 interface TraceCase extends SagaGolden {
   readonly name: string;
@@ -164,7 +165,7 @@ describe("a saga", () => {
     const run = runSaga(machine, undefined, null, ({ src }) => src !== "B");
 
     expect(run.calls.map(({ service }) => service)).toEqual(["A", "B", "B", "B", "undoA"]);
-    expect(run.delaysMs).toEqual([200, 400, 800]);
+    expect(run.delaysMs).toEqual([200, 400, 0]);
     expect(run.result).toMatchObject({ states: ["failed"], context: { attempt_b: 3 } });
   });
 

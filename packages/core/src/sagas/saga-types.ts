@@ -1,6 +1,6 @@
 import type { CallLimit } from "../charts/call-limit.ts";
 import type { ServiceCall } from "../charts/logic.ts";
-import type { JsonValue } from "../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChildOptions, Saga } from "./child-saga.ts";
 import type { SagaStepOptions } from "./saga-step.ts";
 
@@ -18,6 +18,8 @@ export interface SagaFailure {
   readonly message: string;
   /** The error's `code`, if it has one. */
   readonly code?: string;
+  /** For a rejection: the data of the `rejectEvent` or the failure reply, if it has any. */
+  readonly data?: JsonObject;
   /** If the step ran a child saga that failed: the failure at the root of that, however deep. */
   readonly child?: ChildFailure;
 }
@@ -189,24 +191,6 @@ export interface WaitOptions<
       ) => Promise<unknown>);
 }
 
-/** The result of a `waitFor` that has received an event. */
-export type Received<Event extends SagaEvent, Awaited, OnTimeout> = [Awaited] extends [
-  readonly (infer Type)[],
-]
-  ? Named<Event, Type>
-  : "continue" extends OnTimeout
-    ? Named<Event, Awaited>
-    : DataOf<Event, Awaited>;
-
-type Named<Event extends SagaEvent, Type> = Type extends string
-  ? { readonly event: Type; readonly data: DataOf<Event, Type> }
-  : never;
-
-/** The result of a `waitFor`. */
-export type WaitResult<Event extends SagaEvent, Awaited, OnTimeout> =
-  | Received<Event, Awaited, OnTimeout>
-  | ("continue" extends OnTimeout ? { readonly event: "timeout" } : never);
-
 /** A synchronous, pure function of a saga's context. It runs inside the step, and reads the time with `engineNow()`. */
 export type OfContext<Input, Results, Value> = (args: {
   readonly context: SagaContext<Input, Results>;
@@ -224,28 +208,6 @@ export interface Conditional<Input, Results, Holds> {
   readonly when?: OfContext<Input, Results, Holds>;
 }
 
-/** The results after a step. A conditional step's result is optional. */
-export type WithResult<Results, Name extends string, Result, Holds> = Merged<
-  Results &
-    ([Holds] extends [never]
-      ? { readonly [Key in Name]: Result }
-      : { readonly [Key in Name]?: Result })
->;
-
-/** The names of the parallel steps that have a `when`. */
-export type ConditionalNames<Holds> = {
-  [Name in keyof Holds]: [Holds[Name]] extends [boolean]
-    ? Name
-    : unknown extends Holds[Name]
-      ? never
-      : Name;
-}[keyof Holds];
-
-/** The results of parallel steps, of which those in `Optional` may be absent. */
-export type BranchResults<Branches, Optional> = {
-  readonly [Name in keyof Branches as Exclude<Name, Optional>]: Stored<Branches[Name]>;
-} & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Stored<Branches[Name]> };
-
 /** How long a saga sleeps. An invalid duration or date fails the step. */
 export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> &
   (
@@ -260,11 +222,3 @@ export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> 
         readonly durationMs?: never;
       }
   );
-
-/** Flattens an intersection into a single object type. */
-export type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};
-
-/** The data of the event with the given type. */
-export type DataOf<Event extends SagaEvent, Type> = string extends Event["type"]
-  ? Readonly<Record<string, JsonValue>>
-  : Merged<Omit<Extract<Event, { readonly type: Type }>, "type">>;

@@ -3,8 +3,9 @@ import { checkDeploy } from "../operations/deploy/check-deploy.ts";
 import { chartVersionOf } from "../projects/chart-version.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import type { SagaOptions } from "./builder-types.ts";
 import { InvalidSagaError } from "./errors.ts";
-import { type SagaOptions, sagaBuilder } from "./saga-builder.ts";
+import { sagaBuilder } from "./saga-builder.ts";
 
 const rental = (options?: SagaOptions, step = "bill") =>
   sagaBuilder("rental", options)

@@ -6,6 +6,7 @@ import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import type { Targets } from "./saga-step.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
+import { optionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 import { SLEEP_MAX_MS, type WakeTime, wakeTimeAfter, wakeTimeAt } from "./wake-time.ts";
 
@@ -26,7 +27,7 @@ export interface SleepDeclaration {
 
 /** @throws {InvalidSagaError} unless exactly one of `durationMs` and `until` is given, and is valid */
 export function sleepStage(name: string, options: SleepDeclaration): SleepStage {
-  refuseUnknownOptions(`step '${name}'`, options, ["durationMs", "until", "when"]);
+  refuseUnknownOptions(`step '${name}'`, options, optionsOf("sleep"));
   return { kind: "sleep", name, steps: [], end: endOf(name, options) };
 }
 

@@ -1,46 +1,14 @@
+import { describeUnknownOptions } from "../kernel/unknown-options.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { RetryPolicy, warningsOfPolicy } from "./retry-policy.ts";
 
-const COMPENSATION = ["compensate", "compensateRetry", "compensateTimeoutMs"];
-const OPTIONS = {
-  step: [
-    "invoke",
-    "timeoutMs",
-    "retry",
-    "keyPerAttempt",
-    ...COMPENSATION,
-    "compensateOnFailure",
-    "when",
-    "readOnly",
-    "pivot",
-    "pauseOn",
-    "limit",
-    "compensateLimit",
-  ],
-  wait: [
-    "event",
-    "rejectEvent",
-    "timeoutMs",
-    ...COMPENSATION,
-    "when",
-    "onTimeout",
-    "compensateLimit",
-  ],
-};
-
-/** A warning for each unknown step option. The types reject these, but earlier releases accepted them at run time. */
-export function unknownOptionsOf(
-  saga: string,
-  kind: keyof typeof OPTIONS,
-  step: string,
-  options: object,
-): string[] {
-  const known = OPTIONS[kind];
-  return Object.keys(options)
-    .filter((option) => !known.includes(option))
-    .map(
-      (option) =>
-        `step '${step}' of saga '${saga}' has the unknown option '${option}'; its options are ${known.join(", ")}`,
-    );
+/** Warnings for the unknown options of the retry policies among `options`. */
+export function unknownPolicyOptionsOf(owner: string, options: object): string[] {
+  return Object.entries(options).flatMap(([option, value]) =>
+    value instanceof RetryPolicy
+      ? warningsOfPolicy(value).map((text) => `in ${option} of ${owner}, ${text}`)
+      : [],
+  );
 }
 
 /** @throws {InvalidSagaError} if an option is unknown */
@@ -49,9 +17,6 @@ export function refuseUnknownOptions(
   options: object,
   known: readonly string[],
 ): void {
-  const unknown = Object.keys(options).find((option) => !known.includes(option));
-  if (unknown === undefined) return;
-  throw new InvalidSagaError(
-    `${owner} has the unknown option '${unknown}'; its options are ${known.join(", ")}`,
-  );
+  const [problem] = describeUnknownOptions(owner, options, known);
+  if (problem !== undefined) throw new InvalidSagaError(problem);
 }

@@ -2,6 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
+import { isStandardSchema, type StandardSchema } from "./standard-schema.ts";
 import { type ConvertedPart, unappliedRulesIn } from "./unapplied-rules.ts";
 
 /** The JSON Schema dialect that schemas are converted to. AsyncAPI's schema format is a superset of it. */
@@ -10,6 +11,7 @@ const SCHEMA_DEPTH_MAX = 64;
 
 /** Kept beside each converted schema, because its JSON is stored, compared and published. */
 const unappliedRules = new WeakMap<object, readonly string[]>();
+const originals = new WeakMap<object, StandardSchema>();
 
 /**
  * The schema of an envelope's data: a JSON Schema (draft 07), or a library schema that implements the Standard JSON
@@ -44,7 +46,14 @@ export function toJsonSchema(source: unknown): JsonObject {
     }
   }
   unappliedRules.set(json, [...unapplied].sort());
+  const original = isStandardSchema(source) ? source : originals.get(schema);
+  if (original !== undefined) originals.set(json, original);
   return json;
+}
+
+/** The library schema that a result of {@link toJsonSchema} was converted from, if any. */
+export function originalOf(schema: JsonObject): StandardSchema | undefined {
+  return originals.get(schema);
 }
 
 /** The rules of a zod schema that its result from {@link toJsonSchema} does not apply, such as refinements. */
@@ -65,7 +74,7 @@ export function* referencesOf(
   }
 }
 
-function isConvertible(source: unknown): source is ConvertibleSchema {
+export function isConvertible(source: unknown): source is ConvertibleSchema {
   const standard = (source as { readonly "~standard"?: unknown } | null | undefined)?.["~standard"];
   const converter = (standard as { readonly jsonSchema?: { readonly input?: unknown } } | undefined)
     ?.jsonSchema?.input;

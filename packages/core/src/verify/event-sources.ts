@@ -7,6 +7,7 @@ import { machineIdOf, outboundTopicOf, type Project } from "../projects/define-p
 import { intakeTopic } from "../projects/intake.ts";
 import type { MachineDefinition, Route } from "../projects/project.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
+import { hasSagaLogic } from "../sagas/saga-model.ts";
 import type { Alphabet } from "./list-moves.ts";
 
 /**
@@ -43,7 +44,20 @@ export function publishersOf({ machines }: Project, route: Route): readonly Mach
 export function sourceOf(project: Project, machine: MachineDefinition, event: string): EventSource {
   const isDeclared =
     declaredEventsOf(machine).includes(event) || event === machine.logic.startEvent;
-  return isDeclared ? "outside" : routedSourceOf(project, machine, event);
+  if (isDeclared) return "outside";
+  const routed = routedSourceOf(project, machine, event);
+  // A client sends the events that a saga waits for, unless a route says otherwise.
+  const isUnrouted =
+    routed === "default" || routesOf(project, machineIdOf(machine), event).length === 0;
+  return isUnrouted && isAwaitedBySaga(machine, event) ? "outside" : routed;
+}
+
+function isAwaitedBySaga({ chart, logic }: MachineDefinition, event: string): boolean {
+  if (!hasSagaLogic(logic)) return false;
+  const parsed = parseChart(chart);
+  return (
+    !replyTypesOf(requestsOf(parsed)).includes(event) && consumedEventsOf(parsed).includes(event)
+  );
 }
 
 function declaredEventsOf({ verify }: MachineDefinition): readonly string[] {

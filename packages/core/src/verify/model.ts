@@ -45,7 +45,9 @@ export function modelOf(project: string, definition: MachineDefinition, isReduce
   const original = compileChart(parseChart(definition.chart), definition.logic);
   const saga = sagaOfMachine(original);
   const choices = new GuardChoices(saga !== undefined && isReduced ? CONDITIONS_MAX : undefined);
-  const logic = abstractLogic(definition.logic, choices, saga && original.chart);
+  // The search has no data, and follows a saga from a valid input.
+  const { inputSchema: _schema, ...code } = definition.logic;
+  const logic = abstractLogic(code, choices, saga && original.chart);
   const runtime = buildMachineRuntime(
     { id: 1, ...chartVersionOf(definition.chart) },
     // Allow one attempt, because a step is pure: if it throws once, it would throw on every attempt.

@@ -204,20 +204,24 @@ describe("verify's analysis of event sources", () => {
   const waiting = sagaBuilder("m").waitFor("approval", { event: "APPROVE" }).machine();
   const routes = [{ topic: "events", type: "approved", machine: "m", event: "APPROVE" }];
   const unanswered = "unanswered_wait:steps.approval";
+  const states = { open: { on: { APPROVE: "closed" } }, closed: { type: "final" } };
+  const chart = { chart: { id: "m", initial: "open", states }, logic: {} };
 
   it.each<[string, Project, readonly string[]]>([
-    ["no route", projectOf(waiting), [`silent ${unanswered}`]],
+    ["no route to a saga", projectOf(waiting), []],
+    ["no route to a chart", projectOf(chart), ["silent unanswered_wait:open"]],
     [
       "a route that no one publishes to",
       projectOf(waiting, {}, { routes }),
       [`silent ${unanswered}`],
     ],
+    ["a default route to a saga", defineProject({ name: "shop", machines: [waiting] }), []],
     [
-      "a default route",
-      defineProject({ name: "shop", machines: [waiting] }),
-      [`warning ${unanswered}`],
+      "a default route to a chart",
+      defineProject({ name: "shop", machines: [chart] }),
+      ["warning unanswered_wait:open"],
     ],
-    ["a declaration", projectOf(waiting, { externalEvents: ["APPROVE"] }), []],
+    ["a declaration", projectOf(chart, { externalEvents: ["APPROVE"] }), []],
     [
       "an observer",
       projectOf(waiting, {}, { routes, observers: [{ name: "crm", topic: "events" }] }),

@@ -58,7 +58,11 @@ export function* ledgerMatchesTheChildren(one: Case): Iterable<string> {
       yield `completed without the results of exactly one child of ${name}`;
     for (const { key, state } of one.ledger.filter((row) => nameOfRow(row) === name)) {
       const child = children.find(({ order }) => order.subject === key);
-      if (state === "applied" && child?.result !== "completed")
+      // A child whose compensation has failed is still in effect.
+      const isInEffect =
+        child?.result === "completed" ||
+        (child !== undefined && familyOf(child).flatMap(remainingOf).length > 0);
+      if (state === "applied" && !isInEffect)
         yield `${key} is 'applied', and the child's result is '${child?.result}'`;
       if (child === undefined || !["undone", "refused", "assumed"].includes(state)) continue;
       for (const { id } of familyOf(child).flatMap(remainingOf))

@@ -84,7 +84,8 @@ function buildSagas(dice: Dice): readonly Saga[] {
     timeoutMs: (dice.int(1, 2) + 0.5) * TICK_MS,
     attempts: dice.int(2, 3),
     keyPerAttempt: false,
-    compensation: options?.child || dice.chance(0.7) ? "afterSuccess" : "alsoOnFailure",
+    compensation:
+      options?.child || dice.chance(0.7) || options?.tolerate ? "afterSuccess" : "alsoOnFailure",
     compensationAttempts: dice.int(1, 2),
     ...options,
   });

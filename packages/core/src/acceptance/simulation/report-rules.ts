@@ -48,6 +48,7 @@ function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): bool
         calls.slice(-1).every(({ behaviour }) => refusalOf(behaviour) === "definite")
       );
     case "assumed":
+      if (row.isReadOnly) return true;
       return (
         (!distrustsErrors(one.order) || calls.every(({ behaviour }) => refusalOf(behaviour))) &&
         (entry === undefined || isHiddenByError(one, entry))
@@ -58,7 +59,7 @@ function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): bool
       );
     case "unknown":
       return (
-        row.isReadOnly === true ||
+        (row.isReadOnly === true && row.isPending === true) ||
         one.letters.some(
           ({ source, reason }) => source !== "envelope" || reason === "unknown_outcome",
         )

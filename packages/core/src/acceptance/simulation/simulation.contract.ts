@@ -27,7 +27,7 @@ const SITUATIONS = [
   ],
   ...["applied", "undone", "refused", "assumed", "unknown"].map((state) => `ledger ${state}`),
   ...["applied", "undone", "resolved"].map((what) => `ledger declared ${what}`),
-  ...["read-only unknown", "cancellation too late", "earlier attempt after the compensation"],
+  ...["read-only assumed", "cancellation too late", "earlier attempt after the compensation"],
   ...["restart processed", "restart refused", "hidden effect adopted by a restart"],
   ...["retry processed", "retry refused"],
   ...["purged", "unknown_outcome kept by a purge"],

@@ -1,10 +1,10 @@
 import { isReservedEventName } from "../../envelope/event-names.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
-import { stepInstance } from "../../instances/step.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { type MachineRuntime, takesEvent } from "../../planner/machines/machine-runtime.ts";
 import { withoutCompensated } from "../../planner/saga/saga-events.ts";
 import { answeredRequest } from "../../planner/saga/saga-requests.ts";
+import { takeStep } from "../../planner/take-step.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -52,7 +52,7 @@ export function planEvent(
   const { runtime } = lookup;
   const { type, payload } = event;
   try {
-    const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
+    const stepped = takeStep(runtime.compiled, instance, event);
     // An operator who sends the reply to a compensating command skips that compensation.
     const skipped = runtime.saga?.compensations.find(
       ({ request }) => request && answeredRequest([request], stepped),

@@ -108,11 +108,14 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
       ? records.letters.find(({ source }) => source === "state")
       : undefined;
   const deadLetterId = (letter ?? blocker ?? ofSaga)?.id;
+  const verdict = verdictOf(evidence);
+  // A read-only step that failed had no effect, whatever became of its call.
+  const isHarmless = records.step?.isReadOnly && verdict.state === "unknown" && !step.isPending;
   return {
     step: name,
     ...(item !== undefined && { item }),
     ...(key !== undefined && { key }),
-    ...verdictOf(evidence),
+    ...(isHarmless ? { state: "assumed" } : verdict),
     ...shownAttempts(step),
     ...(compensation && { compensation: shownAttempts(compensation) }),
     ...(deadLetterId !== undefined && { deadLetterId }),

@@ -11,13 +11,14 @@ import { RESTART_EVENT } from "../../sagas/saga-names.ts";
 import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
-import { takeStep } from "../take-step.ts";
+import { startAndStep } from "../take-step.ts";
 import { keysToReuse } from "./reused-keys.ts";
 
 /** A saga that has ended, and what its next run starts from. */
 export interface SagaRestart {
   readonly instance: InstanceRecord;
   readonly ledger: readonly LedgerEntry[];
+  /** The output of the saga's schema, which is not run again. */
   readonly input: JsonValue;
   /** Set if a call of the saga's parent restarts it. */
   readonly parent?: ParentLink;
@@ -39,7 +40,7 @@ export function restartSaga(
   const first =
     type === undefined
       ? startInstance(compiled, input)
-      : takeStep(compiled, undefined, { type, payload: input });
+      : startAndStep(compiled, { type, payload: input });
   // An empty `stepCalls` discards the failed run's calls.
   const step = { ...first, snapshot: { ...(first.snapshot as JsonObject), stepCalls: {} } };
   const restart = { ...cause, event: RESTART_EVENT };

@@ -21,6 +21,7 @@ import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import type { EffectState } from "../../ports/engine-inspection.ts";
 import type { HistoryWrite } from "../../ports/step-commit.ts";
+import { dataParsersOf } from "../../projects/data-schemas.ts";
 import { machineIdOf } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
@@ -182,7 +183,7 @@ function sentWith(
 }
 
 function storedEventOf(
-  { database }: MemoryEngine,
+  { database, project }: MemoryEngine,
   machine: CompiledMachine,
   id: string,
   name?: string,
@@ -192,5 +193,7 @@ function storedEventOf(
     .rows()
     .find((row) => (seq === undefined ? row.id === id : String(row.seq) === seq));
   if (found === undefined) return undefined;
-  return acceptedEventOf(machine, readEnvelope(found.envelope), found.topic, name);
+  const event = acceptedEventOf(machine, readEnvelope(found.envelope), found.topic, name);
+  const parse = dataParsersOf(project)(machine.id, found.topic, found.type);
+  return event && parse ? { ...event, payload: parse(event.payload) } : event;
 }

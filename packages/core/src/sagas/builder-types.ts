@@ -1,0 +1,308 @@
+import type { MachineLogic } from "../charts/logic.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { StandardSchema } from "../schemas/standard-schema.ts";
+import type { Saga } from "./child-saga.ts";
+import type { ForEachOptions, Tolerant } from "./for-each.ts";
+import type { RequestOptions } from "./request-types.ts";
+import type { SagaStep } from "./saga-step.ts";
+import type {
+  Conditional,
+  SagaContext,
+  SagaEvent,
+  SleepOptions,
+  StepOptions,
+  Stored,
+  WaitOptions,
+} from "./saga-types.ts";
+import type { StepDefaults } from "./step-defaults.ts";
+import type { ItemOutcome, Tolerance } from "./tolerance.ts";
+
+/**
+ * Settings of a saga as a whole.
+ *
+ * @typeParam Input - the output of the `input` schema
+ */
+export interface SagaOptions<Input = never> {
+  /**
+   * The event that starts the saga; its payload becomes `context.input`. Without one, the first step starts
+   * immediately.
+   */
+  readonly startEvent?: string;
+  /**
+   * The chart's version, which migrations and filters refer to. Increase it whenever the steps change. Default:
+   * `0.0.0`.
+   */
+  readonly version?: string;
+  /**
+   * Errors that pause the saga with a dead letter, instead of failing it, once a step's attempts are exhausted.
+   * `programming-error` matches a `TypeError`, `ReferenceError`, `RangeError` or `SyntaxError` that is not a network
+   * failure. Default: none.
+   */
+  readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
+  /**
+   * What an error means if it shows neither a refusal nor a lost response, such as a plain `Error`. With `unknown`, the
+   * call may have taken effect, so throw `NonRetryableError` for refusals. Default: `assume-no-effect`.
+   */
+  readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
+  /**
+   * Whether to publish `<saga>.<step>.completed` and `.skipped`. With `false`, the saga writes one row fewer per step.
+   * It still publishes its commands, failures, compensations and end, and its history records every step. Default:
+   * `true`.
+   */
+  readonly stepEvents?: boolean;
+  /**
+   * The retries and timeouts of every service call and compensation that sets none of its own. They do not apply to a
+   * `request`, to the timeout of a `waitFor`, or to the steps of a child saga. Default: none.
+   */
+  readonly defaults?: StepDefaults;
+  /**
+   * The schema of the input, such as one of zod, Valibot or ArkType. It runs before the first step, with its refinements,
+   * defaults and transforms, and its output becomes `context.input`. It must be synchronous. Default: none.
+   */
+  readonly input?: StandardSchema<unknown, Input>;
+}
+
+/** A saga as an entry of a project's `machines`. */
+export interface SagaMachine<Input, Event extends SagaEvent, Results, Given = Input> {
+  readonly chart: JsonObject;
+  readonly logic: MachineLogic;
+  /** Exists only for the type checker. */
+  readonly "~types"?: {
+    readonly input: Given;
+    readonly event: Event;
+    readonly context: SagaContext<Input, Partial<Results>>;
+    readonly value: JsonValue;
+    readonly output: Results;
+  };
+}
+
+/**
+ * Declares a saga step by step. Each step is added to this builder, which is also returned; use `branch` to declare several
+ * sagas from the same first steps. `build` and `logic` return new objects on every call.
+ *
+ * @typeParam Given - the input that a caller passes, if the saga's schema transforms it
+ */
+export interface SagaBuilder<
+  Input = unknown,
+  Event extends SagaEvent = AnyEvent,
+  Results = unknown,
+  Given = Input,
+> {
+  /**
+   * Add a step, after those declared before.
+   *
+   * @throws {InvalidSagaError} if the name or an option is invalid, or conflicts with an earlier step
+   */
+  step<Name extends string, Result = unknown, Holds extends boolean = never, ChildInput = unknown>(
+    name: Name,
+    options: StepOptions<Input, Results, Name, Result, ChildInput> &
+      Conditional<Input, Results, Holds>,
+  ): SagaBuilder<Input, Event, WithResult<Results, Name, Stored<Result>, NoInfer<Holds>>, Given>;
+  /**
+   * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
+   * those that succeeded.
+   *
+   * @throws {InvalidSagaError} as `step` does, or if there is no step
+   */
+  parallel<Branches extends Record<string, unknown>, Holds = unknown, Invoked = unknown>(
+    name: string,
+    steps: {
+      readonly [Name in keyof Branches]: StepOptions<Input, Results, Name & string, Branches[Name]>;
+    } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> } & {
+      readonly [Name in keyof Invoked]: { readonly invoke: Invoked[Name] };
+    },
+  ): SagaBuilder<
+    Input,
+    Event,
+    Results & Merged<BranchResults<Returned<Branches, Invoked>, ConditionalNames<Holds>>>,
+    Given
+  >;
+  /**
+   * Add a step that calls a service for each item of a list. The step's result is the list of item results, in order.
+   * After a cancellation, or more failures than it tolerates, no more items start, and exactly those that succeeded are
+   * compensated.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  forEach<
+    Name extends string,
+    Item,
+    Result = unknown,
+    Holds extends boolean = never,
+    Tolerated extends Tolerance = never,
+    ChildInput = unknown,
+  >(
+    name: Name,
+    options: ForEachOptions<Input, Results, Item, Result, ChildInput> &
+      Tolerant<Tolerated> &
+      Conditional<Input, Results, Holds>,
+  ): SagaBuilder<
+    Input,
+    Event,
+    WithResult<
+      Results,
+      Name,
+      readonly ([NoInfer<Tolerated>] extends [never]
+        ? Stored<Result>
+        : ItemOutcome<Stored<Result>>)[],
+      NoInfer<Holds>
+    >,
+    Given
+  >;
+  /**
+   * Add a step that waits for an event, such as an approval.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  waitFor<
+    Name extends string,
+    const Awaited extends Event["type"] | readonly Event["type"][],
+    Holds extends boolean = never,
+    OnTimeout extends "fail" | "continue" = "fail",
+  >(
+    name: Name,
+    options: WaitOptions<
+      Input,
+      Results,
+      Name,
+      Awaited,
+      Event["type"],
+      OnTimeout,
+      NoInfer<Received<Event, Awaited, OnTimeout>>
+    > &
+      Conditional<Input, Results, Holds>,
+  ): SagaBuilder<
+    Input,
+    Event,
+    WithResult<Results, Name, WaitResult<Event, Awaited, OnTimeout>, NoInfer<Holds>>,
+    Given
+  >;
+  /**
+   * Add a step that another service performs: publish a command, and wait for its reply.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  request<Name extends string, Success extends Event["type"], Holds extends boolean = never>(
+    name: Name,
+    options: RequestOptions<Input, Results, Name, Success, DataOf<Event, NoInfer<Success>>> &
+      Conditional<Input, Results, Holds>,
+  ): SagaBuilder<
+    Input,
+    Event,
+    WithResult<Results, Name, DataOf<Event, Success>, NoInfer<Holds>>,
+    Given
+  >;
+  /**
+   * Add a step that sleeps on a durable timer. Cancelling the saga ends the sleep immediately.
+   *
+   * @throws {InvalidSagaError} as `step` does
+   */
+  sleep(
+    name: string,
+    options: SleepOptions<Input, Results>,
+  ): SagaBuilder<Input, Event, Results, Given>;
+  /**
+   * Side-effect actions to run once the saga has failed and compensation is complete.
+   *
+   * @throws {InvalidSagaError} if a name is blank
+   */
+  onFailure(...actions: readonly string[]): SagaBuilder<Input, Event, Results, Given>;
+  /**
+   * A new builder with the options and steps declared so far. Steps that are added to either do not affect the other.
+   *
+   * @param name - the new saga's machine id; default this saga's
+   * @throws {InvalidSagaError} if the name or the version is invalid
+   */
+  branch(
+    name?: string,
+    options?: Pick<SagaOptions, "version">,
+  ): SagaBuilder<Input, Event, Results, Given>;
+  /**
+   * The saga as chart JSON.
+   *
+   * @throws {InvalidSagaError} if there is no step
+   */
+  build(): JsonObject;
+  /**
+   * The implementations of the actions, guards, delays and services that the chart from `build` refers to. Excludes the
+   * services and actions that were given only by name.
+   */
+  logic(): MachineLogic;
+  /**
+   * Return the chart and the logic together, typed for the client.
+   *
+   * @param named - implementations of the services and `onFailure` actions that were given only by name
+   */
+  machine(
+    named?: Pick<MachineLogic, "services" | "actions">,
+  ): SagaMachine<Input, Event, Merged<Results>, Given>;
+  /** Frozen copies of the steps declared so far that call a service. */
+  readonly steps: readonly SagaStep[];
+}
+
+// The types below are not exported, so that a user's declaration file spells them out instead of importing them.
+
+type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
+
+/** The result of a `waitFor` that has received an event. */
+type Received<Event extends SagaEvent, Awaited, OnTimeout> = unknown extends Awaited
+  ? Received<Event, Event["type"], OnTimeout>
+  : [Awaited] extends [readonly (infer Type)[]]
+    ? Named<Event, Type>
+    : "continue" extends OnTimeout
+      ? Named<Event, Awaited>
+      : DataOf<Event, Awaited>;
+
+type Named<Event extends SagaEvent, Type> = Type extends string
+  ? { readonly event: Type; readonly data: DataOf<Event, Type> }
+  : never;
+
+/** The result of a `waitFor`. */
+type WaitResult<Event extends SagaEvent, Awaited, OnTimeout> =
+  | Received<Event, Awaited, OnTimeout>
+  | ("continue" extends OnTimeout ? { readonly event: "timeout" } : never);
+
+/**
+ * The results after a step. A conditional step's result is optional. They stay an intersection, because 50 nested mapped
+ * types exceed TypeScript's depth limit.
+ */
+type WithResult<Results, Name extends string, Result, Holds> = Results &
+  ([Holds] extends [never]
+    ? { readonly [Key in Name]: Result }
+    : { readonly [Key in Name]?: Result });
+
+/** The names of the parallel steps that have a `when`. */
+type ConditionalNames<Holds> = {
+  [Name in keyof Holds]: [Holds[Name]] extends [boolean]
+    ? Name
+    : unknown extends Holds[Name]
+      ? never
+      : Name;
+}[keyof Holds];
+
+/**
+ * What each parallel step returns. TypeScript fixes `Branches` when it types a compensation's parameter, which is before it
+ * has read an `invoke` without annotations. `Invoked` is inferred afterwards, unless the type arguments are given.
+ */
+type Returned<Branches, Invoked> = unknown extends Invoked
+  ? Branches
+  : {
+      [Name in keyof Invoked]: Invoked[Name] extends (call: never) => Promise<infer Result>
+        ? Result
+        : Invoked[Name] extends Saga<unknown, infer Result>
+          ? Result
+          : unknown;
+    };
+
+/** The results of parallel steps, of which those in `Optional` may be absent. */
+type BranchResults<Branches, Optional> = {
+  readonly [Name in keyof Branches as Exclude<Name, Optional>]: Stored<Branches[Name]>;
+} & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Stored<Branches[Name]> };
+
+/** Flattens an intersection into a single object type. */
+type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};
+
+/** The data of the event with the given type. */
+type DataOf<Event extends SagaEvent, Type> = string extends Event["type"]
+  ? Readonly<Record<string, JsonValue>>
+  : Merged<Omit<Extract<Event, { readonly type: Type }>, "type">>;

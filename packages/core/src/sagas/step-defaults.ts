@@ -1,0 +1,44 @@
+import { childOf } from "../charts/child-mark.ts";
+import { fieldsOf } from "../kernel/unknown-options.ts";
+import { InvalidSagaError } from "./errors.ts";
+import { checkPolicy, checkTimeout, type SagaStepOptions } from "./saga-step.ts";
+import { refuseUnknownOptions } from "./unknown-options.ts";
+
+/** The options that a saga sets for all of its service calls. */
+export type StepDefaults = Pick<
+  SagaStepOptions,
+  "retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs"
+>;
+
+export const DEFAULTABLE_OPTIONS = fieldsOf<StepDefaults>({
+  retry: true,
+  timeoutMs: true,
+  compensateRetry: true,
+  compensateTimeoutMs: true,
+});
+
+/** @throws {InvalidSagaError} if an option is unknown or invalid */
+export function checkDefaults(defaults: StepDefaults): void {
+  if (typeof defaults !== "object" || defaults === null)
+    throw new InvalidSagaError("defaults must be an object, such as { timeoutMs: 10_000 }");
+  refuseUnknownOptions("defaults", defaults, DEFAULTABLE_OPTIONS);
+  checkPolicy("defaults.retry", defaults.retry);
+  checkPolicy("defaults.compensateRetry", defaults.compensateRetry);
+  checkTimeout(defaults.timeoutMs, "defaults.timeoutMs");
+  checkTimeout(defaults.compensateTimeoutMs, "defaults.compensateTimeoutMs");
+}
+
+/** A step's options, with the defaults for the calls that it makes. A child saga has its own. */
+export function withDefaults<Options extends object>(
+  options: Options,
+  defaults: StepDefaults,
+): Options {
+  const given: StepDefaults & { readonly invoke?: unknown; readonly compensate?: unknown } =
+    options;
+  if (childOf(given.invoke) !== undefined) return options;
+  const applied = [
+    ...(given.invoke === undefined ? [] : (["retry", "timeoutMs"] as const)),
+    ...(given.compensate ? (["compensateRetry", "compensateTimeoutMs"] as const) : []),
+  ].filter((option) => given[option] === undefined && defaults[option] !== undefined);
+  return { ...options, ...Object.fromEntries(applied.map((option) => [option, defaults[option]])) };
+}
