@@ -10,6 +10,7 @@ import {
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { withLastBackoff } from "../../../../packages/core/src/testing/fixtures/with-last-backoff.ts";
 import { backgroundOf, headlineOf } from "../components/diagnosis/cause-words.ts";
 import { letterChartOf } from "../features/dead-letters/letter-chart.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
@@ -153,7 +154,8 @@ async function shownOf(subject: string): Promise<readonly string[]> {
 
 beforeAll(async () => {
   database = await openTestDatabase();
-  engine = await startTestEngine(database, defineProject({ name: "claims", machines: [claim] }));
+  const machines = [withLastBackoff(claim, "mail", DAY_MS)];
+  engine = await startTestEngine(database, defineProject({ name: "claims", machines }));
   client = createClient({ databaseUrl: database.url });
   await start("restarted");
   await ended("restarted");

@@ -13,6 +13,7 @@ import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { withLastBackoff } from "../../../../../../packages/core/src/testing/fixtures/with-last-backoff.ts";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../../database/database.ts";
 import { liveHub } from "../../live/process-hub.ts";
@@ -57,9 +58,13 @@ const machines = {
     .step("pay", { invoke: async () => 1, compensate: invoke, compensateRetry: retry })
     .step("ship", { invoke: () => Promise.reject(new NonRetryableError("sold out")) })
     .machine(),
-  slow: saga("slow")
-    .step("pay", { invoke: () => new Promise(() => undefined), retry, timeoutMs: 50 })
-    .machine(),
+  slow: withLastBackoff(
+    saga("slow")
+      .step("pay", { invoke: () => new Promise(() => undefined), retry, timeoutMs: 50 })
+      .machine(),
+    "pay",
+    HOUR_MS,
+  ),
   nap: saga("nap").sleep("payRetrying", { durationMs: HOUR_MS }).step("pay", { invoke }).machine(),
   payout: saga("payout")
     .forEach("pay", { items: ({ context }) => context.input.items, concurrency: 4, invoke })
