@@ -32,6 +32,8 @@ const totals = await runSuites(positionals, {
   suffix: values.suffix ? `-${values.suffix}` : "",
   noSkips: values["no-skips"],
 });
+if (!values.tier.includes("slow"))
+  console.log("not run: the slow tier, which has all tests on a Kafka server (npm run test:full)");
 const skipped = totals.skipped > 0 ? `, ${totals.skipped} skipped` : "";
 console.log(`${totals.passed} passed, ${totals.failed} failed${skipped}`);
 process.exit(totals.failed === 0 ? 0 : 1);
