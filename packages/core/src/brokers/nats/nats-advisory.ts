@@ -6,6 +6,7 @@ import { BrokerAddressMissingError } from "../errors.ts";
 import { bodyJson } from "../message-field.ts";
 import { countOf, textHeaders, textOf, timeOf } from "../raw-headers.ts";
 import { type JetStreamConnection, rawHeadersOf } from "./nats-connection.ts";
+import { isDomainName, serverDomainOf } from "./nats-domain.ts";
 
 const ADVISORY = /^io\.nats\.jetstream\.advisory\.v1\.(max_deliver|terminated)$/;
 /** Matches the names that the NATS client accepts for a stream or consumer. */
@@ -42,11 +43,14 @@ export async function failedMessageOf(
   if (kind === undefined || !isPointer) return itself;
 
   const failure = { attempts: countOf(field("deliveries")), failedAt: timeOf(field("timestamp")) };
-  const stored = await findFailed(nats, stream, seq, failure.failedAt ?? received.time).catch(
-    (error: unknown) => {
-      if (!(error instanceof BrokerAddressMissingError)) throw error;
-    },
-  );
+  const domain = await foreignDomain(nats, field("domain"));
+  const stored = await findFailed(
+    nats,
+    { stream, seq, domain },
+    failure.failedAt ?? received.time,
+  ).catch((error: unknown) => {
+    if (!(error instanceof BrokerAddressMissingError)) throw error;
+  });
   if (!stored) {
     const message = `consumer ${consumer} failed on a message that stream ${stream} no longer holds`;
     return { ...itself, ...failure, error: { name: "MessageGone", message } };
@@ -79,23 +83,42 @@ export async function failedMessageOf(
 }
 
 /**
+ * An advisory's domain, if it is not the source's. Advisories cross leaf nodes, and each domain may have a stream of the
+ * same name.
+ */
+async function foreignDomain(
+  nats: JetStreamConnection,
+  named: string,
+): Promise<string | undefined> {
+  const own = await nats.use(
+    async ({ domain, connection }) => domain ?? serverDomainOf(connection),
+  );
+  return own !== undefined && named !== own && isDomainName(named) ? named : undefined;
+}
+
+/**
  * Fetch the failed message by its sequence number. A message that is newer than the failure is a different one, because
  * a recreated or restored stream reuses sequence numbers.
  */
 async function findFailed(
   nats: JetStreamConnection,
-  stream: string,
-  seq: number,
+  {
+    stream,
+    seq,
+    domain,
+  }: { readonly stream: string; readonly seq: number; readonly domain: string | undefined },
   failedAt: Date,
 ): Promise<StoredMsg | undefined> {
-  const stored = await nats.manage("the message", ({ streams }) =>
-    streams.getMessage(stream, { seq }),
+  const stored = await nats.manage(
+    "the message",
+    ({ streams }) => streams.getMessage(stream, { seq }),
+    domain,
   );
   if (!stored) return undefined;
   const newerByMs = stored.time.getTime() - failedAt.getTime();
   if (newerByMs <= 0) return stored;
   if (newerByMs > CLOCK_SKEW_MS) return undefined;
-  const { created } = await nats.streamInfo(stream);
+  const { created } = await nats.streamInfo(stream, domain);
   return new Date(created) > failedAt ? undefined : stored;
 }
 

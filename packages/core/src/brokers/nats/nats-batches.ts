@@ -16,6 +16,8 @@ export interface ShardRequests {
   pull(request: Pick<PullRequest, "count" | "waitMs" | "endsEarly">): Promise<readonly Pulled[]>;
   /** The sequence of the first stored message of a subject after `sequence`, if there is one and it may be read. */
   findNext(subject: string, sequence: number): Promise<number | undefined>;
+  /** Check whether the head is missing because the consumer is stalled. @returns whether it was repaired */
+  repair(state: ConsumerInfo): Promise<boolean>;
   /** Whether the client has reconnected since before its first request. A restarted server may reuse delivery sequences. */
   hasReconnected(): boolean;
 }
@@ -75,6 +77,7 @@ export async function pullHead(
       // starts again, to prove that from a new state.
       const isOvertaken = state.delivered.consumer_seq !== lastDelivery;
       if (head.length > 0 || isOvertaken || state.num_ack_pending <= held.size) break;
+      if (await shard.repair(state)) break;
     }
     return head;
   } finally {

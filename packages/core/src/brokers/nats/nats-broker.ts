@@ -11,9 +11,9 @@ import { shardOfSubject } from "../shard-of-subject.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
 import { jetStreamConnection, natsName } from "./nats-connection.ts";
-import { isStreamMissing, NAME } from "./nats-errors.ts";
+import { domainOf } from "./nats-domain.ts";
+import { isDenied, isStreamMissing, NAME } from "./nats-errors.ts";
 import { natsExisting } from "./nats-existing.ts";
-import { DEFAULT_PREFETCH } from "./nats-prefetch.ts";
 import { createNatsSource } from "./nats-source.ts";
 import { checkNatsTopic, makeNatsTopic, requireFreeSubjects } from "./nats-topic.ts";
 import { moveStrayMessages } from "./stray-messages.ts";
@@ -22,6 +22,11 @@ import { moveStrayMessages } from "./stray-messages.ts";
 export interface NatsOptions extends BrokerOptions {
   /** `nats://user:password@host:4222`, `nats://token@host:4222` or `tls://…`; needs `@nats-io/transport-node` and `@nats-io/jetstream`. */
   readonly url: string;
+  /**
+   * The JetStream domain of the streams, which a leaf node needs to reach another server's JetStream. The URL can also
+   * name it, as in `?domain=hub`. By default, the connected server's own JetStream is used.
+   */
+  readonly domain?: string;
   /** Additional client options: `token`, `authenticator`, `tls` with certificates. */
   readonly connection?: Partial<NodeConnectionOptions>;
   /** Prefix for the names of streams and subjects; default `sagascope`. */
@@ -58,6 +63,7 @@ const TIMEOUT_MS = 5_000;
 export function natsBroker(options: NatsOptions): Broker {
   const { shards = SHARDS, leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS } = options;
   checkUrl("url", options.url, ["nats", "tls"]);
+  domainOf(options);
   checkWhole("shards", shards, 1, 1_024);
   if (options.prefetch !== undefined) checkWhole("prefetch", options.prefetch, 1, 1_000);
   checkWhole("leaseMs", leaseMs, 100, 3_600_000);
@@ -76,11 +82,8 @@ function natsDriver(options: Settings): BrokerDriver {
   const subjectOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
 
   const topics = createTopicCache((topic, isRepair) =>
-    use(async ({ connection: opened, jetstream }) => {
-      const manager = await jetstream.jetstreamManager(opened, {
-        timeout: timeoutMs,
-        checkAPI: false,
-      });
+    use(async (parts) => {
+      const manager = await parts.manager();
       const wanted = {
         topic,
         shards,
@@ -130,7 +133,8 @@ function natsDriver(options: Settings): BrokerDriver {
       const source = createNatsSource(inflow, {
         use,
         consumers,
-        prefetch: options.createsTopics === false ? undefined : (prefetch ?? DEFAULT_PREFETCH),
+        ownsConsumers: options.createsTopics !== false,
+        prefetch,
         leaseMs,
         timeoutMs,
         stream,
@@ -165,7 +169,15 @@ function natsDriver(options: Settings): BrokerDriver {
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
-    ping: () => use(({ connection: opened }) => withinTime({ timeoutMs }, () => opened.flush())),
+    ping: () =>
+      use(async ({ connection, domain, manager }) => {
+        await withinTime({ timeoutMs }, () => connection.flush());
+        if (domain === undefined) return;
+        // A leaf node answers even if it cannot reach the domain.
+        await (await manager()).getAccountInfo().catch((error: unknown) => {
+          if (!isDenied(error)) throw error;
+        });
+      }),
     close: nats.close,
   };
 }

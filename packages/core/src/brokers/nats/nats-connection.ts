@@ -5,12 +5,17 @@ import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
+import { apiPrefixOf, domainOf } from "./nats-domain.ts";
 import { classifyNatsError, isDenied, isNotFound, NAME } from "./nats-errors.ts";
 
-/** An open NATS connection, and the loaded JetStream package. */
+/** An open NATS connection, and its JetStream API. */
 export interface NatsParts {
   readonly connection: NatsConnection;
-  readonly jetstream: typeof import("@nats-io/jetstream");
+  /** The configured JetStream domain, if any. */
+  readonly domain: string | undefined;
+  /** @param domain - by default the configured one */
+  readonly manager: (domain?: string) => Promise<JetStreamManager>;
+  readonly client: () => JetStreamClient;
   /** A unique reply subject, with the connection's `inboxPrefix`. */
   readonly newInbox: () => string;
 }
@@ -22,9 +27,10 @@ export interface JetStreamConnection {
   manage<Result>(
     what: string,
     act: (manager: JetStreamManager, client: JetStreamClient) => Promise<Result>,
+    domain?: string,
   ): Promise<Result>;
   /** @throws {BrokerAddressMissingError} if the stream does not exist */
-  streamInfo(stream: string): Promise<StreamInfo>;
+  streamInfo(stream: string, domain?: string): Promise<StreamInfo>;
   /** Resolves once a stream has stored the message. */
   publish(subject: string, body: Uint8Array, headers: RawHeaders): Promise<void>;
   close(): Promise<void>;
@@ -32,40 +38,41 @@ export interface JetStreamConnection {
 
 interface Settings {
   readonly url: string;
+  readonly domain?: string;
   readonly timeoutMs: number;
   readonly connection?: Partial<NodeConnectionOptions>;
 }
 
 export function jetStreamConnection(options: Settings): JetStreamConnection {
   const timeout = options.timeoutMs;
+  const domain = domainOf(options);
   const connections = createReconnecting<NatsParts>({
     broker: NAME,
-    open: () => connect(options),
+    open: () => connect({ ...options, domain }),
     close: ({ connection }) => connection.close(),
     isAnswer: (error) => !isClosed(error), // the client reconnects automatically and keeps its subscriptions
     isDenied,
   });
   const use: JetStreamConnection["use"] = (act) =>
     connections.use(act).catch((error: unknown) => {
-      throw classifyNatsError(error);
+      throw classifyNatsError(error, domain);
     });
-  const manage: JetStreamConnection["manage"] = (what, act) =>
-    use(async ({ connection, jetstream }) => {
-      const manager = await jetstream.jetstreamManager(connection, { timeout, checkAPI: false });
-      return act(manager, jetstream.jetstream(connection, { timeout })).catch((error: unknown) => {
+  const manage: JetStreamConnection["manage"] = (what, act, inDomain) =>
+    use(async ({ manager, client }) => {
+      return act(await manager(inDomain), client()).catch((error: unknown) => {
         throw isNotFound(error) ? new BrokerAddressMissingError(NAME, what) : error;
       });
     });
   return {
     use,
     manage,
-    streamInfo: (stream) => manage(`stream '${stream}'`, ({ streams }) => streams.info(stream)),
+    streamInfo: (stream, inDomain) =>
+      manage(`stream '${stream}'`, ({ streams }) => streams.info(stream), inDomain),
     publish: (subject, body, rawHeaders) =>
-      use(async ({ connection, jetstream }) => {
+      use(async ({ client }) => {
         const headers = (await import("@nats-io/transport-node")).headers();
         for (const [name, value] of rawHeaders) headers.append(name, String(value));
-        const client = jetstream.jetstream(connection, { timeout });
-        await client.publish(subject, body, { headers, timeout, retries: 1 });
+        await client().publish(subject, body, { headers, timeout, retries: 1 });
       }),
     close: connections.close,
   };
@@ -118,17 +125,27 @@ async function connect(options: Settings): Promise<NatsParts> {
       noAsyncTraces: true, // otherwise every publish and ack captures a stack trace in advance
       ...options.connection,
     });
-  const newInbox = (): string => transport.createInbox(options.connection?.inboxPrefix);
+  const api = (domain = options.domain) => ({
+    timeout: options.timeoutMs,
+    apiPrefix: apiPrefixOf(domain),
+  });
+  const partsOf = (connection: NatsConnection): NatsParts => ({
+    connection,
+    domain: options.domain,
+    manager: (domain) =>
+      jetstream.jetstreamManager(connection, { ...api(domain), checkAPI: false }),
+    client: () => jetstream.jetstream(connection, api()),
+    newInbox: () => transport.createInbox(options.connection?.inboxPrefix),
+  });
   const [user, pass] = [url.username, url.password].map(decodeURIComponent);
-  if (!user || pass)
-    return { connection: await open(user ? { user, pass } : {}), jetstream, newInbox };
+  if (!user || pass) return partsOf(await open(user ? { user, pass } : {}));
   // A URL with a name but no password: try the name as a token, as NATS clients do, and then as a user without a
   // password.
   const connection = await open({ token: user }).catch((error: unknown) => {
     if (!isDenied(error)) throw error;
     return open({ user });
   });
-  return { connection, jetstream, newInbox };
+  return partsOf(connection);
 }
 
 function isClosed(error: unknown): boolean {

@@ -1,7 +1,12 @@
 import type { JsMsg } from "@nats-io/jetstream";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { checkUrl } from "../check-broker-options.ts";
-import type { DeadLetterAdapter, DeadLetterReader, Redelivery } from "../dead-letter-queue.ts";
+import type {
+  DeadLetterAdapter,
+  DeadLetterReader,
+  FailedMessage,
+  Redelivery,
+} from "../dead-letter-queue.ts";
 import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import { textOf, withMarker } from "../raw-headers.ts";
 import { failedMessageOf, identifyNatsMessage } from "./nats-advisory.ts";
@@ -13,13 +18,15 @@ import {
   natsName,
 } from "./nats-connection.ts";
 import { type ActivityCheck, createActivityCheck } from "./nats-consumer-activity.ts";
+import { domainOf } from "./nats-domain.ts";
 import { NAME } from "./nats-errors.ts";
+import { countWithin, SUBSCRIPTION_BYTES } from "./nats-limits.ts";
 import { checkNatsPermissions } from "./nats-permissions.ts";
 import { findStreamOf } from "./nats-subjects.ts";
 
 /** A stream that captures JetStream's `MAX_DELIVERIES` and `MSG_TERMINATED` advisories. */
 export interface NatsDeadLetterOptions
-  extends Pick<NatsOptions, "url" | "connection" | "timeoutMs"> {
+  extends Pick<NatsOptions, "url" | "domain" | "connection" | "timeoutMs"> {
   /** The name of the stream that captures the advisories. */
   readonly stream: string;
 }
@@ -36,11 +43,12 @@ const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
  * A dead-letter adapter for NATS. It reads advisories through its own durable consumer, and fetches each failed message
  * by its sequence number. A replay publishes to the message's subject again.
  *
- * @throws {InvalidConfigError} if the URL is not a NATS URL
+ * @throws {InvalidConfigError} if the URL is not a NATS URL, or the domain is invalid
  */
 export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapter {
   const { stream, timeoutMs = 5_000 } = options;
   checkUrl("url", options.url, ["nats", "tls"]);
+  domainOf(options);
   return (consumer) => {
     const nats = jetStreamConnection({ ...options, timeoutMs });
     const isActive = createActivityCheck(nats);
@@ -96,10 +104,18 @@ async function openReader(
       if (signal.aborted) return [];
       await nats.manage(`stream '${stream}'`, async (_, client) => {
         const pull = await client.consumers.get(stream, consumer);
-        const messages = await pull.fetch({ max_messages: BATCH_MAX, expires: WAIT_MS });
+        const { config } = await pull.info(true);
+        const max_messages = Math.min(BATCH_MAX, config.max_batch || BATCH_MAX);
+        const messages = await pull.fetch({ max_messages, expires: WAIT_MS });
         for await (const message of messages) batch.push(message);
       });
-      return Promise.all(batch.map((message) => failedMessageOf(nats, message)));
+      const step = await nats.use(async (parts) => countWithin(parts, SUBSCRIPTION_BYTES));
+      const failed: FailedMessage[] = [];
+      for (let at = 0; at < batch.length; at += step) {
+        const some = batch.slice(at, at + step);
+        failed.push(...(await Promise.all(some.map((one) => failedMessageOf(nats, one)))));
+      }
+      return failed;
     },
     ack: () =>
       nats.use(async () => void (await Promise.all(batch.splice(0).map((m) => m.ackAck())))),

@@ -35,13 +35,18 @@ export function isConsumerExisting(error: unknown): boolean {
   return isError(error) && "code" in error && error.code === 10_148;
 }
 
+/** Whether a consumer's `max_ack_pending` exceeds the limit of the server, account or stream. */
+export function isOverAckLimit(error: unknown): boolean {
+  return isError(error) && "code" in error && error.code === 10_121;
+}
+
 /** Whether no stream listens on a publish's subject, which the client reports as JetStream being disabled. */
 export function isStreamMissing(error: unknown): boolean {
   return isError(error) && (error.name === "JetStreamNotEnabled" || isStreamMissing(error.cause));
 }
 
 /** Convert a client error to the common broker errors. Only a size error is attributed to the message. */
-export function classifyNatsError(error: unknown): unknown {
+export function classifyNatsError(error: unknown, domain?: string): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   if (error.name === "TimeoutError") return new BrokerUnavailableError(NAME, "no answer in time");
@@ -52,7 +57,7 @@ export function classifyNatsError(error: unknown): unknown {
   if (isStreamMissing(error))
     return new BrokerUnavailableError(
       NAME,
-      "the stream is missing, or JetStream is not running",
+      `the stream is missing, or JetStream is not running${domain === undefined ? "" : ` in domain '${domain}'`}`,
       options,
     );
   const isAnswer = "apiError" in error || (typeof code === "number" && code < 500);

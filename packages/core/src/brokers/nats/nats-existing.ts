@@ -74,6 +74,7 @@ export function natsExisting(
             use: nats.use,
             stream,
             consumers: [consumer],
+            ownsConsumers: false,
             leaseMs,
             timeoutMs,
             ensure: () => made.ensure(stream),

@@ -2,6 +2,7 @@ import { valueAt } from "../../kernel/json-pointer.ts";
 import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import { bodyJson } from "../message-field.ts";
 import type { JetStreamConnection } from "./nats-connection.ts";
+import { apiPrefixOf, serverDomainOf } from "./nats-domain.ts";
 import { findStreamOf, matchesSubject } from "./nats-subjects.ts";
 
 /** The subject on which NATS 2.10 and later report the user's own permissions. */
@@ -58,13 +59,15 @@ async function checkPublishing(
   nats: JetStreamConnection,
   { stream, consumer, destinations, timeoutMs }: NatsAccess,
 ): Promise<readonly string[]> {
-  const { user, needsLogin } = await nats.use(async ({ connection }) => {
+  const { user, needsLogin, api } = await nats.use(async ({ connection, domain }) => {
     const reply = await connection
       .request(USER_INFO, undefined, { timeout: timeoutMs })
       .catch(() => undefined);
     return {
       user: reply && valueAt(bodyJson(reply.data), "/data"),
       needsLogin: connection.info?.auth_required === true,
+      // A server maps its own domain's subjects to the plain ones before it checks permissions.
+      api: apiPrefixOf(domain === serverDomainOf(connection) ? undefined : domain),
     };
   });
   if (user === undefined) {
@@ -78,7 +81,7 @@ async function checkPublishing(
       : undefined;
   };
   const needed: readonly (readonly [action: string, subject: string])[] = [
-    ["import", `$JS.API.CONSUMER.MSG.NEXT.${stream}.${consumer}`],
+    ["import", `${api}.CONSUMER.MSG.NEXT.${stream}.${consumer}`],
     ["import", `$JS.ACK.${stream}.${consumer}.1.1.1.1.0`],
     ...destinations.map((subject) => ["replay", subject] as const),
   ];

@@ -1,6 +1,7 @@
 /** A shard's prefetch is stored in the settings of its durable consumer, so that all readers agree on it. */
 import type { ConsumerInfo, ConsumerUpdateConfig, JetStreamManager } from "@nats-io/jetstream";
 import { sleep } from "../../kernel/wait.ts";
+import { isOverAckLimit } from "./nats-errors.ts";
 
 /**
  * The `max_expires` that marks a batched shard. Readers that could reorder its messages, such as releases up to 0.3,
@@ -9,7 +10,7 @@ import { sleep } from "../../kernel/wait.ts";
 export const BATCH_WAIT_MS = 900;
 /** How long an unbatched pull request waits at the server. */
 export const SINGLE_WAIT_MS = 1_000;
-export const DEFAULT_PREFETCH = 32;
+const DEFAULT_PREFETCH = 32;
 
 /**
  * The stored description of a new shard. Its first reader turns batches on, so that a topic that this release only
@@ -35,6 +36,20 @@ export function prefetchSettings(prefetch: number | undefined): Partial<Consumer
     max_ack_pending: prefetch ?? 1,
     max_expires: (prefetch ?? 1) > 1 ? BATCHED.max_expires : 0,
   };
+}
+
+/** Give a shard the default prefetch, halved until the server accepts it. The API does not report the server's limit. */
+export async function setDefaultPrefetch(
+  manager: JetStreamManager,
+  shard: ConsumerInfo,
+): Promise<void> {
+  for (let prefetch = DEFAULT_PREFETCH; ; prefetch /= 2) {
+    try {
+      return await setPrefetch(manager, shard, prefetch);
+    } catch (error) {
+      if (prefetch === 1 || !isOverAckLimit(error)) throw error;
+    }
+  }
 }
 
 /** Change a shard's prefetch in steps, so that no unbatched request is served while several messages are unacknowledged. */

@@ -1,7 +1,9 @@
 import type { Msg } from "@nats-io/transport-node";
+import { isError } from "../../kernel/realm.ts";
 import { waitAtMost } from "../../kernel/wait.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { NatsParts } from "./nats-connection.ts";
+import { apiPrefixOf } from "./nats-domain.ts";
 
 /** One delivery of a stream's message. */
 export interface Pulled {
@@ -19,6 +21,8 @@ export interface PullRequest {
   readonly stream: string;
   readonly consumer: string;
   readonly count: number;
+  /** The total size of the messages; unlimited by default. */
+  readonly maxBytes?: number;
   /** How long the request waits at the server. */
   readonly waitMs: number;
   /** Whether the request ends once it has some messages and the consumer has no more. */
@@ -39,7 +43,7 @@ const GRACE_MS = 500;
  */
 export async function pull(nats: NatsParts, request: PullRequest): Promise<readonly Pulled[]> {
   const { connection } = nats;
-  const { stream, consumer, count, waitMs, endsEarly, timeoutMs } = request;
+  const { stream, consumer, count, maxBytes, waitMs, endsEarly, timeoutMs } = request;
   const pulled: Pulled[] = [];
   let end: (outcome: Error | "ended") => void = () => undefined;
   const ended = new Promise<Error | "ended">((resolve) => {
@@ -54,8 +58,17 @@ export async function pull(nats: NatsParts, request: PullRequest): Promise<reado
     },
   });
   try {
-    const body = JSON.stringify({ batch: count, expires: waitMs * 1_000_000, no_wait: endsEarly });
-    connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${stream}.${consumer}`, body, { reply });
+    const body = JSON.stringify({
+      batch: count,
+      max_bytes: maxBytes,
+      expires: waitMs * 1_000_000,
+      no_wait: endsEarly,
+    });
+    connection.publish(
+      `${apiPrefixOf(nats.domain)}.CONSUMER.MSG.NEXT.${stream}.${consumer}`,
+      body,
+      { reply },
+    );
     const outcome = await waitAtMost(waitMs + GRACE_MS, ended);
     // The round trip detects an outage, and receives whatever a slow connection still has in transit.
     if (outcome === undefined) await withinTime({ timeoutMs }, () => connection.flush());
@@ -66,6 +79,11 @@ export async function pull(nats: NatsParts, request: PullRequest): Promise<reado
     inbox.unsubscribe();
   }
   return pulled;
+}
+
+/** Whether a request failed because its first message is larger than `maxBytes`. Several errors share its status. */
+export function isOverMaxBytes(error: unknown): boolean {
+  return isError(error) && /message size exceeds maxbytes/i.test(error.message);
 }
 
 /** Ask the server to redeliver a message. */

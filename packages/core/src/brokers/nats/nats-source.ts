@@ -1,4 +1,4 @@
-import type { ConsumerInfo, JetStreamManager } from "@nats-io/jetstream";
+import type { ConsumerConfig, ConsumerInfo, JetStreamManager } from "@nats-io/jetstream";
 import type { Msg } from "@nats-io/transport-node";
 import { sleep } from "../../kernel/wait.ts";
 import { createBroadcast } from "../broadcast.ts";
@@ -7,15 +7,25 @@ import { createPullSource } from "../pull-source.ts";
 import { hasActiveReader, pullHead, type ShardRequests } from "./nats-batches.ts";
 import { type NatsParts, rawHeadersOf } from "./nats-connection.ts";
 import { isDenied } from "./nats-errors.ts";
-import { isBatched, prefetchOf, SINGLE_WAIT_MS, setPrefetch } from "./nats-prefetch.ts";
-import { nak, type Pulled, pull, renewLease } from "./nats-pull.ts";
+import { pullWithinLimits, SUBSCRIPTION_BYTES } from "./nats-limits.ts";
+import {
+  isBatched,
+  prefetchOf,
+  SINGLE_WAIT_MS,
+  setDefaultPrefetch,
+  setPrefetch,
+} from "./nats-prefetch.ts";
+import { nak, type Pulled, renewLease } from "./nats-pull.ts";
+import { createStallWatch, findNext } from "./nats-stall.ts";
 
 export interface NatsSourceParts {
   readonly use: <Result>(act: (parts: NatsParts) => Promise<Result>) => Promise<Result>;
   readonly stream: string;
   /** The durable consumers to read, one per shard. */
   readonly consumers: readonly string[];
-  /** The prefetch to give a shard that has none yet. If undefined, no consumer is changed. */
+  /** Whether the consumers are the shards of a topic that this client may reconfigure and recreate. */
+  readonly ownsConsumers: boolean;
+  /** The prefetch to give a shard that has none yet, instead of the default. */
   readonly prefetch?: number;
   readonly leaseMs: number;
   readonly timeoutMs: number;
@@ -41,6 +51,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
   const unsettled = new Map<Arrival, Pulled>();
   /** Each shard's share of the buffer, so that blocked shards cannot fill it. */
   const share = Math.ceil(inflow.room() / parts.consumers.length);
+  const bytesMax = Math.ceil(SUBSCRIPTION_BYTES / parts.consumers.length);
 
   /** @param onSettled - given for a message of a batch */
   const toArrival = (pulled: Pulled, onSettled?: (pulled: Pulled) => void): Arrival => {
@@ -90,30 +101,54 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     let state: ConsumerInfo | undefined;
     /** While an unbatched shard keeps delivering, its state is not read again. */
     let isDelivering = false;
-    let { prefetch } = parts;
+    let setsPrefetch = parts.ownsConsumers;
+    /** The last message of an unbatched shard. */
+    let single: Arrival | undefined;
+    const stall = createStallWatch({
+      leaseMs,
+      mayRecreate: parts.ownsConsumers,
+      health: inflow.apart(),
+    });
 
     const pullNext = async (nats: NatsParts, signal: AbortSignal): Promise<readonly Arrival[]> => {
-      const options = { timeout: timeoutMs, checkAPI: false };
-      const manager = await nats.jetstream.jetstreamManager(nats.connection, options);
-      const shard = shardRequests(nats, manager, { stream, consumer, timeoutMs }, health.worked);
+      const { connection } = nats;
+      const manager = await nats.manager();
+      const address = { stream, consumer, timeoutMs, bytesMax };
+      const shard: ShardRequests = {
+        ...shardRequests(nats, manager, address, () => state?.config, health.worked),
+        repair: (sample) => stall.check({ connection, manager }, sample),
+      };
       const earlier = state;
-      if (state === undefined || !isDelivering) state = await shard.state();
+      if (state === undefined || !isDelivering) {
+        state = await shard.state();
+        const isHolding = single !== undefined && unsettled.has(single);
+        if (!isHolding && (await shard.repair(state))) return [];
+      }
+      const wasDelivering = isDelivering;
       isDelivering = false;
-      if (prefetch !== undefined && prefetchOf(state) === undefined) {
-        await setPrefetch(manager, state, prefetch).catch((error: unknown) => {
+      if (setsPrefetch && prefetchOf(state) === undefined) {
+        const { prefetch } = parts;
+        const setting =
+          prefetch === undefined
+            ? setDefaultPrefetch(manager, state)
+            : setPrefetch(manager, state, prefetch);
+        await setting.catch((error: unknown) => {
           if (!isDenied(error)) throw error;
-          prefetch = undefined;
+          setsPrefetch = false;
         });
         return [];
       }
-      if (!isBatched(state)) {
-        const single = await shard.pull({ count: 1, waitMs: SINGLE_WAIT_MS });
-        isDelivering = single.length > 0;
-        return single.map((pulled) => toArrival(pulled));
-      }
-      if (hasActiveReader(state, earlier)) {
+      const isFull = !wasDelivering && state.num_waiting >= (state.config.max_waiting || Infinity);
+      if (isBatched(state) ? hasActiveReader(state, earlier) : isFull) {
         await sleep(STANDBY_MS * (0.5 + Math.random()), { signal });
         return [];
+      }
+      if (!isBatched(state)) {
+        const pulled = await shard.pull({ count: 1, waitMs: SINGLE_WAIT_MS });
+        const arrivals = pulled.map((one) => toArrival(one));
+        isDelivering = arrivals.length > 0;
+        single = arrivals[0] ?? single;
+        return arrivals;
       }
       const countMax = Math.max(1, Math.min(share, state.config.max_ack_pending ?? 1));
       const head = await pullHead(shard, state, countMax, signal);
@@ -135,9 +170,11 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
           }
           await ensure();
           const arrivals = await use((nats) => pullNext(nats, signal)).catch((error: unknown) => {
+            stall.reset();
             parts.onMissing();
             throw error;
           });
+          if (arrivals.length > 0) stall.delivered();
           if (!signal.aborted) return arrivals;
           await Promise.all(arrivals.map((arrival) => arrival.release(false)));
           return [];
@@ -151,8 +188,8 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
   /** Whether any shard has a deliverable message, and the number of unacknowledged messages across all consumers. */
   const counts = async () => {
     await ensure();
-    return use(async ({ connection, jetstream }) => {
-      const manager = await jetstream.jetstreamManager(connection, { timeout: timeoutMs });
+    return use(async (nats) => {
+      const manager = await nats.manager();
       const infos = await Promise.all(
         parts.consumers.map((name) => manager.consumers.info(stream, name)),
       );
@@ -188,32 +225,42 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
   };
 }
 
-/** @param onPulled - called after each successful pull request */
+/**
+ * @param limits - the consumer's settings, as last read
+ * @param onPulled - called after each successful pull request
+ */
 function shardRequests(
   nats: NatsParts,
   manager: JetStreamManager,
-  shard: { readonly stream: string; readonly consumer: string; readonly timeoutMs: number },
+  shard: {
+    readonly stream: string;
+    readonly consumer: string;
+    readonly timeoutMs: number;
+    readonly bytesMax: number;
+  },
+  limits: () => ConsumerConfig | undefined,
   onPulled: () => void,
-): ShardRequests {
+): Omit<ShardRequests, "repair"> {
   const { connection } = nats;
   const { stream, consumer } = shard;
   const server = connection.info; // the client replaces this object on each connect
   return {
     state: () => manager.consumers.info(stream, consumer),
     async pull(request) {
-      const pulled = await pull(nats, { ...shard, ...request });
+      const pulled = await pullWithinLimits(
+        nats,
+        { ...shard, ...request },
+        limits() ?? {},
+        shard.bytesMax,
+      );
       onPulled();
       return pulled;
     },
-    async findNext(subject, sequence) {
-      const query = { seq: sequence + 1, next_by_subj: subject };
-      try {
-        return (await manager.streams.getMessage(stream, query))?.seq;
-      } catch (error) {
+    findNext: (subject, sequence) =>
+      findNext(manager, stream, subject, sequence).catch((error: unknown) => {
         if (!isDenied(error)) throw error;
         return undefined;
-      }
-    },
+      }),
     hasReconnected: () => connection.info !== server,
   };
 }
