@@ -1,4 +1,5 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { BrokerCapabilities, BrokerInput, Endpoint } from "./broker.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import type { TopicLayout } from "./topic-layout.ts";
@@ -26,6 +27,8 @@ export interface BrokerDriver {
   readonly layoutOf?: (topic: string) => TopicLayout;
   /** See `Broker.checkTopic`. */
   readonly checkTopic?: (topic: string) => Promise<void>;
+  /** See `Broker.findWarnings`. */
+  readonly findWarnings?: () => Promise<readonly SetupWarning[]>;
   readonly existing?: ExistingDriver;
   close(): Promise<void>;
 }

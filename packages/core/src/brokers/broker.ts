@@ -1,6 +1,7 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
+import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import type { BrokerServer } from "./broker-server.ts";
 import type { TopicLayout } from "./topic-layout.ts";
@@ -78,6 +79,8 @@ export interface Broker {
    * `subscribe` and `publish` do not use.
    */
   findNamesake?(topic: string): Promise<BrokerAddress | undefined>;
+  /** Find faults in the broker's setup that cause no error, for a worker's log and `doctor`. Changes nothing. */
+  findWarnings?(): Promise<readonly SetupWarning[]>;
   /** The number of a topic's envelopes that are buffered and not yet dispatched. */
   held(topic: string): number;
   /**

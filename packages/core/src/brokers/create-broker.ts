@@ -163,6 +163,9 @@ export function createBroker(
     ...(driver.checkTopic === undefined
       ? {}
       : { checkTopic: async (topic: string) => driver.checkTopic?.(topic) }),
+    ...(driver.findWarnings === undefined
+      ? {}
+      : { findWarnings: async () => (await driver.findWarnings?.()) ?? [] }),
     health: () => ({
       ...watch.health(),
       inFlight: all().reduce((sum, subscription) => sum + subscription.inFlight(), 0),

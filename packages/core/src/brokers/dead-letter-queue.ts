@@ -1,4 +1,5 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import type { SetupWarning } from "../kernel/setup-warning.ts";
 
 /**
  * A queue in which another service keeps its failed messages. Every implementation passes `deadLetterQueueContract`,
@@ -37,6 +38,8 @@ export interface DeadLetterQueue {
    * Changes nothing.
    */
   findLeftovers?(): Promise<readonly { readonly found: string; readonly advice: string }[]>;
+  /** Find faults in the queue's setup that cause no error, for a worker's log and `doctor`. Changes nothing. */
+  findWarnings?(): Promise<readonly SetupWarning[]>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
   open(): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */

@@ -10,6 +10,16 @@ export class DeliveriesSpentError extends SagascopeError {
   }
 }
 
+/** A store cannot read a row as a message. */
+export class RowUnreadableError extends SagascopeError {
+  readonly code = "ROW_UNREADABLE";
+  readonly fault = "message";
+
+  constructor(defect: string) {
+    super(`message: ${defect}`);
+  }
+}
+
 /** A handler rejected a message, so it is not retried. */
 export class MessageRejectedError extends SagascopeError {
   readonly code = "MESSAGE_REJECTED";

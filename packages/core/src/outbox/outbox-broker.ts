@@ -6,7 +6,9 @@ import { createBroker } from "../brokers/create-broker.ts";
 import { createPullSource } from "../brokers/pull-source.ts";
 import type { Message } from "../envelope/messages/message.ts";
 import { newId } from "../kernel/ids.ts";
+import { RowUnreadableError } from "./errors.ts";
 import type { ClaimedRow, OutboxStorage } from "./outbox-storage.ts";
+import { errorText } from "./work/error-text.ts";
 
 /** Options of {@link outboxBroker}. */
 export interface OutboxBrokerOptions extends BrokerOptions {
@@ -49,12 +51,29 @@ export function outboxBroker(options: OutboxBrokerOptions): Broker {
     open(topic, inflow) {
       const owner = `${OWNER}:${newId()}`;
       const claims = new Map<Arrival, ClaimedRow>();
+      const defects = inflow.apart();
+      /** A row without a readable payload cannot be passed to `onUndecodable`, so it stays in the table's dead letters. */
+      const deadLetter = async (receipt: ClaimedRow, defect: string): Promise<void> => {
+        const error = new RowUnreadableError(defect);
+        const letter = {
+          receipt,
+          reason: "corrupt",
+          error: errorText(error),
+          counts: false,
+          isResolved: false,
+        } as const;
+        defects.failed(error);
+        await storage.deadLetter([letter]).then(defects.worked, defects.failed);
+      };
       return createPullSource(inflow, {
         leaseMs,
         idleMs: pollMs,
         async pull(limit) {
           const request = { owner, limit, leaseMs, order: "strict", topics: [topic] } as const;
-          return (await storage.claim(request)).map((row) => toArrival(storage, claims, row));
+          const rows = await storage.claim(request);
+          for (const row of rows) if (row.defect !== undefined) await deadLetter(row, row.defect);
+          const readable = rows.filter(({ defect }) => defect === undefined);
+          return readable.map((row) => toArrival(storage, claims, row));
         },
         async renew(arrivals) {
           const rows = arrivals.flatMap((arrival) => claims.get(arrival) ?? []);
@@ -71,6 +90,7 @@ export function outboxBroker(options: OutboxBrokerOptions): Broker {
     },
     createTopics: async () => undefined,
     ping: async () => void (await storage.stats()),
+    findWarnings: async () => (await storage.findWarnings?.()) ?? [],
     close: async () => undefined,
   };
   return createBroker(driver, options);

@@ -1,3 +1,5 @@
+import type { SetupWarning } from "../kernel/setup-warning.ts";
+
 /** Proof of one claim of a message. A later claim of the message gets a new token, which invalidates this receipt. */
 export interface Receipt {
   readonly id: string;
@@ -46,6 +48,8 @@ export interface ClaimedRow extends Receipt {
   readonly createdAt: Date;
   /** Milliseconds since the first failed attempt; 0 if there is none. */
   readonly failingForMs: number;
+  /** Why the store cannot read the row, such as `its payload is NULL`. Such a row is corrupt, and never dispatched. */
+  readonly defect?: string;
 }
 
 /** A failed attempt that is to be retried. */
@@ -135,6 +139,8 @@ export interface OutboxStorage {
    * Delete delivered messages that were written more than `olderThanMs` ago, and no others. @returns the number deleted
    */
   purge(olderThanMs: number): Promise<number>;
+  /** Find faults in the table's layout that cause no error. Relays and queues log them once. */
+  findWarnings?(): Promise<readonly SetupWarning[]>;
 }
 
 /** Notifications that messages may be available. They may be lost or spurious; polling is the fallback. */

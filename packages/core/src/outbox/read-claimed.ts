@@ -2,15 +2,17 @@ import { EnvelopeCorruptError } from "../envelope/errors.ts";
 import { createMessage, type Message } from "../envelope/messages/message.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { isBytes } from "../kernel/realm.ts";
+import { RowUnreadableError } from "./errors.ts";
 import type { ClaimedRow } from "./outbox-storage.ts";
 
 /**
  * Convert a claimed row to a message. Rows are read individually, so a corrupt one does not affect the others.
  *
- * @throws {EnvelopeCorruptError} naming the invalid field
+ * @throws {EnvelopeCorruptError | RowUnreadableError} naming the invalid field
  */
 export function readClaimed(row: ClaimedRow): Message {
   const { id, topic, key, payload, deliveries: attempts, createdAt } = row;
+  if (row.defect !== undefined) throw new RowUnreadableError(row.defect);
   if (!isBytes(payload)) throw new EnvelopeCorruptError("payload", "must be bytes");
   return createMessage({
     id,

@@ -4,6 +4,7 @@ import type { DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
 import { isAddressMissing } from "../brokers/errors.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { plural } from "../kernel/plural.ts";
+import type { SetupWarning } from "../kernel/setup-warning.ts";
 import {
   type DeadLetterSourceDefinition,
   openDeadLetterQueue,
@@ -35,6 +36,7 @@ interface CheckResult {
   readonly advice?: string;
   /** Resources that an earlier configuration of the source left at the broker. */
   readonly leftovers?: readonly { readonly found: string; readonly advice: string }[];
+  readonly warnings?: readonly SetupWarning[];
 }
 
 type Checked = Pick<ProjectDefinition, "name" | "intakes" | "relays" | "deadLetterSources">;
@@ -53,7 +55,11 @@ function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionChec
       const queue = openDeadLetterQueue(name, source);
       try {
         const found = await describeQueue(source, queue);
-        return { found, leftovers: await queue.findLeftovers?.() };
+        return {
+          found,
+          leftovers: await queue.findLeftovers?.(),
+          warnings: await queue.findWarnings?.(),
+        };
       } catch (error) {
         if (!isAddressMissing(error)) throw error;
         if (queue.name.includes("*"))
@@ -123,6 +129,8 @@ function namesakeCheck(what: string, broker: Broker, topic: string): ConnectionC
     mustExist: false,
     async run() {
       await broker.checkTopic?.(topic);
+      const warnings = (await broker.findWarnings?.()) ?? [];
+      if (warnings.length > 0) return { found: `uses broker ${broker.name}`, warnings };
       const namesake = await broker.findNamesake?.(topic);
       if (namesake === undefined) return undefined;
       const own = broker.layoutOf?.(topic).addresses[0];

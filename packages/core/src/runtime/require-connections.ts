@@ -34,7 +34,7 @@ export async function requireConnections(
     try {
       const checked = await check.run();
       if (checked === undefined) return [];
-      const { leftovers = [], ...result } = checked;
+      const { leftovers = [], warnings = [], ...result } = checked;
       const warning = source
         ? "an optional dead-letter source is missing"
         : "a topic has the name of an existing queue or stream";
@@ -42,6 +42,8 @@ export async function requireConnections(
       else logger.info("connection checked", { what, ...result });
       for (const leftover of leftovers)
         logger.warn("a dead-letter source has left a queue behind", { what, ...leftover });
+      for (const one of warnings)
+        logger.warn("a connection's setup needs a change", { what, ...one });
     } catch (error) {
       if (mustExist && isError(error) && "code" in error && FATAL.includes(error.code))
         return [{ ...check, error }];

@@ -118,8 +118,9 @@ async function runCheck(
         ? [problem(what, `no answer within ${answerMs / 1_000} s`, FIX_CONNECTIVITY)]
         : [];
     if (result === undefined) return [];
-    return [result, ...(result.leftovers ?? [])].map(({ found, advice }) =>
-      advice === undefined ? ok(what, found) : warning(what, found, advice),
+    return [result, ...(result.leftovers ?? []), ...(result.warnings ?? [])].map(
+      ({ found, advice }) =>
+        advice === undefined ? ok(what, found) : warning(what, found, advice),
     );
   } catch (error) {
     return mustExist || codeOf(error) === "INVALID_CONFIG" ? [judgeBrokerError(what, error)] : [];

@@ -42,7 +42,10 @@ export interface OutboxQueue {
    * @param deadlineMs - defaults to each subscriber's `gracefulMs`
    */
   stop(deadlineMs?: number): Promise<void>;
-  /** Whether the queue is healthy. False if the store does not answer, or a subscriber stopped unexpectedly. */
+  /**
+   * Whether the queue is healthy. False if the store does not answer, or a subscriber stopped unexpectedly, failed its
+   * last claim, or had a settlement rejected within two leases.
+   */
   ping(): Promise<boolean>;
   /** @throws {NotAQueueOperationError} always: an outbox table does not support request/reply */
   request(): never;
@@ -153,7 +156,7 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
       }
     },
     async ping() {
-      if (all.some(({ subscriber }) => !subscriber.isAlive())) return false;
+      if (all.some(({ subscriber }) => !subscriber.isHealthy())) return false;
       return storage.stats().then(
         () => true,
         () => false,

@@ -12,6 +12,7 @@ import type { RunSerially } from "../work/run-serially.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
 import { createSharedAbortController } from "../work/shared-abort-controller.ts";
 import { planClaim } from "../work/suspects.ts";
+import { watchStorage } from "../work/watch-storage.ts";
 import { type MessageRunContext, toRuns, workRun } from "../work/work-run.ts";
 import { handleMessage, type MessageHandler } from "./handle-message.ts";
 import type { QueueSettings } from "./queue-settings.ts";
@@ -34,8 +35,8 @@ export interface QueueSubscriber {
    * @returns how many messages were abandoned
    */
   stop(deadlineMs: number): Promise<number>;
-  /** Whether the subscriber's loop is still running; false once it has crashed. */
-  isAlive(): boolean;
+  /** Whether the subscriber's loop is still running, and the store accepts its claims and settlements. */
+  isHealthy(): boolean;
 }
 
 export interface QueueSubscriberOptions<Body> {
@@ -56,9 +57,10 @@ export interface QueueSubscriberOptions<Body> {
 export function createQueueSubscriber<Body>(
   options: QueueSubscriberOptions<Body>,
 ): QueueSubscriber {
-  const { owner, topics, settings, storage, timers, nowMs } = options;
+  const { owner, topics, settings, timers, nowMs } = options;
   const { concurrency, fetchBatchSize, order, leaseMs, flushSize } = settings;
   const logger = options.logger;
+  const storage = watchStorage(options.storage, { leaseMs, nowMs, logger });
   const hookCaller = createHookCaller(options.hooks, logger);
   const watch = createLeaseWatch({
     storage,
@@ -234,7 +236,7 @@ export function createQueueSubscriber<Body>(
       cancel();
       return abandoned;
     },
-    isAlive: () => isAlive,
+    isHealthy: () => isAlive && !storage.isFailing(),
   };
 }
 

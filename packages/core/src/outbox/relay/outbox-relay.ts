@@ -8,6 +8,7 @@ import { createAdaptivePoll } from "../work/adaptive-poll.ts";
 import { defaultOwner } from "../work/default-owner.ts";
 import { createPause } from "../work/pause.ts";
 import { createSharedAbortController } from "../work/shared-abort-controller.ts";
+import { watchStorage } from "../work/watch-storage.ts";
 import type { RelayRound } from "./relay-hooks.ts";
 import { createHookCaller, type RelayHooks } from "./relay-hooks.ts";
 import { createRelayRounds, type PublishMessage } from "./relay-round.ts";
@@ -35,7 +36,10 @@ export interface OutboxRelay {
   runOnce(): Promise<RelayRound>;
   /** Run rounds until nothing is due. @returns how many messages were published */
   drain(): Promise<number>;
-  /** Whether the relay is healthy. False if its loop stopped unexpectedly, or the store does not answer. */
+  /**
+   * Whether the relay is healthy. False if its loop stopped unexpectedly, the store does not answer, its last claim
+   * failed, or the store has rejected a settlement within two leases.
+   */
   isHealthy(): Promise<boolean>;
 }
 
@@ -69,11 +73,12 @@ export interface OutboxRelayOptions<Body> extends WithRetryPolicy<RelaySettings>
  * @throws {InvalidConfigError} naming the setting that cannot be used
  */
 export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Body>): OutboxRelay {
-  const { storage, wakeUps, logger = silentLogger, timers = systemTimers } = options;
-  requireStorage(storage);
+  const { wakeUps, logger = silentLogger, timers = systemTimers } = options;
+  requireStorage(options.storage);
   requireFunction("publish", options.publish);
   const settings = relaySettingsOf(options);
-  const { owner = defaultOwner(), hooks = {} } = options;
+  const { owner = defaultOwner(), hooks = {}, nowMs = () => performance.now() } = options;
+  const storage = watchStorage(options.storage, { leaseMs: settings.leaseMs, nowMs, logger });
   const decode = options.decode ?? (decodeBody as DecodeBody<Body>);
   warnOfLongRounds(settings, logger);
   const teller = createHookCaller(hooks, logger);
@@ -86,7 +91,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
     timers,
     logger,
     teller,
-    nowMs: options.nowMs ?? (() => performance.now()),
+    nowMs,
   });
   const poll = createAdaptivePoll(settings.poll);
   const idle = createPause(timers);
@@ -150,7 +155,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
       }
     },
     async isHealthy() {
-      if (hasCrashed) return false;
+      if (hasCrashed || storage.isFailing()) return false;
       return storage.stats(settings.topics).then(
         () => true,
         () => false,

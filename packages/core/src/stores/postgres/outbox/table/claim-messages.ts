@@ -5,7 +5,9 @@ import type { Statement } from "../../statement.ts";
 import { claimDue } from "./claim-due.ts";
 import { claimInOrder } from "./claim-in-order.ts";
 import { FIND_BY_INDEX } from "./find-by-index.ts";
+import type { MessageOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
+import { ROW_BYTES_MAX } from "./row-values.ts";
 import { runTogether } from "./run-together.ts";
 
 /** The first scan covers the claim's limit times this factor. Later scans are wider if many messages were blocked. */
@@ -33,8 +35,10 @@ interface ScanResult extends Omit<ScanJson, "rows"> {
   readonly rows: readonly ClaimedRow[];
 }
 
-type RowJson = Omit<ClaimedRow, "payload" | "createdAt" | "token"> & {
-  readonly payload: string;
+type RowJson = Omit<ClaimedRow, "topic" | "payload" | "createdAt" | "token"> & {
+  readonly topic: string | null;
+  readonly payload: string | null;
+  readonly bytes: number;
   readonly createdAtMs: number;
 };
 
@@ -42,10 +46,11 @@ type RowJson = Omit<ClaimedRow, "payload" | "createdAt" | "token"> & {
 export function createClaims(
   sql: TransactionalSql,
   table: OutboxTable,
+  messageOrder: MessageOrder,
   newToken: () => string = randomUUID,
 ): (request: ClaimRequest) => Promise<readonly ClaimedRow[]> {
-  const inOrder = claimInOrder(table);
-  const due = claimDue(table);
+  const inOrder = claimInOrder(table, messageOrder);
+  const due = claimDue(table, messageOrder);
   /** Where to resume scanning after a claim found many blocked messages, per kind of request. */
   const resumeIds = new Map<string, string>();
 
@@ -93,7 +98,7 @@ export function createClaims(
     const token = newToken();
     const purpose = JSON.stringify([order, topics]);
     const claimed: ClaimedRow[] = [];
-    let after = table.lowestId;
+    let after = messageOrder.lowest;
     let lookAhead = Math.min(limit * FIRST_SCAN_FACTOR, SCAN_ROWS_MAX);
     const scansMax = () => (claimed.length === 0 ? EMPTY_SCANS_MAX : SCANS_MAX);
     for (let scans = 0; scans < scansMax() && claimed.length < limit; scans += 1) {
@@ -131,10 +136,23 @@ function parse(text: string | undefined): ScanJson {
 }
 
 function toRows({ rows }: ScanJson, token: string): readonly ClaimedRow[] {
-  return rows.map(({ payload, createdAtMs, ...row }) => ({
-    ...row,
-    token,
-    payload: Buffer.from(payload, "base64"),
-    createdAt: new Date(createdAtMs),
-  }));
+  return rows.map((json) => {
+    const { topic, payload, createdAtMs, bytes: _bytes, ...row } = json;
+    const defect = defectOf(json);
+    return {
+      ...row,
+      token,
+      topic: topic ?? "",
+      payload: Buffer.from(payload ?? "", "base64"),
+      createdAt: new Date(createdAtMs),
+      ...(defect === undefined ? {} : { defect }),
+    };
+  });
+}
+
+function defectOf({ topic, payload, bytes }: RowJson): string | undefined {
+  if (bytes > ROW_BYTES_MAX)
+    return `its payload and headers have ${bytes} bytes, the limit is ${ROW_BYTES_MAX}`;
+  if (payload === null) return "its payload is NULL";
+  return topic === null ? "its topic is NULL" : undefined;
 }

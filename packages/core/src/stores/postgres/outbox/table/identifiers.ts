@@ -26,6 +26,11 @@ export function quoteIdentifier(setting: string, name: string): string {
   return `"${name}"`;
 }
 
+/** Remove the quotes from an identifier, because an `OutboxTable` stores its names quoted. */
+export function unquoted(name: string): string {
+  return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name;
+}
+
 /**
  * `name` or `schema.name`, quoted for a statement.
  *

@@ -1,7 +1,9 @@
 import { redactErrorText } from "../../../../kernel/redaction/redactor.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
+import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
+import { pastTime } from "./row-values.ts";
 
 /** A dead-lettered message, without its body. */
 export interface OutboxLetterView {
@@ -43,13 +45,13 @@ export async function listDeadLetters(
   const resolvedAt = isOwn ? "resolved_at" : c.settledAt;
   const rows = await sql.query<OutboxLetterView>(
     "list dead letters of a table",
-    `SELECT ${c.id}::text AS id, ${c.topic} AS topic, ${c.key} AS key, ${c.attempts} AS attempts,
+    `SELECT ${c.id}::text AS id, coalesce(${c.topic}, '') AS topic, ${c.key} AS key, ${c.attempts} AS attempts,
             ${c.deliveries} AS deliveries, ${isOwn ? "reason" : "NULL"} AS reason, ${c.lastError} AS error,
-            ${c.createdAt} AS "createdAt", ${isOwn ? "died_at" : "NULL::timestamptz"} AS "diedAt",
+            ${pastTime(c.createdAt)} AS "createdAt", ${isOwn ? "died_at" : "NULL::timestamptz"} AS "diedAt",
             ${resolvedAt} AS "resolvedAt"
-     FROM ${deadLetterTable ?? table}
+     FROM ${deadLetterTable ?? table} o
      WHERE ${isOwn ? "" : `${c.status} = 'dead' AND `}($1::boolean OR ${resolvedAt} IS NULL)
-     ORDER BY ${c.id} DESC LIMIT $2`,
+     ORDER BY ${letterOrder(outbox, "o", "DESC")} LIMIT $2`,
     [withResolved, limit],
   );
   return rows.map((row) => ({

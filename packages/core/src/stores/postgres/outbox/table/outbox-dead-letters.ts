@@ -8,11 +8,15 @@ import {
 import { BrokerAddressMissingError } from "../../../../brokers/errors.ts";
 import { textHeaders, textOf, withMarker } from "../../../../brokers/raw-headers.ts";
 import type { HeaderValue } from "../../../../envelope/messages/raw-message.ts";
+import { isJsonObject } from "../../../../kernel/json.ts";
 import { sleep } from "../../../../kernel/wait.ts";
 import type { Sql, TransactionalSql } from "../../sql.ts";
+import { findLayoutWarnings } from "./inspect-layout.ts";
+import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { publishMessages } from "./publish-messages.ts";
 import { requireOutboxTable } from "./require-outbox-table.ts";
+import { fittingRows, payloadOrEmpty, ROW_BYTES_MAX, rowBytes } from "./row-values.ts";
 import { resolveDeadLetters } from "./settle-dead-letters.ts";
 
 const KIND = "outbox";
@@ -38,6 +42,7 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
       const [row] = await sql.query<{ n: number }>("count outbox dead letters", statements.count);
       return { messages: row?.n };
     },
+    findWarnings: () => findLayoutWarnings(sql, outbox),
     open: async () => createReader(sql, outbox, statements.read),
     async planReplay(stored, topic, marker) {
       const id = String(stored.properties.id);
@@ -78,24 +83,31 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
   });
 }
 
-function statementsOf({ table, deadLetterTable, columns: c, idType, payload }: OutboxTable) {
+function statementsOf(outbox: OutboxTable) {
+  const { table, deadLetterTable, columns: c, idType, payload } = outbox;
   const from = deadLetterTable ?? table;
   const isDead = deadLetterTable === undefined ? `${c.status} = 'dead'` : "true";
   const resolvedAt = deadLetterTable === undefined ? c.settledAt : "resolved_at";
-  const open = `FROM ${from} WHERE ${isDead} AND ${resolvedAt} IS NULL`;
+  const open = `FROM ${from} o WHERE ${isDead} AND ${resolvedAt} IS NULL`;
   const one = `WHERE ${c.id} = $1::text::${idType} AND ${isDead} RETURNING 1 AS done`;
+  const order = letterOrder(outbox, "o");
+  // A row that is too large to read stays open in the table.
+  const next = `(
+    SELECT o.${c.id} AS id, ${rowBytes(outbox)} AS bytes, row_number() OVER (ORDER BY ${order}) AS pos
+    ${open} AND ${rowBytes(outbox)} <= ${ROW_BYTES_MAX} ORDER BY ${order} LIMIT ${BATCH_MAX})`;
   return {
     count: `SELECT count(*)::int AS n ${open}`,
     read: `
-      SELECT ${c.id}::text AS "rowId", ${c.topic} AS topic, ${c.key} AS key, ${c.headers}::text AS headers,
-             encode(${payload.read(c.payload)}, 'base64') AS payload, ${c.attempts} AS attempts, ${c.lastError} AS error,
-             extract(epoch FROM ${c.createdAt})::text AS "createdAt"
-      ${open} ORDER BY ${from}.${c.id} LIMIT ${BATCH_MAX}`,
+      SELECT o.${c.id}::text AS "rowId", coalesce(o.${c.topic}, '') AS topic, o.${c.key}::text AS key,
+             coalesce(o.${c.headers}::text, '{}') AS headers, o.${c.attempts} AS attempts, o.${c.lastError} AS error,
+             encode(${payload.read(payloadOrEmpty(outbox))}, 'base64') AS payload,
+             extract(epoch FROM o.${c.createdAt})::text AS "createdAt"
+      FROM (${fittingRows(next, "o.pos")}) k JOIN ${from} o ON o.${c.id} = k.id ORDER BY k.pos`,
     find: `SELECT 1 AS found FROM ${from} WHERE ${c.id} = $1::text::${idType} AND ${isDead}`,
     remove: `DELETE FROM ${from} ${one}`,
     reopen: `
       UPDATE ${from} SET ${resolvedAt} = NULL,
-        ${c.headers} = ${c.headers}::jsonb || jsonb_build_object('${MARKER_HEADER}', $2::text) ${one}`,
+        ${c.headers} = coalesce(nullif(${c.headers}::jsonb, 'null'), '{}') || jsonb_build_object('${MARKER_HEADER}', $2::text) ${one}`,
   };
 }
 
@@ -129,14 +141,17 @@ function createReader(sql: Sql, outbox: OutboxTable, statement: string): DeadLet
 
 function failedMessageOf(row: Row, table: string): FailedMessage {
   const { rowId: id, topic, key, attempts, error } = row;
-  const rawHeaders = Object.entries<HeaderValue>(JSON.parse(row.headers) ?? {});
+  const stored: unknown = JSON.parse(row.headers);
+  const rawHeaders = isJsonObject(stored)
+    ? Object.entries(stored as Record<string, HeaderValue>)
+    : [];
   const headers = textHeaders(rawHeaders);
   const [, name = "Error", text = error] = /^([\w.$]+): (.*)$/s.exec(error ?? "") ?? [];
   return {
     // Include the marker header, which changes when a message is put back on its queue, so that a new failure is not
     // mistaken for a redelivery.
     id: `${id} ${row.createdAt} ${headers[MARKER_HEADER]}`,
-    origin: topic,
+    origin: topic || undefined,
     error: text === null ? unrecordedError(table) : { name, message: text },
     attempts,
     type: headers.ce_type ?? topic,

@@ -177,6 +177,9 @@ describe("outbox timers", () => {
 });
 
 describe("the outbox's SQL statement counts", () => {
+  /** A consumer looks for layout warnings after its first claim. */
+  const INSPECT_ONCE = ["inspect outbox table"];
+
   it("a relay claims each batch with two statements in one round trip, and completes it with one statement", async () => {
     await publishMessages(
       fromPg(database.pool),
@@ -190,7 +193,8 @@ describe("the outbox's SQL statement counts", () => {
     });
     expect(await relay.drain()).toBe(200);
     const claim = ["claim messages", "claim messages"];
-    expect(take()).toEqual([claim, ["complete messages"], claim, ["complete messages"], claim]);
+    const complete = ["complete messages"];
+    expect(take()).toEqual([claim, INSPECT_ONCE, complete, claim, complete, claim]);
   });
 
   it("a queue claims like a relay, and batches its completions [DSP-40] [RLY-10]", async () => {
@@ -205,7 +209,8 @@ describe("the outbox's SQL statement counts", () => {
     expect(await queue.drain()).toBe(40);
     const roundTrips = take();
     expect(roundTrips.filter(([operation]) => operation === "complete messages")).toHaveLength(2);
-    expect(roundTrips).toHaveLength(5);
+    expect(roundTrips[1]).toEqual(INSPECT_ONCE);
+    expect(roundTrips).toHaveLength(6);
   });
 
   it("a failed message costs two statements, however many messages of its key follow", async () => {
@@ -219,7 +224,7 @@ describe("the outbox's SQL statement counts", () => {
       throw new Error("no");
     };
     await createOutboxRelay({ storage: postgresOutbox(sql, table), publish }).runOnce();
-    expect(take().slice(1)).toEqual([["postpone messages"], ["release messages"]]);
+    expect(take().slice(1)).toEqual([INSPECT_ONCE, ["postpone messages"], ["release messages"]]);
   });
 });
 

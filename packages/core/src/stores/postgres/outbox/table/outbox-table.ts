@@ -3,7 +3,7 @@ import { quoteIdentifier, quoteTable } from "./identifiers.ts";
 
 /** The column names of an outbox table. */
 export interface OutboxColumns {
-  /** Increases with each inserted row; see {@link OutboxTableOptions.idType}. */
+  /** Unique. A serial number also orders the messages; see {@link OutboxTableOptions.idType}. */
   readonly id: string;
   readonly topic: string;
   readonly key: string;
@@ -23,6 +23,8 @@ export interface OutboxColumns {
   readonly settledAt: string;
   /** A timer's name on its topic; needed only in tables that hold timers. */
   readonly timerId: string;
+  /** An identity or serial column that orders the messages; used only in tables with `uuid` or `text` ids. */
+  readonly sequence?: string;
 }
 
 const DEFAULT_COLUMNS: OutboxColumns = {
@@ -42,13 +44,11 @@ const DEFAULT_COLUMNS: OutboxColumns = {
   createdAt: "created_at",
   settledAt: "settled_at",
   timerId: "timer_id",
+  sequence: "sequence_number",
 };
 
-/**
- * The lowest value of each supported id type. Ids must increase with each row: a serial number, or a UUIDv7 stored as
- * `uuid` or `text`.
- */
-const LOWEST_ID = {
+/** The lowest value of each supported id type. */
+export const LOWEST_ID = {
   bigint: "-9223372036854775808",
   integer: "-2147483648",
   uuid: "00000000-0000-0000-0000-000000000000",
@@ -78,7 +78,10 @@ export interface OutboxTableOptions {
   readonly table: string;
   /** Column names that differ from those of `outboxTableSql`. */
   readonly columns?: Partial<OutboxColumns>;
-  /** The type of the id column. Default `bigint`. */
+  /**
+   * The type of the id column. Default `bigint`. With `uuid` or `text`, messages are ordered by `columns.sequence`, or
+   * by id if the table lacks that column.
+   */
   readonly idType?: keyof typeof LOWEST_ID;
   /** The type of the payload column. Default `bytea`. */
   readonly payloadType?: keyof typeof PAYLOADS;

@@ -1,7 +1,15 @@
-import type { OutboxStats, OutboxStorage, Receipt } from "../../../../outbox/outbox-storage.ts";
+import { isInfrastructureError } from "../../../../kernel/infrastructure-error.ts";
+import type {
+  GivenUp,
+  OutboxStats,
+  OutboxStorage,
+  Receipt,
+} from "../../../../outbox/outbox-storage.ts";
 import type { TransactionalSql } from "../../sql.ts";
 import { createClaims } from "./claim-messages.ts";
+import { findLayoutWarnings, findOrder } from "./inspect-layout.ts";
 import { purgeStatement, statsStatement } from "./maintain-messages.ts";
+import { idOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { deadLetterStatement, settlementsOf } from "./settle-messages.ts";
 
@@ -16,7 +24,16 @@ const PURGE_BATCH_SIZE = 5_000;
 export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): OutboxStorage {
   const settlements = settlementsOf(table);
   const deadLetter = deadLetterStatement(table);
-  const stats = statsStatement(table);
+  /** What depends on the table's order, which is looked up once. */
+  let ordered: { readonly claim: OutboxStorage["claim"]; readonly stats: string } | undefined;
+  const inOrder = async () => {
+    if (ordered !== undefined) return ordered;
+    const found = await findOrder(sql, table);
+    const order = found ?? idOrder(table); // without a table, the statement fails with the server's error
+    const made = { claim: createClaims(sql, table, order), stats: statsStatement(table, order) };
+    if (found !== undefined) ordered ??= made;
+    return ordered ?? made;
+  };
   const purge = purgeStatement(table);
   const settle = async (
     operation: string,
@@ -28,9 +45,20 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
     const rows = await sql.query(operation, text, [...columnsOf(receipts), ...values]);
     return rows.length;
   };
+  const deadLetterTogether = (letters: readonly GivenUp[]): Promise<number> =>
+    settle(
+      "dead-letter messages",
+      deadLetter,
+      letters.map(({ receipt }) => receipt),
+      letters.map(({ reason }) => reason),
+      letters.map(({ error }) => storable(error)),
+      letters.map(({ counts }) => counts),
+      letters.map(({ isResolved }) => isResolved),
+    );
 
   return {
-    claim: createClaims(sql, table),
+    claim: async (request) => (await inOrder()).claim(request),
+    findWarnings: () => findLayoutWarnings(sql, table),
     async renew(receipts, leaseMs) {
       if (receipts.length === 0) return [];
       const values = [...columnsOf(receipts), leaseMs];
@@ -55,16 +83,16 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
         failures.map(({ counts }) => counts),
       ),
     deadLetter: (letters) =>
-      settle(
-        "dead-letter messages",
-        deadLetter,
-        letters.map(({ receipt }) => receipt),
-        letters.map(({ reason }) => reason),
-        letters.map(({ error }) => storable(error)),
-        letters.map(({ counts }) => counts),
-        letters.map(({ isResolved }) => isResolved),
-      ),
+      deadLetterTogether(letters).catch(async (error: unknown) => {
+        if (letters.length === 1 || isInfrastructureError(error)) throw error;
+        // A row that the dead-letter table rejects must not hold back the others.
+        let done = 0;
+        for (const letter of letters) done += await deadLetterTogether([letter]).catch(() => 0);
+        if (done < letters.length) throw error;
+        return done;
+      }),
     async stats(topics): Promise<OutboxStats> {
+      const { stats } = await inOrder();
       const [row] = await sql.query<StatsRow>("read outbox stats", stats, [topics ?? null]);
       return {
         pending: row?.pending ?? 0,

@@ -1,6 +1,7 @@
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
+import { unquoted } from "./identifiers.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 const COLUMNS = `
@@ -26,7 +27,7 @@ export async function requireOutboxTable(
   outbox: OutboxTable,
 ): Promise<void> {
   const sql = toSql(target);
-  const { timerId: _forTimersOnly, ...c } = outbox.columns;
+  const { timerId: _forTimersOnly, sequence: _optional, ...c } = outbox.columns;
   await requireColumns(sql, "table", outbox.table, Object.values(c));
   if (outbox.deadLetterTable === undefined) return;
   const copied = [c.id, c.topic, c.key, c.payload, c.headers, c.attempts, c.deliveries];
@@ -57,9 +58,4 @@ async function requireColumns(
     setting,
     `${table} lacks ${those}: ${remedy}, or add the missing columns`,
   );
-}
-
-/** Remove the quotes from an identifier, because an `OutboxTable` stores its names quoted. */
-function unquoted(name: string): string {
-  return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name;
 }

@@ -1,6 +1,7 @@
 import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
+import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { hasGeneratedIds } from "./publish-messages.ts";
 
@@ -54,16 +55,17 @@ export async function resolveDeadLetters(
  */
 function requeueStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c, idType } = outbox;
+  const order = letterOrder(outbox, "gone");
   const [idColumn, idValue] = hasGeneratedIds(outbox)
-    ? [`${c.id}, `, `($2::text[])[(row_number() OVER (ORDER BY ${c.id}))::int]::${idType}, `]
+    ? [`${c.id}, `, `($2::text[])[(row_number() OVER (ORDER BY ${order}))::int]::${idType}, `]
     : ["", ""];
   const kept = [c.topic, c.key, c.payload, c.headers];
   const from = deadLetterTable ?? table;
   const isDead = deadLetterTable === undefined ? ` AND ${c.status} = 'dead'` : "";
   return `
     WITH gone AS (
-      DELETE FROM ${from} WHERE ${c.id} = ANY ($1::${idType}[])${isDead} RETURNING ${c.id}, ${kept.join(", ")}
+      DELETE FROM ${from} WHERE ${c.id} = ANY ($1::${idType}[])${isDead} RETURNING ${c.id}, ${c.createdAt}, ${kept.join(", ")}
     )
     INSERT INTO ${table} (${idColumn}${kept.join(", ")})
-    SELECT ${idValue}${kept.join(", ")} FROM gone ORDER BY gone.${c.id} RETURNING 1 AS done`;
+    SELECT ${idValue}${kept.join(", ")} FROM gone ORDER BY ${order} RETURNING 1 AS done`;
 }

@@ -1,5 +1,6 @@
 import { ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
+import { pastTime, payloadOrEmpty } from "./row-values.ts";
 
 /** Matches messages still held under the given tokens. $1: ids, $2: the same as text, $3: one token per id. */
 const held = ({ columns: c, idType }: OutboxTable) =>
@@ -66,10 +67,20 @@ export function deadLetterStatement(outbox: OutboxTable): string {
       FROM ${given} WHERE ${held(outbox)} RETURNING 1 AS done`;
   }
   const kept = [c.id, c.topic, c.key, c.payload, c.headers, c.deliveries, c.createdAt];
+  // The dead-letter table allows no NULL in these columns, although a mapped table may.
+  const values = [
+    `o.${c.id}`,
+    `coalesce(o.${c.topic}, '')`,
+    `o.${c.key}`,
+    payloadOrEmpty(outbox),
+    `coalesce(o.${c.headers}, '{}')`,
+    `o.${c.deliveries}`,
+    pastTime(`o.${c.createdAt}`),
+  ];
   return `
     WITH gone AS (
       DELETE FROM ${table} o USING ${given} WHERE ${held(outbox)}
-      RETURNING ${kept.map((column) => `o.${column}`).join(", ")}, o.${c.attempts} + r.counts::int AS tried,
+      RETURNING ${kept.map((column, at) => `${values[at]} AS ${column}`).join(", ")}, o.${c.attempts} + r.counts::int AS tried,
                 r.error AS why, r.reason, ${resolvedAt} AS resolved_at
     )
     INSERT INTO ${deadLetterTable} (${kept.join(", ")}, ${c.attempts}, ${c.lastError}, reason, resolved_at)

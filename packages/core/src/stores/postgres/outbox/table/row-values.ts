@@ -1,0 +1,39 @@
+/**
+ * SQL for a row's values. Any program may write to a mapped table, and one value that fails a statement would stop all
+ * the rows that it handles.
+ */
+import type { OutboxTable } from "./outbox-table.ts";
+
+/** The size of the rows that one statement returns. A larger row is returned alone. */
+const BATCH_BYTES_MAX = 32 * 1024 * 1024;
+/** The size of the largest row whose base64 fits in a JavaScript string. */
+export const ROW_BYTES_MAX = 350 * 1024 * 1024;
+const INTEGER_MAX = 2 ** 31 - 1;
+
+/** The size of the payload and headers of row `o`. */
+export function rowBytes({ columns: c, payloadType }: OutboxTable): string {
+  const payload = `o.${c.payload}${payloadType === "bytea" ? "" : "::text"}`;
+  return `(coalesce(octet_length(${payload}), 0)::bigint + coalesce(octet_length(o.${c.headers}::text), 0))`;
+}
+
+/** The leading rows of `from` that fit in one batch. They have a column `bytes`, and `order` sorts them. */
+export function fittingRows(from: string, order: string): string {
+  return `SELECT * FROM (
+      SELECT o.*, row_number() OVER w AS nth, sum(o.bytes) OVER w AS total FROM ${from} o WINDOW w AS (ORDER BY ${order})) sized
+    WHERE nth = 1 OR total <= ${BATCH_BYTES_MAX}`;
+}
+
+/** The payload of row `o`; for NULL, an empty one that the column's type accepts. */
+export function payloadOrEmpty({ columns: c, payloadType }: OutboxTable): string {
+  return `coalesce(o.${c.payload}, ${payloadType.startsWith("json") ? "'null'" : "''"})`;
+}
+
+/** A counter, with room to add one. */
+export function counter(column: string): string {
+  return `least(greatest(${column}, 0), ${INTEGER_MAX - 1})`;
+}
+
+/** A time in the past; the current time for NULL, an infinity or a time in the future. */
+export function pastTime(column: string): string {
+  return `least(nullif(${column}, '-infinity'), clock_timestamp())`;
+}
