@@ -1,6 +1,9 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
-import type { Outline } from "./outline.ts";
+import type { Contract, ContractChannel } from "./contract.ts";
+import { PROSE } from "./document-change.ts";
+import { PLAIN_JSON_OF } from "./outline.ts";
+import { without } from "./with-traits.ts";
 
 /**
  * The format marker of project documents that describe servers, existing addresses and plain JSON messages. Documents
@@ -17,29 +20,43 @@ export function hasCurrentFormat(document: JsonObject): boolean {
 const SHARED_FIELDS = "action addresses group vhost stream consumers field".split(" ");
 
 /**
- * Reduce two outlines of different formats to the information that both can express. The current format describes an
- * unchanged project in more detail, and that detail must not be reported as a change.
+ * Reduce a contract to the information that `former`, a document of the former format, can express. The current format
+ * describes an unchanged project in more detail and in other words, and that must not be reported as a change.
  */
-export function inFormerFormat(
-  former: Outline,
-  current: Outline,
-): { readonly former: Outline; readonly current: Outline } {
-  const reduce = (outline: Outline): Outline => ({
-    ...outline,
-    servers: outline.servers.filter(
-      ({ host, protocol }) => host !== "database" || protocol !== "postgresql",
+export function inFormerFormat(contract: Contract, former: Contract): Contract {
+  const reduce = (channel: ContractChannel): ContractChannel => {
+    const described = [...former.channels.values()].find(
+      ({ address }) => address === channel.address,
+    );
+    const own = partOf(channel.fields.bindings);
+    const bindings = Object.entries(partOf(described?.fields.bindings))
+      .filter(([, binding]) => partOf(binding)["x-endpoints"] !== undefined)
+      .map(([protocol]) => [protocol, formerEndpoints(protocol, own[protocol])]);
+    const fields = {
+      ...without(channel.fields, ["servers", ...PROSE]),
+      bindings: Object.fromEntries(bindings),
+    };
+    return { ...channel, servers: [], fields };
+  };
+  return {
+    ...contract,
+    fields: without(contract.fields, Object.keys(FORMAT)),
+    servers: new Map(
+      [...contract.servers].filter(
+        ([, { host, protocol }]) => host !== "database" || protocol !== "postgresql",
+      ),
     ),
-    // Ignore message bindings, which are derived from the servers' protocols alone.
-    messages: outline.messages.map((message) => ({ ...message, bindings: {} })),
-    channels: outline.channels.map((channel) => {
-      const described = former.channels.find(({ address }) => address === channel.address);
-      const bindings = Object.entries(described?.bindings ?? {})
-        .filter(([, binding]) => partOf(binding)["x-endpoints"] !== undefined)
-        .map(([protocol]) => [protocol, formerEndpoints(protocol, channel.bindings[protocol])]);
-      return { ...channel, bindings: Object.fromEntries(bindings) };
-    }),
-  });
-  return { former: reduce(former), current: reduce(current) };
+    channels: new Map([...contract.channels].map(([at, channel]) => [at, reduce(channel)])),
+    messages: contract.messages
+      .filter(({ fields }) => fields[PLAIN_JSON_OF] === undefined)
+      .map((message) => ({
+        ...message,
+        channel: reduce(message.channel),
+        // The bindings of messages and operations are derived from the servers' protocols alone.
+        fields: without(message.fields, ["bindings", ...PROSE]),
+        operations: [],
+      })),
+  };
 }
 
 /**

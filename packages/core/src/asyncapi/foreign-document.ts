@@ -3,7 +3,13 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { referencesOf } from "../schemas/data-schema.ts";
 import { ASYNCAPI_VERSIONS } from "./asyncapi-options.ts";
 import { type Bundle, bundleDocument } from "./bundle-document.ts";
-import { convertDocument, isVersionTwo, keepBindingAsExtension } from "./convert-document.ts";
+import {
+  convertDocument,
+  isVersionTwo,
+  keepBindingAsExtension,
+  unconvertedParts,
+  withoutForeignPayloads,
+} from "./convert-document.ts";
 import { inThread } from "./document-thread.ts";
 import { InvalidDocumentError } from "./errors.ts";
 import { locateProblem, writtenPath } from "./locate-problem.ts";
@@ -61,7 +67,10 @@ export async function readComparableDocument(
   file?: string,
 ): Promise<ForeignDocument> {
   const bundle = await bundleDocument(text, file);
-  return resultOf(await toVersionThree(bundle.document, bundle, validateInThread), bundle);
+  const source = bundle.document;
+  const document = await toVersionThree(source, bundle, validateInThread);
+  // As fields of the document, these are compared like any other field that has no rule.
+  return resultOf({ ...document, ...(isVersionTwo(source) && unconvertedParts(source)) }, bundle);
 }
 
 function resultOf(document: JsonObject, { document: source, files }: Bundle): ForeignDocument {
@@ -83,7 +92,7 @@ async function toVersionThree(source: JsonObject, bundle: Bundle, validate: Vali
  * mean nothing to its author.
  */
 async function conversionError(reason: string, bundle: Bundle, validate: Validate) {
-  const found = await findProblem(selfContained(bundle.document), validate);
+  const found = await findProblem(withoutForeignPayloads(selfContained(bundle.document)), validate);
   if (found) return bundle.errorAt(found.path, found.problem);
   return new InvalidDocumentError("", `cannot be converted to AsyncAPI 3: ${reason}`);
 }

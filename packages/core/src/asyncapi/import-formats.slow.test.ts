@@ -2,7 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import type { JsonObject } from "../kernel/json.ts";
 import { flattened } from "../schemas/resolve-schema.ts";
+import { changeLeaf, leavesOf } from "../testing/fixtures/document-leaves.ts";
 import { compareDocuments, countChanges } from "./compare-documents.ts";
 import { documentText, parseDocumentText } from "./document-text.ts";
 import { parseAsyncapiInThread, toYamlInThread } from "./document-thread.ts";
@@ -31,6 +33,12 @@ components:
       subscribe:
         bindings: {http: {type: request}}
         message: {$ref: '#/components/messages/sent'}`;
+
+const schemaFormat = "application/vnd.apache.avro;version=1.9.0";
+const AVRO = { type: "record", name: "Member", fields: [{ name: "age", type: "int" }] };
+const avroMessage = (message: JsonObject) => `${head("2.6.0")}channels:
+  joined: {subscribe: {message: ${JSON.stringify({ payload: AVRO, ...message })}}}
+components: {messageTraits: {avro: ${JSON.stringify({ schemaFormat })}}}`;
 
 const SPLIT = `${head()}servers: {main: {$ref: 'parts.yaml#/server'}}
 operations:
@@ -80,6 +88,14 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
       versionTwo("int"),
     ],
     [
+      /message.payload.type must be one of/,
+      `${head("2.6.0")}channels: {a: {publish: {message: {name: a, payload: {type: int}}}}}`,
+    ],
+    [
+      /components.messages.a.summary .*string/,
+      `${head("2.6.0")}channels: {}\ncomponents: {messages: {a: {name: a, summary: 1}}}`,
+    ],
+    [
       /servers.main .*url.*\(line 4\)/,
       `${head("2.6.0")}channels: {}\nservers: {main: {protocol: amqp}}`,
     ],
@@ -89,6 +105,53 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
     ],
   ])("reports an error with its field and line: %s", async (message, text) => {
     await expect(readForeignDocument(text)).rejects.toThrow(message);
+  });
+
+  it("accepts an Avro payload whose format comes from a trait", async () => {
+    const traits: JsonObject[] = [{ schemaFormat }, { $ref: "#/components/messageTraits/avro" }];
+    for (const trait of traits) {
+      const { document } = await readForeignDocument(avroMessage({ traits: [trait] }));
+      expect(outlineOf(document).messages).toMatchObject([
+        { payload: { "x-schema-format": schemaFormat, "x-schema": AVRO } },
+      ]);
+    }
+  });
+
+  it.each([
+    ["message.sumary", avroMessage({ schemaFormat, sumary: "s" })],
+    ["message.sumary", avroMessage({ traits: [{ schemaFormat }], sumary: "s" })],
+    ["message.schemaFromat", avroMessage({ schemaFromat: schemaFormat })],
+    [
+      "joined.schemaFormat",
+      `${head()}channels: {a: {messages: {joined: ${JSON.stringify({ schemaFormat, payload: AVRO })}}}}`,
+    ],
+  ])("blames %s instead of a valid Avro payload", async (key, text) => {
+    await expect(readForeignDocument(text)).rejects.toThrow(`${key} Property`);
+  });
+
+  it("finds a change of any leaf of a 2.x document, including what conversion drops", async () => {
+    const source = parseDocumentText(`${head("2.6.0")}servers:
+  main: {url: 'amqp://mq/v', protocol: amqp, security: [{key: []}]}
+channels:
+  mail/{box}:
+    servers: [main]
+    parameters: {box: {x-owner: a, schema: {type: integer, maximum: 9, enum: [1]}}}
+    publish:
+      operationId: take
+      traits: [{bindings: {amqp: {ack: true}}}]
+      message: {oneOf: [{$ref: '#/components/messages/sent'}, {name: b, payload: {type: string}}]}
+components:
+  securitySchemes: {key: {type: userPassword}}
+  messages:
+    sent: ${JSON.stringify({ payload: AVRO, traits: [{ schemaFormat, headers: { required: ["a"] } }] })}`);
+    const read = async (document: JsonObject) =>
+      (await readComparableDocument(JSON.stringify(document))).document;
+    const before = await read(source);
+    expect(compareDocuments(before, await read(source))).toEqual([]);
+    for (const path of leavesOf(source).filter(([key]) => key !== "asyncapi")) {
+      const changes = compareDocuments(before, await read(changeLeaf(source, path)));
+      expect(changes, path.join(".")).not.toEqual([]);
+    }
   });
 
   it("resolves references to local files, including recursive schemas", async () => {

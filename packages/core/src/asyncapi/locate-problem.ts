@@ -2,7 +2,7 @@ import { Ajv } from "ajv";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { referencesOf } from "../schemas/data-schema.ts";
 import { followPointer, partOf } from "../schemas/resolve-schema.ts";
-import { type Path, pathOf, pointerOf } from "./document-path.ts";
+import { type Path, pathOf, pointerOf, startsWith } from "./document-path.ts";
 import type { AsyncapiProblem } from "./validate-asyncapi.ts";
 
 interface Located {
@@ -12,6 +12,10 @@ interface Located {
 
 const PROBLEMS_MAX = 20;
 const STEPS_MAX = 200;
+const UNKNOWN_KEY = /is not expected to be here$/;
+/** The validator also judges an invalid 2.x message as a `oneOf` of messages, in which these fields are not expected. */
+const MESSAGE_FIELD =
+  /\/(?:message|oneOf\/\d+|messages\/[^/]+)\/(?:schemaFormat|contentType|headers|messageId|payload|correlationId|tags|summary|name|title|description|externalDocs|deprecated|examples|bindings|traits)$/;
 const SCHEMA =
   /^#\/components\/schemas\/[^/]+|^.*?\/messages?\/(?:.*?\/)??(?:payload|headers)(?=\/|$)/;
 
@@ -21,10 +25,23 @@ const SCHEMA =
  */
 export function locateProblem(document: JsonObject, problems: readonly AsyncapiProblem[]): Located {
   const ajv = new Ajv({ strict: false, logger: false });
-  return problems
+  const isVersionTwo = String(document.asyncapi).startsWith("2.");
+  const isFalseAlarm = ({ path, problem }: Located) =>
+    isVersionTwo && UNKNOWN_KEY.test(problem) && MESSAGE_FIELD.test(pointerOf(path));
+  const located = problems
     .slice(0, PROBLEMS_MAX)
-    .map(({ field, problem }) => {
-      const path = writtenPath(document, field);
+    .map(({ field, problem }) => ({ path: writtenPath(document, field), problem }))
+    .filter((each, at) => at === 0 || !isFalseAlarm(each));
+  // A misspelt or misplaced key comes first: if it is `schemaFormat`, a valid payload was judged in the wrong format.
+  const unknownKey = located.find(
+    ({ path, problem }) =>
+      UNKNOWN_KEY.test(problem) &&
+      !SCHEMA.test(pointerOf(path)) &&
+      !located.some((other) => other.path.length > path.length && startsWith(other.path, path)),
+  );
+  if (unknownKey) return unknownKey;
+  return located
+    .map(({ path, problem }) => {
       const schema = SCHEMA.exec(pointerOf(path))?.[0];
       return (schema && schemaProblem(document, schema, ajv)) || { path, problem };
     })

@@ -2,7 +2,6 @@ import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts
 import { followPointer, partOf } from "../schemas/resolve-schema.ts";
 import { type Path, pathOf, pointerOf } from "./document-path.ts";
 
-/** The schema formats that pages can display. */
 const SCHEMA_FORMATS = /^application\/(vnd\.aai\.asyncapi|schema)(\+json|\+yaml)?(;|$)/;
 const IN_SCHEMA = /\/(?:payload|headers)\/|^#\/components\/schemas\//;
 const SERVER = /^#(?:\/components)?\/servers\/[^/]+$/;
@@ -12,6 +11,11 @@ const LINK = /\/(?:messages|servers)\/\d+$|\/reply\/channel$/;
 /** Matches document locations where a placeholder note would not be valid AsyncAPI. */
 const NO_NOTE =
   /\/(?:correlationId|externalDocs|reply|reply\/address|bindings(?:\/[^/]+)?|(?:security|tags|examples)\/\d+)$|^#(?:\/components)?\/(?:operations|securitySchemes|correlationIds|externalDocs|tags|replies|replyAddresses|\w+Bindings)\/[^/]+$/;
+
+/** Whether pages can display, and the validator can check, schemas of this `schemaFormat`. */
+export function isDisplayable(schemaFormat: string): boolean {
+  return SCHEMA_FORMATS.test(schemaFormat);
+}
 
 /** Replace external references and unsupported schema formats with a note, or omit them where a note is not valid. */
 export function selfContained(document: JsonObject): JsonObject {
@@ -29,11 +33,7 @@ function copy(value: JsonValue, at: Path, root: JsonObject): JsonValue | undefin
   const external = typeof $ref === "string" ? externalTarget($ref, root) : undefined;
   if (external !== undefined) return replacement(String($ref), external, pointerOf(at), root);
   if (isExternal(partOf(value.channel).$ref) && OPERATION.test(pointerOf(at))) return undefined;
-  if (
-    typeof schemaFormat === "string" &&
-    schema !== undefined &&
-    !SCHEMA_FORMATS.test(schemaFormat)
-  ) {
+  if (typeof schemaFormat === "string" && schema !== undefined && !isDisplayable(schemaFormat)) {
     return {
       description: `Described as ${schemaFormat}.`,
       "x-schema-format": schemaFormat,

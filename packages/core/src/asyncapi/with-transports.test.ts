@@ -104,7 +104,10 @@ describe("a project's AsyncAPI document", () => {
     expect(compareDocuments(document, moved)).toEqual([]);
     expect(hashOf(moved)).toBe(hashOf(document));
     const renamed = machineDocumentOf(shop({ exchange: "orders" }), machine);
-    expect(compareDocuments(document, renamed)).toMatchObject([{ about: "topic commands" }]);
+    expect(compareDocuments(document, renamed)).toMatchObject([
+      { class: "unclear", about: "topic commands" },
+      { class: "compatible", about: "order.placed as plain JSON", what: "changed its summary" },
+    ]);
   });
 });
 

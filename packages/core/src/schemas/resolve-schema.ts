@@ -26,6 +26,41 @@ export function resolved(root: JsonValue, value: JsonValue | undefined): JsonVal
   return undefined;
 }
 
+const besideReference = new WeakMap<JsonObject, JsonObject>();
+
+/**
+ * Follow a value's `$ref` chain without losing anything: the keys written beside each `$ref`, then the target. A
+ * reference that cannot be followed is its own target.
+ */
+export function layersOf(root: JsonValue, value: JsonValue | undefined): (JsonValue | undefined)[] {
+  const layers: JsonValue[] = [];
+  let found = value;
+  for (let hop = 0; isJsonObject(found) && typeof found.$ref === "string"; hop += 1) {
+    const target = findTarget(root, found.$ref);
+    if (target === undefined || hop === HOPS_MAX) return [value];
+    if (Object.keys(found).length > 1) {
+      // Callers detect cycles by identity, so a reference always yields the same object.
+      const { $ref: _ref, ...beside } = found;
+      if (!besideReference.has(found)) besideReference.set(found, beside);
+      layers.push(besideReference.get(found) ?? beside);
+    }
+    found = target;
+  }
+  return [...layers, found];
+}
+
+/** Like {@link followPointer}, but the pointer may lead through other references. */
+export function findTarget(root: JsonValue, pointer: string): JsonValue | undefined {
+  if (pointer !== "#" && !pointer.startsWith("#/")) return undefined;
+  let value: JsonValue | undefined = root;
+  for (const part of pointer.split("/").slice(1)) {
+    const step = `#/${part}`;
+    const own: JsonValue | undefined = followPointer(value ?? null, step);
+    value = own === undefined ? followPointer(resolved(root, value) ?? null, step) : own;
+  }
+  return value;
+}
+
 /** Resolve a schema's references and merge its `allOf`, at the top level only. */
 export function flattened(
   root: JsonValue,
