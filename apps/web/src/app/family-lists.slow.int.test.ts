@@ -73,6 +73,9 @@ const quote = sagaBuilder("quote")
     timeoutMs: 600_000,
   })
   .machine();
+const audit = sagaBuilder<Input>("audit")
+  .step("check", { invoke: async () => {} })
+  .machine();
 const care = setup({}).createMachine({
   id: "care",
   initial: "watching",
@@ -101,6 +104,7 @@ beforeAll(async () => {
     machines: [
       { ...order, searchable: ["results.chargeCard.chargeId"] },
       shipment,
+      audit,
       fromXState(care),
       trip,
       refund,
@@ -197,6 +201,18 @@ it("counts the starts by a client or a parent in the AsyncAPI document", async (
   const { messages } = await api().asyncapi.get({ kind: "machine", name: "shipment" });
   const [start] = messages.filter(({ direction }) => direction === "receives");
   expect(await received("shipment")).toMatchObject([{ topic: null, type: start?.type, count: 4 }]);
+});
+
+it("counts the starts of a saga that has neither a start event nor a route", async () => {
+  for (const subject of ["a-1", "a-2"]) {
+    await client.start("audit", subject, { fault: "none" });
+    await client.result("audit", subject);
+  }
+  const starts = [{ machineId: "audit", count: 2 }];
+  const own = await api().asyncapi.traffic({ kind: "machine", name: "audit" });
+  expect(own.starts).toEqual(starts);
+  expect(own.types.filter(({ direction }) => direction === "receives")).toEqual([]);
+  expect((await api().asyncapi.traffic({ kind: "system", name: "market" })).starts).toEqual(starts);
 });
 
 it("counts a failed compensation and an unknown outcome at their steps", async () => {

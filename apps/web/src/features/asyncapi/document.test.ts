@@ -59,6 +59,7 @@ const trafficFrom = (types: Traffic["types"]): Traffic => ({
   until: new Date(60_000),
   isCut: false,
   types,
+  starts: [],
   letters: [],
 });
 

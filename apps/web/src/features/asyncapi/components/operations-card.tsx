@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
+import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -64,6 +65,18 @@ export function OperationsCard(props: OperationsProps) {
         aria-label="Operations"
         className="min-h-0 flex-1 overflow-y-auto pb-2 max-narrow:max-h-72"
       >
+        {traffic && traffic.starts.length > 0 && (
+          <Group glyph="instances" title="Direct starts" count={traffic.starts.length}>
+            {traffic.starts.map(({ machineId, count }) => (
+              <Row
+                key={machineId}
+                name={machineId}
+                href={paths.instances({ machine: machineId })}
+                aside={formatCount(count)}
+              />
+            ))}
+          </Group>
+        )}
         <Group glyph="enter" hue="text-teal" title="Receives" count={receives.length}>
           {receives.map(linkOf)}
         </Group>

@@ -10,11 +10,14 @@ interface DirectMessage {
   /** Null for a message without a route. */
   readonly topic: string | null;
   readonly type: string;
+  /** Set for a start that the document has no message for. */
+  readonly isUndocumented?: true;
 }
 
 /**
  * Clients, schedules and parent sagas bypass topics. Their events count as the first routed message that becomes the same
- * event in the chart, and an unrouted start as the machine's default command.
+ * event in the chart, and an unrouted start as the machine's default command. A machine with neither a start event nor a
+ * route for it has no message for its starts.
  */
 export async function listDirectMessages(
   prisma: PrismaClient,
@@ -38,14 +41,16 @@ export async function listDirectMessages(
     const start = (starts as readonly MachineStart[] | null)?.find(
       ({ takes }) => takes === "input",
     )?.event;
-    const messages = new Map<string, Pick<DirectMessage, "topic" | "type">>();
+    const messages = new Map<string, Omit<DirectMessage, "machineId" | "sentAs">>();
     for (const { sink, topic, type, event } of routes) {
       const becomes = event ?? defaultEventName(type);
       const sentAs = becomes === start ? START_EVENT : becomes;
       if (sink === machineId && !messages.has(sentAs)) messages.set(sentAs, { topic, type });
     }
-    if (start !== undefined && !messages.has(START_EVENT))
-      messages.set(START_EVENT, { topic: null, type: `xsm.${machineId}.${start}` });
+    if (!messages.has(START_EVENT)) {
+      const type = `xsm.${machineId}.${start ?? START_EVENT}`;
+      messages.set(START_EVENT, { topic: null, type, ...(!start && { isUndocumented: true }) });
+    }
     return [...messages].map(([sentAs, message]) => ({ machineId, sentAs, ...message }));
   });
 }

@@ -30,6 +30,8 @@ export interface DocumentTraffic {
   /** Whether the period is shorter than 24 hours because the scan limit was reached. */
   readonly isCut: boolean;
   readonly types: readonly TypeTraffic[];
+  /** Starts by clients, schedules and parent sagas that no message of the document describes. */
+  readonly starts: readonly { readonly machineId: string; readonly count: number }[];
   /** Open dead letters per event type. */
   readonly letters: readonly { readonly type: string; readonly open: number }[];
 }
@@ -66,9 +68,16 @@ export async function listTraffic(
   const machineId = kind === "machine" ? name : null;
   const direct = await listDirectMessages(prisma, kind, name);
   const types = await countTypes(prisma, machineId, document?.passages ?? [], direct, span);
+  const undocumented = direct.filter(({ isUndocumented }) => isUndocumented);
+  const machineOf = ({ topic, type }: TypeTraffic) =>
+    undocumented.find((start) => start.topic === topic && start.type === type)?.machineId;
   return {
     ...span,
-    types,
+    types: types.filter((traffic) => machineOf(traffic) === undefined),
+    starts: types.flatMap((traffic) => {
+      const started = machineOf(traffic);
+      return started === undefined ? [] : { machineId: started, count: traffic.count };
+    }),
     letters: letters.map(({ eventType, _count }) => ({ type: eventType, open: _count._all })),
   };
 }
