@@ -48,6 +48,7 @@ export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
+export { withinTime } from "./kernel/within-time.ts";
 export { findBrokenRow } from "./operations/audit/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts";
 export type { ApprovalPermission, ApprovalRequester } from "./operations/commands/approval.ts";

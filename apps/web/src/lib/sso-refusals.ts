@@ -16,3 +16,11 @@ export function ssoFailureOf(code: string | null | undefined): string {
   const known = Object.entries(SSO_REFUSALS).find(([each]) => each === code);
   return known?.[1] ?? "the exchange with the provider did not complete";
 }
+
+/** The codes with which the provider or better-auth refuses an account. */
+const OTHER_REFUSALS = ["access_denied", "account_not_linked", "email_not_found"];
+
+/** Whether a single sign-on failed because of the account, so that another account might succeed. */
+export function isAccountRefusal(code: string | null): boolean {
+  return code !== null && (Object.hasOwn(SSO_REFUSALS, code) || OTHER_REFUSALS.includes(code));
+}

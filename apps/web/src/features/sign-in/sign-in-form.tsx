@@ -3,7 +3,7 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
-import { ssoFailureOf } from "@/lib/sso-refusals.ts";
+import { isAccountRefusal, ssoFailureOf } from "@/lib/sso-refusals.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { TextField } from "@/ui/field.tsx";
@@ -30,16 +30,17 @@ export function SignInForm(props: {
     const form = new FormData(event.currentTarget);
     attempt.mutate({ email: String(form.get("email")), password: String(form.get("password")) });
   };
+  const isRefused = isAccountRefusal(props.error);
   const failure = props.error !== null && (
     <Note kind="bad" title="Single sign-on failed.">
-      {sentence(ssoFailureOf(props.error))}.
+      {sentence(ssoFailureOf(props.error))}.{isRefused && " Sign in again to use another account."}
     </Note>
   );
   if (props.isSsoOnly) {
     return (
       <AccountCard title="Sign in" onSubmit={(event) => event.preventDefault()}>
         {failure}
-        <OtherSignInOptions next={props.next} />
+        <OtherSignInOptions next={props.next} isRefused={isRefused} />
       </AccountCard>
     );
   }
@@ -66,16 +67,18 @@ export function SignInForm(props: {
       <Button type="submit" kind="solid" disabled={attempt.isPending}>
         Sign in
       </Button>
-      <OtherSignInOptions next={props.next} />
+      <OtherSignInOptions next={props.next} isRefused={isRefused} />
     </AccountCard>
   );
 }
 
 /** The single sign-on and registration buttons, where enabled. */
-function OtherSignInOptions({ next }: { readonly next: string | null }) {
+function OtherSignInOptions(props: { readonly next: string | null; readonly isRefused: boolean }) {
   const trpc = useTRPC();
   const ways = useQuery(trpc.welcome.ways.queryOptions());
-  const startSso = useMutation({ mutationFn: () => redirectToSso(safeRedirectPath(next)) });
+  const startSso = useMutation({
+    mutationFn: () => redirectToSso(safeRedirectPath(props.next), props.isRefused),
+  });
   if (ways.isError)
     return <Note kind="bad">Sign-in options could not be loaded. Reload the page.</Note>;
   if (!ways.data) return null;

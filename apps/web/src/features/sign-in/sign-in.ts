@@ -1,3 +1,4 @@
+import { fetchWithin } from "@/lib/fetch-within.ts";
 import { UNREADABLE_FACTOR } from "@/lib/unreadable-factor.ts";
 
 const FORBIDDEN = 403;
@@ -61,21 +62,23 @@ export async function signInWithCode(code: string): Promise<void> {
  *
  * @throws {SignInError}
  */
-export async function redirectToSso(landing: string): Promise<void> {
-  window.location.assign(await ssoAddress(landing));
+export async function redirectToSso(landing: string, switchAccount: boolean): Promise<void> {
+  window.location.assign(await ssoAddress(landing, switchAccount));
 }
 
 /**
  * Start a single sign-on.
  *
+ * @param switchAccount - whether the provider should prompt a user who is already signed in there
  * @returns the provider's URL
  * @throws {SignInError}
  */
-export async function ssoAddress(landing: string): Promise<string> {
+export async function ssoAddress(landing: string, switchAccount = false): Promise<string> {
   const response = await post("/api/auth/sign-in/social", {
     provider: "oidc",
     callbackURL: landing,
     errorCallbackURL: "/sign-in",
+    switchAccount,
   }).catch(() => undefined);
   const { url } = response?.ok ? ((await response.json()) as { readonly url?: string }) : {};
   if (url === undefined) throw new SignInError("The single sign-on provider cannot be reached.");
@@ -125,7 +128,7 @@ export function safeRedirectPath(next: string | null): string {
 }
 
 function post(path: string, body: unknown): Promise<Response> {
-  return fetch(path, {
+  return fetchWithin(path, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify(body),

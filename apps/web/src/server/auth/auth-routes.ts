@@ -57,7 +57,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     who: "anybody",
     rateLimit: SIGN_INS,
     isPasswordless: true,
-    takes: ["provider", "callbackURL", "errorCallbackURL"], // no `idToken`: it would bypass state, nonce and PKCE
+    takes: ["provider", "callbackURL", "errorCallbackURL", "switchAccount"], // no `idToken`: it would bypass state, nonce and PKCE
     answers: ["url"],
   },
   "/sign-up/email": {

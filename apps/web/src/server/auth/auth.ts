@@ -2,6 +2,7 @@ import { betterAuth } from "better-auth";
 import { prismaAdapter } from "better-auth/adapters/prisma";
 import { admin } from "better-auth/plugins/admin";
 import { adminAc, userAc } from "better-auth/plugins/admin/access";
+import type { genericOAuth } from "better-auth/plugins/generic-oauth";
 import { twoFactor } from "better-auth/plugins/two-factor";
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "@/lib/password-length.ts";
 import { database } from "../database/database.ts";
@@ -9,7 +10,6 @@ import { type Env, env } from "../env.ts";
 import { ownOrigins } from "../http/same-origin.ts";
 import { OIDC_PROVIDER } from "../people/unverified-access.ts";
 import { authAttempt } from "./auth-attempt.ts";
-import { singleSignOn } from "./single-sign-on.ts";
 
 const SESSION_SECONDS = 7 * 86_400;
 /** How often the use of a session is recorded. */
@@ -19,13 +19,17 @@ export type Auth = ReturnType<typeof makeAuth>;
 
 let instance: Auth | undefined;
 
-/** The better-auth instance. Created on first use, so that a build needs no secret or database. */
+/**
+ * The better-auth instance for sessions and passwords, which never contacts the OIDC issuer. Created on first use, so
+ * that a build needs no secret or database.
+ */
 export function auth(): Auth {
   instance ??= makeAuth(env());
   return instance;
 }
 
-function makeAuth(settings: Env) {
+/** Create a better-auth instance. All instances share their users and sessions. */
+export function makeAuth(settings: Env, plugins: readonly ReturnType<typeof genericOAuth>[] = []) {
   const { BETTER_AUTH_SECRET, PORT, SAGASCOPE_PUBLIC_URL, SAGASCOPE_SIGN_UP_ROLE } = settings;
   const lengthMs = settings.SAGASCOPE_SESSION_LENGTH;
   return betterAuth({
@@ -108,7 +112,7 @@ function makeAuth(settings: Env) {
         adminRoles: ["admin"],
       }),
       twoFactor({ issuer: "Sagascope" }),
-      ...singleSignOn(settings),
+      ...plugins,
     ],
   });
 }

@@ -1,6 +1,8 @@
 import { z } from "zod";
+import { askIssuer } from "./oidc-issuer.ts";
 
-const REQUEST_MS = 10_000;
+const NAMES_MAX = 100;
+const LIST_DEPTH_MAX = 3;
 const claimsSchema = z.record(z.string(), z.unknown());
 
 export type Claims = Readonly<Record<string, unknown>>;
@@ -44,24 +46,40 @@ export function areGroupsWithheld(claims: Claims, name: string): boolean {
   return name in elsewhere || (name === "groups" && String(claims.hasgroups) === "true");
 }
 
+/** The names of the claims, without their values. Lists inside a claim are named too, such as `realm_access.roles`. */
+export function claimNamesOf(claims: Claims): string[] {
+  const listsIn = (value: unknown, path: string, depth: number): string[] => {
+    if (Array.isArray(value)) return [path];
+    const inner = depth < LIST_DEPTH_MAX ? claimsSchema.safeParse(value).data : undefined;
+    return Object.entries(inner ?? {}).flatMap(([key, one]) =>
+      listsIn(one, `${path}.${key}`, depth + 1),
+    );
+  };
+  const names = Object.entries(claims).flatMap(([name, value]) =>
+    value === undefined ? [] : [name, ...listsIn(value, name, 1)],
+  );
+  return [...new Set(names)].sort().slice(0, NAMES_MAX);
+}
+
 /**
- * The claims of an ID token that better-auth has verified, completed from the UserInfo endpoint. better-auth skips that
- * endpoint when the token has an email address, but issuers may put groups and `email_verified` only there.
+ * The claims of an ID token that better-auth has verified, completed from the UserInfo endpoint if they lack the email
+ * address or a claim that the settings depend on. Issuers may put groups and `email_verified` only there.
  *
  * @throws if the endpoint fails, because a claim that could not be fetched would be mistaken for one that the issuer
  *   omits
  */
 export async function fetchClaims(
-  discoveryUrl: string,
+  endpoint: string | undefined,
   tokens: { readonly idToken?: string | undefined; readonly accessToken?: string | undefined },
-  groupsClaim: string | undefined,
+  needs: { readonly groupsClaim: string | undefined; readonly addressClaim: boolean },
 ): Promise<Claims> {
   const signed = claimsOfIdToken(tokens.idToken);
+  const { groupsClaim, addressClaim } = needs;
   const hasGroups = groupsClaim === undefined || groupsOf(signed, groupsClaim) !== undefined;
-  if (signed.email && addressClaimOf(signed) !== "omitted" && hasGroups) return signed;
-  const { userinfo_endpoint: endpoint } = await fetchJson(discoveryUrl, {});
-  if (typeof endpoint !== "string") return signed;
-  const fetched = await fetchJson(endpoint, { authorization: `Bearer ${tokens.accessToken}` });
+  const hasAddress = signed.email && (!addressClaim || addressClaimOf(signed) !== "omitted");
+  if ((hasAddress && hasGroups) || endpoint === undefined) return signed;
+  const headers = { authorization: `Bearer ${tokens.accessToken}` };
+  const fetched = await askIssuer(endpoint, { headers });
   if (fetched.sub !== signed.sub) throw new Error("UserInfo describes another subject");
   const email = signed.email ?? fetched.email;
   // An "unverified" from UserInfo always applies, but a "verified" applies only if UserInfo names the same email
@@ -69,10 +87,4 @@ export async function fetchClaims(
   const applies = fetched.email === email || addressClaimOf(fetched) === "unverified";
   const verified = signed.email_verified ?? (applies ? fetched.email_verified : undefined);
   return { ...fetched, ...signed, email, email_verified: verified };
-}
-
-async function fetchJson(url: string, headers: Record<string, string>): Promise<Claims> {
-  const response = await fetch(url, { headers, signal: AbortSignal.timeout(REQUEST_MS) });
-  if (!response.ok) throw new Error(`${url} responded with ${response.status}`);
-  return claimsSchema.parse(await response.json());
 }

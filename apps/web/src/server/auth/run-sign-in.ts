@@ -9,6 +9,7 @@ import { signOutEverywhere } from "../people/sign-out-everywhere.ts";
 import { auditSignIn, type SignIn, type SignInMethod } from "./audit-sign-in.ts";
 import { auth } from "./auth.ts";
 import { type AuthAttempt, authAttempt } from "./auth-attempt.ts";
+import { handleAuth } from "./handle-auth.ts";
 import { reencryptSecondFactors } from "./second-factor-secrets.ts";
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -44,7 +45,7 @@ export async function runSignIn(
   const attempt: AuthAttempt = {};
   const given =
     (await refuseUnreadableFactor(method, claimed)) ??
-    (await authAttempt.run(attempt, () => auth().handler(passed.forwarded)));
+    (await authAttempt.run(attempt, () => handleAuth(passed.forwarded)));
   const { opened, admission } = attempt;
   const answer = (opened && (await findLateRefusal(method, opened, passed))) ?? given;
   const body = answerSchema.parse(

@@ -8,10 +8,10 @@ import { clientAddress, countedAddress } from "../http/client-address.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { isSameOrigin } from "../http/same-origin.ts";
 import { countedEmail, countRateLimitedAttempt } from "../limits/limits.ts";
-import { auth } from "./auth.ts";
 import { authAttempt } from "./auth-attempt.ts";
 import { AUTH_ROUTES, type AuthRoute } from "./auth-routes.ts";
 import { findSession } from "./find-session.ts";
+import { handleAuth } from "./handle-auth.ts";
 import { PASSWORDS_OFF } from "./passwords-off.ts";
 import { type Passed, runSignIn } from "./run-sign-in.ts";
 import { secureStoredAccess } from "./secure-stored-access.ts";
@@ -52,9 +52,7 @@ export async function serveAuth(request: Request): Promise<Response> {
     const answer =
       route.signsIn && !before
         ? await runSignIn(route.signsIn, passed, address)
-        : await authAttempt.run({ replaces: before?.session }, () =>
-            auth().handler(passed.forwarded),
-          );
+        : await authAttempt.run({ replaces: before?.session }, () => handleAuth(passed.forwarded));
     if (route.audit && answer.ok && before && !(route.isFirst && before.user.twoFactorEnabled)) {
       await auditAccountChange(before.user, route.audit);
     }

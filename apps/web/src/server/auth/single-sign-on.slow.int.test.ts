@@ -47,7 +47,11 @@ beforeEach(async () => {
   await prisma.rateLimit.deleteMany();
   auditStart = await prisma.audit.count();
 });
-afterEach(() => vi.unstubAllEnvs());
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+  issuer.stall();
+});
 afterAll(async () => {
   const { database: own } = await import("../database/database.ts");
   await own().pool.end();
@@ -127,6 +131,45 @@ describe("an OIDC issuer that omits the email_verified claim", () => {
   });
 });
 
+describe("an OIDC issuer that hangs", () => {
+  const startSso = (tab: AuthBrowser) => tab.post("/sign-in/social", { provider: "oidc" });
+
+  it("at the console's start blocks neither passwords nor sessions, and is used once it answers", async () => {
+    issuer.stall("/.well-known/openid-configuration");
+    await start({ ...OPEN, SAGASCOPE_SIGN_UP_ROLE: "responder" });
+    const waiting = startSso(browser());
+    await register("pat@example.com");
+    const tab = browser();
+    await tab.post("/sign-in/email", { email: "pat@example.com", password: PASSWORD });
+    expect(await tab.actor()).toMatchObject({ role: "responder" });
+    expect((await waiting).status).toBe(503);
+    issuer.stall();
+    expect((await signIn(OLGA)).result).toBe("viewer");
+  });
+
+  it("in the middle of the token response fails that sign-in", async () => {
+    await start(OPEN);
+    issuer.stall("/token");
+    expect((await signIn(OLGA)).result).toBe("invalid_code");
+  });
+});
+
+it("a refused user is asked to log in at the issuer again only on request", async () => {
+  await start();
+  const refused = await signIn(OLGA);
+  expect(refused.result).toBe("signup_disabled");
+  const promptOf = async (fields: object) => {
+    const begun = await refused.post("/sign-in/social", { provider: "oidc", ...fields });
+    const { url } = (await begun.json()) as { url: string };
+    const headers = { cookie: refused.issuerJar.header };
+    const next = (await fetch(url, { redirect: "manual", headers })).headers.get("location");
+    return [new URL(url).searchParams.get("prompt"), next?.includes("/interaction/")];
+  };
+  expect(await promptOf({})).toEqual([null, false]);
+  expect(await promptOf({ additionalParams: { prompt: "none" } })).toEqual([null, false]);
+  expect(await promptOf({ switchAccount: true })).toEqual(["login", true]);
+});
+
 describe("roles mapped from OIDC groups", () => {
   const GROUPS = {
     SAGASCOPE_OIDC_GROUP_ROLES: "admins=admin,on-call=responder,typo=respnder",
@@ -154,6 +197,18 @@ describe("roles mapped from OIDC groups", () => {
       { from: "responder", to: null },
       { from: null, to: "admin" },
     ]);
+  });
+
+  it("log the names of the claims, but no values, when a user is in no mapped group", async () => {
+    await start(GROUPS);
+    const write = vi.spyOn(process.stdout, "write");
+    await signIn(OLGA);
+    await signIn({ ...OLGA, groups: ["sales"] });
+    const logged = write.mock.calls.map(String).filter((line) => line.includes("refused: "));
+    const [missing, unmapped] = logged;
+    expect(missing).toMatch(/did not send the claim.*"groupsClaim":"groups".*"email_verified"/);
+    expect(unmapped).toMatch(/none of the user's groups.*"groups":1.*"claims":\[.*"groups"/);
+    expect(logged.join()).not.toMatch(/olga|Olive|sales/);
   });
 
   it("are neither removed nor granted if the issuer left the groups out of the token", async () => {

@@ -43,6 +43,8 @@ export function openBrowser({ serveAuth, findActor }: ServedConsole, address = n
   });
   return {
     jar,
+    /** Its cookies at the OIDC issuer. */
+    issuerJar: new Jar(),
     headers,
     async post(path: string, body: unknown, more: Record<string, string> = {}) {
       return jar.keep(
@@ -68,7 +70,7 @@ export function openBrowser({ serveAuth, findActor }: ServedConsole, address = n
 export async function throughIssuer(tab: AuthBrowser): Promise<Response> {
   const begun = await tab.post("/sign-in/social", { provider: "oidc", callbackURL: "/instances" });
   const { url } = (await begun.json()) as { url: string };
-  const theirs = new Jar();
+  const theirs = tab.issuerJar;
   let at = url;
   for (let hop = 0; hop < 10 && !at.includes("/api/auth/callback/"); hop += 1) {
     const answer = theirs.keep(

@@ -1,4 +1,4 @@
-import { createServer, type Server } from "node:http";
+import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import Provider from "oidc-provider";
 
@@ -23,6 +23,8 @@ export const TEST_OIDC_CLIENT = {
 
 export interface TestOidcIssuer {
   readonly address: string;
+  /** Answer requests for this path with the start of a body and then nothing, until it is called without one. */
+  stall(path?: string): void;
   stop(): void;
 }
 
@@ -34,9 +36,17 @@ export async function startTestOidcIssuer(
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "localhost", resolve));
   const address = `http://localhost:${(server.address() as AddressInfo).port}`;
-  serveProvider(server, makeProvider(address, consoleAddress, person), person);
+  const serve = listenerOf(makeProvider(address, consoleAddress, person), person);
+  let stalled: string | undefined;
+  server.on("request", (request, response) => {
+    if (request.url !== stalled) serve(request, response);
+    else response.writeHead(200, { "content-type": "application/json" }).write("{");
+  });
   return {
     address,
+    stall(path) {
+      stalled = path;
+    },
     stop() {
       server.close();
       server.closeAllConnections();
@@ -78,9 +88,9 @@ function makeProvider(
   });
 }
 
-function serveProvider(server: Server, provider: Provider, person: () => TestOidcUser): void {
+function listenerOf(provider: Provider, person: () => TestOidcUser): RequestListener {
   const handle = provider.callback();
-  server.on("request", async (request, response) => {
+  return async (request, response) => {
     if (!request.url?.startsWith("/interaction/")) return handle(request, response);
     const details = await provider.interactionDetails(request, response);
     const { prompt, params, session } = details;
@@ -97,5 +107,5 @@ function serveProvider(server: Server, provider: Provider, person: () => TestOid
     return provider.interactionFinished(request, response, result, {
       mergeWithLastSubmission: true,
     });
-  });
+  };
 }
