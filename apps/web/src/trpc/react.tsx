@@ -11,6 +11,7 @@ import {
 import type { inferRouterInputs, inferRouterOutputs } from "@trpc/server";
 import { createTRPCContext } from "@trpc/tanstack-react-query";
 import { type ReactNode, useState } from "react";
+import { fetchWithin } from "@/lib/fetch-within.ts";
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { LiveProvider } from "./live-provider.tsx";
 import { createQueryClient } from "./query-client.ts";
@@ -24,6 +25,7 @@ export type RouterOutputs = inferRouterOutputs<AppRouter>;
 
 const URL_LENGTH_MAX = 4_000; // longer batches are split: some proxies reject URLs of 8,000 characters or more
 const BATCH_MAX = 50; // the most calls that the server accepts in one batch
+const REQUEST_MS = 600_000; // a document's import, the slowest call, runs several steps of up to two minutes
 const ENDPOINT = "/api/trpc";
 
 /** Request options that exempt a slow query from batching, so that it does not delay other queries. */
@@ -43,6 +45,7 @@ export function DataProvider({ children }: { readonly children: ReactNode }) {
 }
 
 function createClient() {
+  const fetch = (url: RequestInfo | URL, init?: RequestInit) => fetchWithin(url, init, REQUEST_MS);
   return createTRPCClient<AppRouter>({
     links: [
       splitLink({
@@ -50,10 +53,11 @@ function createClient() {
         true: httpSubscriptionLink({ url: ENDPOINT, transformer: wire }),
         false: splitLink({
           condition: ({ context }) => context.alone === true,
-          true: httpLink({ url: ENDPOINT, transformer: wire }),
+          true: httpLink({ url: ENDPOINT, transformer: wire, fetch }),
           false: httpBatchLink({
             url: ENDPOINT,
             transformer: wire,
+            fetch,
             maxURLLength: URL_LENGTH_MAX,
             maxItems: BATCH_MAX,
           }),

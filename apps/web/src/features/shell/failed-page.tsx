@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
+import { fetchWithin } from "@/lib/fetch-within.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 
@@ -25,7 +26,7 @@ type Diagnosis = keyof typeof MESSAGES;
 
 async function diagnose(): Promise<Diagnosis> {
   try {
-    const health: { readonly database?: string } = await (await fetch("/api/health")).json();
+    const health: { readonly database?: string } = await (await fetchWithin("/api/health")).json();
     return health.database === "unreachable" ? "database" : "page";
   } catch {
     return "console";

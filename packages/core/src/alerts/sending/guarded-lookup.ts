@@ -1,7 +1,10 @@
 import type { LookupAddress } from "node:dns";
 import { lookup as resolveName } from "node:dns/promises";
 import { isIP } from "node:net";
+import { withinTime } from "../../kernel/within-time.ts";
 import { isPrivateAddress } from "./private-addresses.ts";
+
+const LOOKUP_MS = 10_000;
 
 type ResolveHost = (host: string) => Promise<readonly LookupAddress[]>;
 
@@ -21,7 +24,10 @@ export async function addressesOf(
 ): Promise<readonly LookupAddress[]> {
   const name = host.toLowerCase().replace(/^\[|\]$/g, "");
   const family = isIP(name);
-  const addresses = family === 0 ? await resolve(name) : [{ address: name, family }];
+  const addresses =
+    family === 0
+      ? await withinTime({ timeoutMs: LOOKUP_MS }, () => resolve(name))
+      : [{ address: name, family }];
   if (addresses.length === 0) throw new Error(`host '${host}' has no address`);
   if (!allowedHosts.has(name) && addresses.some(({ address }) => isPrivateAddress(address))) {
     throw new Error(

@@ -1,9 +1,15 @@
+import { once } from "node:events";
+import { connect } from "node:net";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
+import { withinTime } from "../../kernel/within-time.ts";
 import { type AlertMessage, alertSummaryLine, type EmailChannel } from "../alert-channel.ts";
 import { addressesOf } from "./guarded-lookup.ts";
 
+/** The longest silence of the server. */
 const TIMEOUT_MS = 10_000;
+/** The limit for the whole conversation, which a server that trickles its replies would otherwise never reach. */
+const TOTAL_MS = 30_000;
 
 /**
  * Send an email through the channel's SMTP server.
@@ -20,7 +26,11 @@ export async function sendEmail(
   const { createTransport } = await loadExtra("nodemailer", () => import("nodemailer"));
   const [address] = await addressesOf(channel.host, allowedHosts);
   const { user, password, security } = channel;
+  // The socket is opened here because closing a transport does not end a conversation that is in progress.
+  const connection = connect({ host: address?.address, port: channel.port });
+  connection.on("error", () => undefined); // reported by the calls below
   const transport = createTransport({
+    connection,
     host: address?.address,
     port: channel.port,
     secure: security === "tls",
@@ -35,19 +45,27 @@ export async function sendEmail(
     disableUrlAccess: true,
   });
   try {
-    await transport.sendMail({
-      from: channel.from,
-      to: [...channel.to],
-      subject: `Sagascope ${alertSummaryLine(message)}`,
-      text: emailBody(message),
-      messageId: `<${noticeId}@sagascope>`,
-    });
+    await withinTime({ timeoutMs: TIMEOUT_MS }, () => once(connection, "connect"));
+    await withinTime({ timeoutMs: TOTAL_MS }, () =>
+      transport.sendMail({
+        from: channel.from,
+        to: [...channel.to],
+        subject: `Sagascope ${alertSummaryLine(message)}`,
+        text: emailBody(message),
+        messageId: `<${noticeId}@sagascope>`,
+      }),
+    );
   } catch (error) {
-    const code = isError(error) && "code" in error ? String(error.code) : "error";
-    throw new Error(`the email was not sent through '${channel.host}': ${code}`);
+    throw new Error(`the email was not sent through '${channel.host}': ${codeOf(error)}`);
   } finally {
     transport.close();
+    connection.destroy();
   }
+}
+
+function codeOf(error: unknown): string {
+  if (error instanceof DOMException && error.name === "TimeoutError") return "ETIMEDOUT";
+  return isError(error) && "code" in error ? String(error.code) : "error";
 }
 
 function emailBody({ summary, rule, raisedAt, recoveredAt }: AlertMessage): string {

@@ -1,7 +1,8 @@
 import { createHmac } from "node:crypto";
+import { once } from "node:events";
 import { createServer as createHttpServer, type IncomingMessage } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { AlertMessage } from "../alert-channel.ts";
 import { createAlertSender } from "./create-sender.ts";
 import { addressesOf } from "./guarded-lookup.ts";
@@ -138,6 +139,38 @@ describe("an email", () => {
     await expect(sending).rejects.toThrow(
       /^the email was not sent through '127\.0\.0\.1': EENVELOPE$/,
     );
+  });
+
+  /** Send to a server that only greets. Resolves once the sender has written something. */
+  async function sendToGreeter(security: "none" | "tls") {
+    const server = createServer().listen(0, "127.0.0.1");
+    closing.push(() => server.close());
+    await once(server, "listening");
+    const channel = { ...channelTo((server.address() as AddressInfo).port), security };
+    const failure = createAlertSender(["127.0.0.1"])(channel, MESSAGE, "7").catch(String);
+    const [socket] = (await once(server, "connection")) as [Socket];
+    socket.on("error", () => undefined);
+    if (security === "none") socket.write("220 test\r\n");
+    const [first] = (await once(socket, "data")) as [Buffer];
+    return { failure, socket, first };
+  }
+
+  it("fails, and closes the connection, if the server never completes a reply", async () => {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { failure, socket } = await sendToGreeter("none");
+    const closed = new Promise((resolve) => socket.on("close", resolve));
+    socket.write("250-");
+    await vi.advanceTimersByTimeAsync(30_000);
+    expect(await failure).toMatch(/ETIMEDOUT$/);
+    await closed;
+  });
+
+  it("begins with a TLS handshake if the channel asks for TLS", async () => {
+    const { failure, socket, first } = await sendToGreeter("tls");
+    socket.destroy();
+    expect(first[0]).toBe(0x16);
+    expect(await failure).toMatch(/was not sent/);
   });
 });
 

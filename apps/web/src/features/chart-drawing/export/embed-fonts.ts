@@ -1,3 +1,5 @@
+import { fetchWithin } from "@/lib/fetch-within.ts";
+
 /** Fonts larger than this are not embedded; their text is shown in a fallback font. */
 const FONT_BYTES_MAX = 400_000;
 
@@ -34,7 +36,7 @@ async function embedded(rule: CSSFontFaceRule): Promise<string | undefined> {
   const [, path] = /url\(["']?([^"')]+)["']?\)/.exec(style.getPropertyValue("src")) ?? [];
   if (path === undefined) return undefined;
   try {
-    const response = await fetch(new URL(path, parentStyleSheet?.href ?? document.baseURI));
+    const response = await fetchWithin(new URL(path, parentStyleSheet?.href ?? document.baseURI));
     const font = await response.blob();
     if (!response.ok || font.size > FONT_BYTES_MAX) return undefined;
     const weight = style.getPropertyValue("font-weight") || "normal";

@@ -1,3 +1,5 @@
+import { fetchWithin } from "@/lib/fetch-within.ts";
+
 const TOO_MANY_REQUESTS = 429;
 
 /** Messages for known error codes. Other codes show the server's message. */
@@ -23,7 +25,7 @@ export class AuthCallError extends Error {}
  * @throws {AuthCallError}
  */
 export async function callAuth<Answer>(path: string, body: unknown): Promise<Answer> {
-  const response = await fetch(`/api/auth${path}`, {
+  const response = await fetchWithin(`/api/auth${path}`, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify(body),
