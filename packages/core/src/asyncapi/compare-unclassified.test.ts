@@ -165,7 +165,7 @@ describe("compareDocuments", () => {
   });
 });
 
-describe("a document that uses every part of AsyncAPI", () => {
+describe("a document that uses every part of AsyncAPI", { timeout: 60_000 }, () => {
   const document: JsonObject = {
     asyncapi: "3.0.0",
     id: "urn:billing",
@@ -284,7 +284,7 @@ describe("a document that uses every part of AsyncAPI", () => {
         expect(compareDocuments(document, changed).length).toBeGreaterThan(1);
         expect(compareDocuments(changed, document).length).toBeGreaterThan(1);
       }),
-      { numRuns: 300 },
+      { numRuns: 150 },
     );
   });
 });

@@ -13,9 +13,17 @@ interface Located {
 const PROBLEMS_MAX = 20;
 const STEPS_MAX = 200;
 const UNKNOWN_KEY = /is not expected to be here$/;
-/** The validator also judges an invalid 2.x message as a `oneOf` of messages, in which these fields are not expected. */
-const MESSAGE_FIELD =
-  /\/(?:message|oneOf\/\d+|messages\/[^/]+)\/(?:schemaFormat|contentType|headers|messageId|payload|correlationId|tags|summary|name|title|description|externalDocs|deprecated|examples|bindings|traits)$/;
+const MESSAGE = /\/(?:message|oneOf\/\d+|messages\/[^/]+)$/;
+/** The fields of a 2.x message, by their JSON type. */
+const MESSAGE_FIELDS = new Map(
+  Object.entries({
+    string: "schemaFormat contentType messageId summary name title description",
+    array: "tags examples traits",
+    object: "headers correlationId externalDocs bindings",
+    boolean: "deprecated",
+    any: "payload",
+  }).flatMap(([type, names]) => names.split(" ").map((name) => [name, type] as const)),
+);
 const SCHEMA =
   /^#\/components\/schemas\/[^/]+|^.*?\/messages?\/(?:.*?\/)??(?:payload|headers)(?=\/|$)/;
 
@@ -25,13 +33,12 @@ const SCHEMA =
  */
 export function locateProblem(document: JsonObject, problems: readonly AsyncapiProblem[]): Located {
   const ajv = new Ajv({ strict: false, logger: false });
-  const isVersionTwo = String(document.asyncapi).startsWith("2.");
-  const isFalseAlarm = ({ path, problem }: Located) =>
-    isVersionTwo && UNKNOWN_KEY.test(problem) && MESSAGE_FIELD.test(pointerOf(path));
-  const located = problems
+  const all = problems
     .slice(0, PROBLEMS_MAX)
-    .map(({ field, problem }) => ({ path: writtenPath(document, field), problem }))
-    .filter((each, at) => at === 0 || !isFalseAlarm(each));
+    .map(({ field, problem }) => ({ path: writtenPath(document, field), problem }));
+  const located = String(document.asyncapi).startsWith("2.")
+    ? all.map((each) => correctMessageProblem(document, each))
+    : all;
   // A misspelt or misplaced key comes first: if it is `schemaFormat`, a valid payload was judged in the wrong format.
   const unknownKey = located.find(
     ({ path, problem }) =>
@@ -46,6 +53,22 @@ export function locateProblem(document: JsonObject, problems: readonly AsyncapiP
       return (schema && schemaProblem(document, schema, ajv)) || { path, problem };
     })
     .reduce((best, each) => (each.path.length > best.path.length ? each : best));
+}
+
+/**
+ * The validator also judges an invalid 2.x message as a `oneOf` of messages, and so calls its valid fields unexpected.
+ * Replace such a problem with a field that has the wrong type, or else blame the whole message.
+ */
+function correctMessageProblem(document: JsonObject, found: Located): Located {
+  const path = found.path.slice(0, -1);
+  const isField = MESSAGE.test(pointerOf(path)) && MESSAGE_FIELDS.has(found.path.at(-1) ?? "");
+  if (!isField || !UNKNOWN_KEY.test(found.problem)) return found;
+  for (const [name, value] of Object.entries(partOf(followPointer(document, pointerOf(path))))) {
+    const type = MESSAGE_FIELDS.get(name) ?? "any";
+    if (type !== "any" && type !== (Array.isArray(value) ? "array" : typeof value))
+      return { path: [...path, name], problem: `must be of type ${type}` };
+  }
+  return { path, problem: "is not a valid message" };
 }
 
 /**

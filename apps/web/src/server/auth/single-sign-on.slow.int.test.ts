@@ -205,9 +205,12 @@ describe("roles mapped from OIDC groups", () => {
     await signIn(OLGA);
     await signIn({ ...OLGA, groups: ["sales"] });
     const logged = write.mock.calls.map(String).filter((line) => line.includes("refused: "));
-    const [missing, unmapped] = logged;
-    expect(missing).toMatch(/did not send the claim.*"groupsClaim":"groups".*"email_verified"/);
-    expect(unmapped).toMatch(/none of the user's groups.*"groups":1.*"claims":\[.*"groups"/);
+    const [missing, unmapped] = logged.map((line) => JSON.parse(line));
+    expect(missing).toMatchObject({ groupsClaim: "groups", groups: 0 });
+    expect(missing.message).toContain("did not send the claim");
+    expect(missing.claims).toContain("email_verified");
+    expect(unmapped).toMatchObject({ groups: 1, claims: expect.arrayContaining(["groups"]) });
+    expect(unmapped.message).toContain("none of the user's groups");
     expect(logged.join()).not.toMatch(/olga|Olive|sales/);
   });
 
