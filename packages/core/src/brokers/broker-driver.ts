@@ -29,6 +29,8 @@ export interface BrokerDriver {
   readonly checkTopic?: (topic: string) => Promise<void>;
   /** See `Broker.findWarnings`. */
   readonly findWarnings?: () => Promise<readonly SetupWarning[]>;
+  /** See `Broker.checkPermissions`. */
+  readonly checkPermissions?: (topic: string) => Promise<readonly string[]>;
   readonly existing?: ExistingDriver;
   close(): Promise<void>;
 }
@@ -61,7 +63,9 @@ export interface Inflow {
    * has no effect.
    */
   lost(arrivals: readonly Arrival[]): void;
-  /** Report a successful call to the broker. */
+  /** Report messages that the broker deleted before they were read. */
+  expired?(loss: ExpiredMessages): void;
+  /** Report a successful fetch. A probe must not be reported, because it does not prove that reading is allowed. */
   worked(): void;
   /**
    * Report a connection failure, a rejection by the broker or a local problem such as a missing package. It is logged
@@ -73,6 +77,13 @@ export interface Inflow {
    * another's error.
    */
   apart(): Pick<Inflow, "worked" | "failed">;
+}
+
+/** Messages that a broker deleted before they were read. */
+export interface ExpiredMessages {
+  readonly messages: number;
+  /** Their position, for the log, such as `partition 0, offsets 10 to 509`. */
+  readonly where: string;
 }
 
 /** One message received from a broker. */
@@ -120,6 +131,10 @@ export interface BrokerSource {
    * and can hold several messages of one subject, so that those messages keep their order when they are released.
    */
   fetched?(): Promise<void>;
+  /** Whether the broker has assigned the whole topic to other consumers, so that this one cannot tell if reading works. */
+  isStandby?(): boolean;
+  /** The topic's backlog for this source's group, in messages. */
+  depth?(): Promise<number>;
   /** Whether the broker currently has no more messages to deliver. */
   isEmpty(): Promise<boolean>;
   /** Stop fetching. Messages already received can still be settled. */

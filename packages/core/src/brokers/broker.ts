@@ -74,6 +74,8 @@ export interface Broker {
    * @throws {InvalidConfigError} if something on the server prevents that
    */
   checkTopic?(topic: string): Promise<void>;
+  /** As {@link BrokerInput.checkPermissions}, for subscribing to a topic. */
+  checkPermissions?(topic: string): Promise<readonly string[]>;
   /**
    * Find an existing queue or stream that is named like the topic (with or without the broker's prefix), but that
    * `subscribe` and `publish` do not use.
@@ -226,6 +228,12 @@ export interface Endpoint {
 export interface BrokerInput extends Endpoint {
   /** What reading from this input does to the broker, as a clause for `doctor`'s output. */
   readonly effect: string;
+  /**
+   * Check, without reading a message, that the account may read the input.
+   *
+   * @returns one message for each permission that is missing or cannot be checked
+   */
+  checkPermissions?(): Promise<readonly string[]>;
   /** The input's backlog, in messages. Absent if the broker does not count it. */
   depth?(): Promise<number>;
   subscribe(options?: SubscribeOptions): BrokerSubscription;

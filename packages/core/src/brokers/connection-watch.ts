@@ -2,6 +2,7 @@ import { type Logger, silentLogger } from "../kernel/logger.ts";
 import { isError } from "../kernel/realm.ts";
 import { redactErrorText } from "../kernel/redaction/redactor.ts";
 import type { BrokerHealth } from "./broker.ts";
+import type { ExpiredMessages } from "./broker-driver.ts";
 import { isOutage } from "./errors.ts";
 
 /** Tracks whether the broker is reachable and accepts operations, and reports changes. */
@@ -13,6 +14,10 @@ export interface ConnectionWatch {
   logTo(logger: Logger): void;
   /** Track a component that succeeds or fails independently, optionally for one topic. */
   part(topic?: string): WatchedPart;
+  /** Like `part`, for a fetch loop. Its outage remains the topic's problem until it fetches again, even if a ping works. */
+  reader(topic: string): WatchedPart;
+  /** Log messages that the broker deleted before they were read. */
+  expired(topic: string, loss: ExpiredMessages): void;
 }
 
 /** Receives the outcome of each of a component's calls. */
@@ -60,6 +65,7 @@ export function createConnectionWatch(
   let outage: string | undefined;
   let outageError: unknown;
   const refusals = new Map<WatchedPart, Refusal>();
+  const failedReaders = new Map<WatchedPart, { readonly topic: string; readonly error: unknown }>();
 
   const log = () => logger ?? silentLogger;
   const call = (hook: () => void) => {
@@ -83,7 +89,7 @@ export function createConnectionWatch(
     call(() => hooks.onDisconnect?.(error));
   };
 
-  return {
+  const watch: ConnectionWatch = {
     health() {
       const [refusal] = refusals.values();
       const problem = outage === undefined ? refusal?.problem : `cannot be reached: ${outage}`;
@@ -91,7 +97,8 @@ export function createConnectionWatch(
     },
     problemOf: (topic) =>
       outage === undefined
-        ? [...refusals.values()].find((refusal) => refusal.topic === topic)?.error
+        ? [...refusals.values(), ...failedReaders.values()].find((one) => one.topic === topic)
+            ?.error
         : outageError,
     logTo(handed) {
       logger ??= handed;
@@ -119,7 +126,27 @@ export function createConnectionWatch(
       };
       return part;
     },
+    reader(topic) {
+      const part = watch.part(topic);
+      return {
+        worked() {
+          failedReaders.delete(part);
+          part.worked();
+        },
+        failed(error) {
+          failedReaders.set(part, { topic, error });
+          part.failed(error);
+        },
+        end() {
+          failedReaders.delete(part);
+          part.end();
+        },
+      };
+    },
+    expired: (topic, loss) =>
+      log().error("messages expired before they were read", { broker, topic, ...loss }),
   };
+  return watch;
 }
 
 function refusalOf(error: unknown): Omit<Refusal, "topic"> {

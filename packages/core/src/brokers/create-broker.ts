@@ -166,6 +166,9 @@ export function createBroker(
     ...(driver.findWarnings === undefined
       ? {}
       : { findWarnings: async () => (await driver.findWarnings?.()) ?? [] }),
+    ...(driver.checkPermissions === undefined
+      ? {}
+      : { checkPermissions: async (topic: string) => driver.checkPermissions?.(topic) ?? [] }),
     health: () => ({
       ...watch.health(),
       inFlight: all().reduce((sum, subscription) => sum + subscription.inFlight(), 0),

@@ -1,5 +1,6 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
+import type { ExpiredMessages } from "./broker-driver.ts";
 
 /**
  * A queue in which another service keeps its failed messages. Every implementation passes `deadLetterQueueContract`,
@@ -41,7 +42,10 @@ export interface DeadLetterQueue {
   /** Find faults in the queue's setup that cause no error, for a worker's log and `doctor`. Changes nothing. */
   findWarnings?(): Promise<readonly SetupWarning[]>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
-  open(): Promise<DeadLetterReader>;
+  open(events?: {
+    /** Called if the broker has deleted messages that were not imported. */
+    readonly onExpired?: (loss: ExpiredMessages) => void;
+  }): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
   findOrigin?(message: RawMessage): Promise<string | undefined>;
   /**
@@ -115,6 +119,11 @@ export interface DeadLetterReader {
    * The next batch; may be empty after a short wait. Once `signal` is aborted, returns only messages already received.
    */
   read(signal: AbortSignal): Promise<readonly FailedMessage[]>;
+  /**
+   * For a reader whose `read` does not ask the broker each time: `unproven` until a fetch has succeeded, and `standby`
+   * while the whole queue is assigned to other readers. Without this method, every read counts as a success.
+   */
+  state?(): "unproven" | "standby" | "reading";
   /** Acknowledge the last batch once it is stored. An unacknowledged batch is redelivered. */
   ack(): Promise<void>;
   close(): Promise<void>;

@@ -72,3 +72,14 @@ describe("lanes", () => {
     );
   });
 });
+
+it("keeps a lane busy until its whole run has ended, and puts items back in their order", () => {
+  const lanes = createLanes<number>();
+  for (const item of [1, 2, 3, 4, 5]) lanes.add("a", item);
+  expect([lanes.take(0), ...lanes.takeMore("a", 1, 3)]).toEqual([1, 2, 3, 4]);
+  lanes.free("a");
+  for (const item of [3, 2]) lanes.putBack("a", item, 0);
+  expect(lanes.take(0)).toBeUndefined();
+  lanes.putBack("a", 4, 0);
+  expect([lanes.waiting(), lanes.take(0)]).toEqual([[2, 3, 4, 5], 2]);
+});

@@ -1,11 +1,13 @@
-/** A set of FIFO queues, served round-robin. Each lane has at most one item in flight. */
+/** A set of FIFO queues, served round-robin. Each lane has at most one item, or one run of items, in flight. */
 export interface Lanes<Item> {
   add(lane: string, item: Item): void;
   /** The next item of an idle lane. The lane is then busy until {@link free} or {@link putBack}. */
   take(nowMs: number): Item | undefined;
-  /** Finish the lane's in-flight item. */
+  /** Take further items of the lane that {@link take} has just served. It is busy until each is freed or put back. */
+  takeMore(lane: string, taken: Item, max: number): readonly Item[];
+  /** Finish one in-flight item of the lane. */
   free(lane: string): void;
-  /** Return the in-flight item to the head of its lane, and block the lane until `dueAtMs`. */
+  /** Return an in-flight item to the head of its lane, in the order of its run, and block the lane until `dueAtMs`. */
   putBack(lane: string, item: Item, dueAtMs: number): void;
   /** Number of queued items. */
   size(): number;
@@ -19,7 +21,10 @@ export interface Lanes<Item> {
 
 interface Lane<Item> {
   items: Item[];
-  busy: boolean;
+  /** The number of items in flight. */
+  busy: number;
+  /** The position of each item in the run that is in flight. */
+  ranks?: ReadonlyMap<Item, number>;
   dueAtMs: number;
 }
 
@@ -38,7 +43,7 @@ export function createLanes<Item>(): Lanes<Item> {
   const laneOf = (name: string): Lane<Item> => {
     const known = lanes.get(name);
     if (known !== undefined) return known;
-    const made = { items: [], busy: false, dueAtMs: 0 };
+    const made = { items: [], busy: 0, dueAtMs: 0 };
     lanes.set(name, made);
     return made;
   };
@@ -63,33 +68,42 @@ export function createLanes<Item>(): Lanes<Item> {
       const lane = laneOf(name);
       lane.items.push(item);
       waiting += 1;
-      if (lane.items.length === 1 && !lane.busy) ready.push(name);
+      if (lane.items.length === 1 && lane.busy === 0) ready.push(name);
     },
     take(nowMs) {
       if (delayed.size > 0) wakeDelayed(nowMs);
       for (let name = nextReady(); name !== undefined; name = nextReady()) {
         const lane = lanes.get(name);
-        if (lane === undefined || lane.busy || delayed.has(name)) continue;
+        if (lane === undefined || lane.busy > 0 || delayed.has(name)) continue;
         const item = lane.items.shift();
         if (item === undefined) continue;
-        lane.busy = true;
+        lane.busy = 1;
         waiting -= 1;
         return item;
       }
       return undefined;
     },
+    takeMore(name, taken, max) {
+      const lane = laneOf(name);
+      const more = lane.items.splice(0, max);
+      if (more.length > 0) lane.ranks = new Map([taken, ...more].map((item, at) => [item, at]));
+      lane.busy += more.length;
+      waiting -= more.length;
+      return more;
+    },
     free(name) {
       const lane = lanes.get(name);
-      if (lane === undefined) return;
-      lane.busy = false;
+      if (lane === undefined || !finishOne(lane)) return;
       if (lane.items.length === 0) lanes.delete(name);
       else if (!delayed.has(name)) ready.push(name);
     },
     putBack(name, item, dueAtMs) {
       const lane = laneOf(name);
-      lane.items.unshift(item);
+      const rankOf = (one: Item) => lane.ranks?.get(one) ?? Infinity;
+      const at = lane.items.findIndex((other) => rankOf(other) >= rankOf(item));
+      lane.items.splice(at < 0 ? lane.items.length : at, 0, item);
       waiting += 1;
-      lane.busy = false;
+      finishOne(lane);
       lane.dueAtMs = dueAtMs;
       delayed.add(name);
     },
@@ -109,11 +123,18 @@ export function createLanes<Item>(): Lanes<Item> {
         lane.items = lane.items.filter((item) => !matches(item));
         if (lane.items.length > 0) continue;
         delayed.delete(name);
-        if (!lane.busy) lanes.delete(name);
+        if (lane.busy === 0) lanes.delete(name);
       }
       waiting -= removed.length;
       return removed;
     },
     waiting: () => [...lanes.values()].flatMap(({ items }) => items),
   };
+}
+
+/** @returns whether the lane has nothing left in flight */
+function finishOne(lane: Lane<unknown>): boolean {
+  lane.busy = Math.max(0, lane.busy - 1);
+  if (lane.busy === 0) lane.ranks = undefined;
+  return lane.busy === 0;
 }

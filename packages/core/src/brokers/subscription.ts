@@ -18,10 +18,25 @@ const EMPTY_POLL_INTERVAL_MS = 20;
 /** Renewals per lease period, so that two renewals may fail without losing the lease. */
 const RENEWALS_PER_LEASE = 3;
 
+/** The options that only an intake passes. A `Broker` that was not made by `createBroker` ignores them. */
+export interface IntakeSubscribeOptions extends SubscribeOptions {
+  /**
+   * Whether `take` may return several consecutive envelopes of a subject, and a subject continues as soon as `ack` is
+   * called. The consumer must store them in order before it acknowledges them, and after a nack must also nack the
+   * subject's later ones. A failed acknowledgement then causes only a duplicate.
+   */
+  readonly isPipelined?: boolean;
+  /** Called with the number of messages that the broker deleted before they were read. */
+  readonly onExpired?: (messages: number) => void;
+}
+
+/** A subscription with what an intake reports about its source. */
+export type IntakeSubscription = BrokerSubscription & Pick<BrokerSource, "isStandby" | "depth">;
+
 export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> {
   readonly driver: BrokerDriver;
   readonly topic: string;
-  readonly settings: SubscribeOptions;
+  readonly settings: IntakeSubscribeOptions;
   readonly maxBytes: number;
   readonly watch: ConnectionWatch;
   readonly clock: BrokerClock;
@@ -35,7 +50,7 @@ export type SettleHow =
   | { readonly kind: "requeue"; readonly delayMs: number };
 
 /** A subscription, with the methods that only its broker uses. */
-export interface SubscriptionInUse extends BrokerSubscription {
+export interface SubscriptionInUse extends IntakeSubscription {
   readonly topic: string;
   settle(delivery: BrokerDelivery, how: SettleHow): Promise<void>;
   inFlight(): number;
@@ -48,7 +63,7 @@ export interface SubscriptionInUse extends BrokerSubscription {
 
 export function createSubscription(parts: SubscriptionParts): SubscriptionInUse {
   const { driver, topic, settings, maxBytes, watch, clock } = parts;
-  const { idleMs, windowMax = DEFAULT_WINDOW } = settings;
+  const { idleMs, windowMax = DEFAULT_WINDOW, isPipelined = false } = settings;
   const lanes = createLanes<Held>();
   const inFlight = new Map<BrokerDelivery, Held>();
   const changes = createBroadcast();
@@ -58,24 +73,25 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const recording = new Set<Held>();
   /** Pending releases of lanes whose leases went stale. Nothing is fetched while there are any. */
   const releasing = new Set<Promise<void>>();
+  /** Acknowledgements that no subject waits for. Beyond one window of them, they take up the buffer's room. */
+  let acking = 0;
   let isClosed = false;
   let ending: Promise<void> | undefined;
   let cancelRenewal: (() => void) | undefined;
   const watched: WatchedPart[] = [];
-  const part = (): WatchedPart => {
-    const made = watch.part(topic);
+  const part = (made: WatchedPart = watch.part(topic)): WatchedPart => {
     watched.push(made);
     return made;
   };
   // Health is tracked separately for each activity, so that, for example, a successful fetch does not clear a
   // settlement error.
-  const [fetching, renewing, settling, storing] = [part(), part(), part(), part()];
+  const reader = (): WatchedPart => part(watch.reader(topic));
+  const [fetching, renewing, settling, storing] = [reader(), part(), part(), part()];
+  const used = (): number =>
+    lanes.size() + inFlight.size + recording.size + Math.max(0, acking - windowMax);
 
   const inflow: Inflow = {
-    room: () =>
-      isClosed || releasing.size > 0
-        ? 0
-        : Math.max(0, windowMax - lanes.size() - inFlight.size - recording.size),
+    room: () => (isClosed || releasing.size > 0 ? 0 : Math.max(0, windowMax - used())),
     push(arrivals) {
       for (const arrival of arrivals) {
         const held = toHeld(arrival, { maxBytes, decode: settings.decode }, clock.nowMs());
@@ -102,9 +118,13 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       }
       changes.notify();
     },
+    expired(loss) {
+      watch.expired(topic, loss);
+      settings.onExpired?.(loss.messages);
+    },
     worked: fetching.worked,
     failed: fetching.failed,
-    apart: part,
+    apart: reader,
   };
   const source: BrokerSource = driver.open(topic, inflow);
 
@@ -199,7 +219,10 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       if (held === undefined) break;
       if (isLeaseStale(held)) startLaneRelease(held);
       else if (held.envelope === undefined) void record(held);
-      else out.push(dispatch(held, held.envelope));
+      else {
+        const more = isPipelined ? lanes.takeMore(held.lane, held, max - out.length - 1) : [];
+        for (const one of [held, ...more]) out.push(dispatch(one, one.envelope ?? held.envelope));
+      }
     }
     return out;
   };
@@ -221,6 +244,18 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     }
   };
 
+  /** Acknowledge a message, and let its subject continue meanwhile. */
+  const ackAhead = async (held: Held): Promise<void> => {
+    acking += 1;
+    lanes.free(held.lane);
+    changes.notify();
+    try {
+      await held.arrival.ack();
+    } finally {
+      acking -= 1;
+    }
+  };
+
   const settle: SubscriptionInUse["settle"] = async (delivery, how) => {
     const held = inFlight.get(delivery);
     if (held === undefined) return;
@@ -233,9 +268,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         );
       }
       if (how.kind === "requeue") await requeue(held, how.delayMs);
-      else {
-        await held.arrival.ack().finally(() => lanes.free(held.lane));
-      }
+      else if (isPipelined) await ackAhead(held);
+      else await held.arrival.ack().finally(() => lanes.free(held.lane));
       settling.worked();
     } catch (error) {
       settling.failed(error);
@@ -320,6 +354,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     take,
     close,
     problem: () => watch.problemOf(topic),
+    isStandby: source.isStandby?.bind(source),
+    depth: source.depth?.bind(source),
     settle,
     drained,
     end,

@@ -9,7 +9,7 @@ export interface InputReport {
   readonly broker: string;
   /** The queue, topic or stream. */
   readonly queue: string;
-  /** The reader's state; `unknown` until its first attempt to read has ended. */
+  /** The reader's state; `unknown` until its first attempt to read has ended, and while it is a standby. */
   readonly state: "reading" | "paused" | "failing" | "missing" | "unknown";
   readonly isOptional?: boolean;
   /** Whether `depth` includes messages that are already imported. */
@@ -24,4 +24,6 @@ export interface InputReport {
   readonly error?: { readonly message: string; readonly agoMs: number };
   /** Messages in the queue. Absent if the broker does not report it, or did not respond. */
   readonly depth?: number;
+  /** Messages that the broker deleted unread, as found by this worker since it started. Absent if there are none. */
+  readonly expired?: number;
 }

@@ -23,6 +23,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly depth: number | null;
   /** The number of messages still to be imported. Null if `depth` is unknown or also counts imported messages. */
   readonly backlog: number | null;
+  /** Messages that the broker deleted unread, as found by live and recently stopped workers. Absent if there are none. */
+  readonly expired?: number;
   /** The numbers of live workers that can and cannot read the input. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
@@ -111,6 +113,7 @@ function statusOf(
   const isAwaited = described?.isOptional === true && lastSuccessAt === null;
   const isBroken = state === "failing" || (state === "missing" && !isAwaited);
   const depth = best?.depth ?? null;
+  const expired = seen.reduce((sum, one) => sum + (one.expired ?? 0), 0);
   return {
     project,
     kind,
@@ -124,6 +127,7 @@ function statusOf(
     failingMs: isBroken ? Math.max(...failingMs) : null,
     depth,
     backlog: state === "paused" || described?.countsImported ? null : depth,
+    ...(expired > 0 ? { expired } : {}),
     workers: { reading: inState("reading").length, failing: failing.length },
   };
 }

@@ -1,4 +1,6 @@
+import type { ExpiredMessages } from "../brokers/broker-driver.ts";
 import type { DeadLetterQueue, DeadLetterReader } from "../brokers/dead-letter-queue.ts";
+import { isOutage } from "../brokers/errors.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { importedLetter } from "../dead-letters/imported-letter.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
@@ -13,6 +15,11 @@ import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.
 import type { ReadOutcomes } from "./input-watch.ts";
 
 const BACKOFF = { baseMs: 100, factor: 2, maxMs: 5_000 };
+/**
+ * How long empty reads prove nothing after the broker refused an acknowledgement. The batch is redelivered within this
+ * time, unless another worker has imported it.
+ */
+const REFUSED_ACK_MS = 60_000;
 
 export interface ImportOptions {
   readonly project: string;
@@ -39,6 +46,7 @@ export async function importDeadLetters(
   const database = watchDestination(logger, "a dead-letter source's database", about);
   const origin = { broker: queue.kind, from: queue.name };
   let failures = 0;
+  let ackRefusedAtMs = -Infinity;
 
   /**
    * Commit a batch, retrying for as long as the database is down. The batch is not requeued, because that would use up
@@ -60,6 +68,21 @@ export async function importDeadLetters(
     }
   };
 
+  const acknowledge = async (reader: DeadLetterReader): Promise<void> => {
+    try {
+      await reader.ack();
+      ackRefusedAtMs = -Infinity;
+    } catch (error) {
+      if (!isOutage(error)) ackRefusedAtMs = performance.now();
+      throw error;
+    }
+  };
+
+  const onExpired = (loss: ExpiredMessages): void => {
+    logger.error("messages expired before they were read", { ...about, ...loss });
+    outcomes.expired(loss.messages);
+  };
+
   const drain = async (reader: DeadLetterReader): Promise<void> => {
     for (let isLast = false; !isLast; ) {
       isLast = signal.aborted; // after an abort, read once more to collect messages that the broker has already sent
@@ -67,10 +90,13 @@ export async function importDeadLetters(
       if (batch.length > 0) {
         const context = { project, source, queue: origin, capture, at: clock.now() };
         await commit(batch.map((failed) => importedLetter(failed, context)));
-        await reader.ack();
-      }
+        await acknowledge(reader);
+      } else if (signal.aborted || performance.now() - ackRefusedAtMs < REFUSED_ACK_MS) continue;
+      const state = reader.state?.();
+      if (state === "unproven") continue;
       broker.worked();
-      outcomes.worked(batch.length);
+      if (state === "standby") outcomes.stoodBy();
+      else outcomes.worked(batch.length);
       failures = 0;
     }
   };
@@ -78,7 +104,7 @@ export async function importDeadLetters(
   while (!signal.aborted) {
     let reader: DeadLetterReader | undefined;
     try {
-      reader = await queue.open();
+      reader = await queue.open({ onExpired });
       await drain(reader);
     } catch (error) {
       if (!signal.aborted) for (const watch of [broker, outcomes]) watch.failed(error);

@@ -95,3 +95,13 @@ it("watchInput reports a broker input whose queue does not exist as missing, unl
     error: { message: "b: queue 'q' does not exist" },
   });
 });
+
+it("watchInput claims no success for a standby, so that it cannot hide the failure of the worker that reads", async () => {
+  const { watch, probeAfter } = scene();
+  watch.worked(1);
+  watch.failed(new Error("down"));
+  watch.stoodBy();
+  expect(await probeAfter(5_000)).toMatchObject({ state: "unknown", readAgoMs: 5_000 });
+  watch.worked(0);
+  expect((await probeAfter(0)).state).toBe("reading");
+});

@@ -18,6 +18,10 @@ export interface ReadOutcomes {
   /** Report that a batch was stored and acknowledged. An empty batch does not prove that the broker is reachable. */
   worked(messages: number): void;
   failed(error: unknown): void;
+  /** Report that the broker has assigned the whole input to other workers, whose reports then decide its status. */
+  stoodBy(): void;
+  /** Report messages that the broker deleted before they were read. */
+  expired(messages: number): void;
 }
 
 /** Derives an input's status from its reads and from probes, since an idle reader cannot tell a quiet queue from a dead connection. */
@@ -52,6 +56,8 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   const times: Partial<Record<"returned" | "empty" | "zero" | "read" | "caughtUp", number>> = {};
   const startedMs = nowMs();
   let depth: number | undefined;
+  let expired = 0;
+  let isStandby = false;
   let hasAnswered = false;
   let hasCounted = false;
   let probing: Promise<void> | undefined;
@@ -80,7 +86,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
 
   const answered = (askedMs: number, emptyMs: number | undefined): void => {
     recover("probe");
-    if (isPaused || problems.read !== undefined) return;
+    if (isPaused || isStandby || problems.read !== undefined) return;
     // An overdue read counts as stalled only if the queue may hold messages, because a reader may block for as long as
     // the queue is empty.
     if (isReadOverdue() && depth !== 0) {
@@ -121,12 +127,13 @@ export function watchInput(options: InputWatchOptions): InputWatch {
     if (isPaused) return "paused";
     const problem = problems.probe ?? problems.read;
     if (problem !== undefined) return problem.isMissing ? "missing" : "failing";
-    return times.read === undefined ? "unknown" : "reading";
+    return times.read === undefined || isStandby ? "unknown" : "reading";
   };
 
   return {
     worked(messages) {
       recover("read");
+      isStandby = false;
       times.returned = nowMs();
       if (messages === 0) times.empty = nowMs();
       else {
@@ -135,6 +142,14 @@ export function watchInput(options: InputWatchOptions): InputWatch {
       }
     },
     failed: (error) => fail("read", error),
+    stoodBy() {
+      recover("read");
+      isStandby = true;
+      times.returned = nowMs();
+    },
+    expired(messages) {
+      expired += messages;
+    },
     probe() {
       probing ??= probe().finally(() => {
         probing = undefined;
@@ -153,6 +168,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
         failingMs: agoIf(problems.sinceMs),
         error: last && { message: last.message, agoMs: ago(last.atMs) },
         depth,
+        ...(expired > 0 ? { expired } : {}),
       };
     },
   };

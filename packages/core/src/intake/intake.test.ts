@@ -1,7 +1,9 @@
 import { afterEach, describe, expect, it } from "vitest";
+import type { Arrival, Inflow } from "../brokers/broker-driver.ts";
 import { createBroker } from "../brokers/create-broker.ts";
-import { BrokerRefusedError } from "../brokers/errors.ts";
+import { BrokerRefusedError, BrokerUnavailableError } from "../brokers/errors.ts";
 import { createMemoryBrokerServer, memoryDriver } from "../brokers/memory/memory-broker.ts";
+import { createPullSource } from "../brokers/pull-source.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { unpackMessage } from "../dead-letters/stored-message.ts";
@@ -15,6 +17,7 @@ import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts"
 import type { ReceivedEvent } from "../ports/intake-store.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
+import { IDLE_INFLOW } from "../testing/fixtures/idle-inflow.ts";
 import { createIntake, type Intake } from "./intake.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
@@ -60,7 +63,98 @@ function begin(
 const envelopeOf = (subject: string, n: number) =>
   createEnvelope({ type: "t", source: "/s", subject, data: { n } });
 
+/** A driver that pushes a whole backlog as there is room, as Kafka's does, and whose acknowledgements wait for a gate. */
+function backlogOf(subjects: readonly string[], gate: Promise<void> = Promise.resolve()) {
+  const state = { fetched: 0, acked: 0 };
+  const arrivals = subjects.map(
+    (subject, n): Arrival => ({
+      body: Buffer.from(encodeEnvelope(envelopeOf(subject, n))),
+      headers: {},
+      redeliveries: 0,
+      async ack() {
+        await gate;
+        state.acked += 1;
+      },
+      requeue: async () => ({ kind: "kept" }),
+      release: async () => undefined,
+    }),
+  );
+  const driverOf: typeof memoryDriver = (server) => ({
+    ...memoryDriver(server),
+    open: (_, inflow) =>
+      createPullSource(inflow, {
+        leaseMs: undefined,
+        idleMs: 5,
+        async pull(max) {
+          const pulled = arrivals.splice(0, max);
+          state.fetched += pulled.length;
+          return pulled;
+        },
+        close: async () => undefined,
+      }),
+  });
+  return { state, driverOf };
+}
+
+const numbersOf = (events: readonly ReceivedEvent[]) =>
+  events.map(({ envelope }) => (envelope.data as { n: number }).n);
+
 describe("a broker intake", () => {
+  it("stores a subject's messages in batches without waiting for acknowledgements, up to two windows of them", async () => {
+    let open = (): void => undefined;
+    const gate = new Promise<void>((resolve) => {
+      open = resolve;
+    });
+    const { state, driverOf } = backlogOf(Array(3_000).fill("a"), gate);
+    const sizes: number[] = [];
+    const { stored, intake } = begin((events) => void sizes.push(events.length), { driverOf });
+    intake.start();
+    await eventually("two windows", async () => stored.length >= 1_000);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    expect([sizes, state]).toEqual([[500, 500], { fetched: 1_000, acked: 0 }]);
+    open();
+    await eventually("the rest", async () => stored.length === 3_000);
+    await intake.stop();
+    expect([numbersOf(stored), state.acked]).toEqual([[...Array(3_000).keys()], 3_000]);
+  });
+
+  it("keeps a subject's order when the store fails in the middle of a batch that is stored one by one", async () => {
+    const { driverOf } = backlogOf(["a", "b", "a", "a", "b", "a"]);
+    let calls = 0;
+    const fail = () => {
+      calls += 1;
+      if (calls === 1) throw new RangeError("no");
+      if (calls === 3) throw new StoreUnavailableError("publish events");
+    };
+    const { stored, intake } = begin(fail, { driverOf });
+    intake.start();
+    await eventually("all events", async () => stored.length === 6);
+    expect(numbersOf(stored)).toEqual([0, 1, 4, 2, 3, 5]);
+  });
+
+  it("stays failing after a failed fetch while only pings succeed, and counts expired messages", async () => {
+    let given: Inflow | undefined;
+    const { broker, intake } = begin(undefined, {
+      driverOf: (server) => ({
+        ...memoryDriver(server),
+        ping: async () => undefined,
+        open(_, inflow) {
+          given = inflow;
+          return memoryDriver(server).open("other", IDLE_INFLOW);
+        },
+      }),
+    });
+    intake.start();
+    given?.failed(new BrokerUnavailableError("memory", "no leader"));
+    await broker.ping?.();
+    await intake.watch.probe();
+    expect(intake.watch.report().state).toBe("failing");
+    given?.worked();
+    given?.expired?.({ messages: 7, where: "partition 0" });
+    await intake.watch.probe();
+    expect(intake.watch.report()).toMatchObject({ state: "reading", expired: 7 });
+  });
+
   it("stores a topic's messages byte for byte and in order, then acknowledges them", async () => {
     const { broker, stored, intake } = begin();
     const text =

@@ -1,10 +1,6 @@
-import type {
-  Broker,
-  BrokerDelivery,
-  BrokerSubscription,
-  SubscribeOptions,
-} from "../brokers/broker.ts";
+import type { Broker, BrokerDelivery, BrokerSubscription } from "../brokers/broker.ts";
 import { rawMessageOf } from "../brokers/read-arrival.ts";
+import type { IntakeSubscribeOptions, IntakeSubscription } from "../brokers/subscription.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { messageView } from "../dead-letters/message-view.ts";
 import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-letter.ts";
@@ -15,11 +11,12 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { waitAtMost } from "../kernel/wait.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
-import { type InputWatch, watchInput } from "./input-watch.ts";
+import { type InputWatch, PROBE_TIMEOUT_MS, watchInput } from "./input-watch.ts";
 import { receivedEventOf } from "./received-event.ts";
 
 /** Envelopes stored per statement. Larger batches would delay other work, and smaller ones need more statements. */
@@ -31,6 +28,8 @@ const OUTAGE_DELAY = { baseMs: 100, factor: 2, maxMs: 5_000 };
  * within this time, unless another worker has stored it.
  */
 const STORE_FAILURE_MS = 30_000;
+/** A slower count leaves the depth unknown, instead of failing the probe. */
+const DEPTH_TIMEOUT_MS = PROBE_TIMEOUT_MS / 2;
 
 /**
  * Stores the messages of a broker topic as received events, in order per subject, and acknowledges them once stored.
@@ -57,15 +56,17 @@ export interface IntakeOptions {
 
 /**
  * Consume one subscription in batches. Nothing is acknowledged before it is stored, so after a crash a message is
- * redelivered with the same id, and its consumer's inbox recognises the duplicate.
+ * redelivered with the same id, and its consumer's inbox recognises the duplicate. A batch may hold several
+ * messages of a subject, and the next batch does not wait for its acknowledgements.
  */
 export function createIntake(options: IntakeOptions): Intake {
   const { intake, store, lanes, logger } = options;
   const { broker } = intake;
   const [from, topic] = [fromName(intake), intakeTopic(intake)];
   const about = { broker: broker.name, topic: from };
-  let subscription: BrokerSubscription | undefined;
+  let subscription: IntakeSubscription | undefined;
   let running: Promise<void> | undefined;
+  const acks = new Set<Promise<void>>();
   let received = 0;
   let failures = 0;
   let storeFailure: { readonly error: unknown; readonly atMs: number } | undefined;
@@ -87,14 +88,21 @@ export function createIntake(options: IntakeOptions): Intake {
     async inspect() {
       if (performance.now() - (storeFailure?.atMs ?? 0) > STORE_FAILURE_MS)
         storeFailure = undefined;
-      const problem = subscription?.problem?.() ?? storeFailure?.error;
-      if (problem === undefined) watch.worked(0);
-      else watch.failed(problem);
+      report(0);
       await (input === undefined ? broker.ping?.() : input.check());
       // Ignore a failure to count the messages, because counting may need a permission that reading does not.
-      return { messages: await input?.depth?.().catch(() => undefined) };
+      const counting = input?.depth?.() ?? subscription?.depth?.();
+      return { messages: await waitAtMost(DEPTH_TIMEOUT_MS, counting).catch(() => undefined) };
     },
   });
+
+  /** Report the subscription's state. A stored batch does not clear a problem, which may affect only part of the topic. */
+  const report = (messages: number): void => {
+    const problem = subscription?.problem?.() ?? storeFailure?.error;
+    if (problem !== undefined) watch.failed(problem);
+    else if (subscription?.isStandby?.()) watch.stoodBy();
+    else watch.worked(messages);
+  };
 
   /**
    * Store a message as a dead letter.
@@ -147,16 +155,28 @@ export function createIntake(options: IntakeOptions): Intake {
     return true;
   };
 
-  const handle = async (batch: readonly BrokerDelivery[]): Promise<void> => {
+  /** Store the messages of a rejected batch separately. A message never overtakes an unstored one of its subject. */
+  const handleEach = async (batch: readonly BrokerDelivery[]): Promise<void> => {
+    const delays = new Map<string, number | undefined>();
+    for (const delivery of batch) {
+      const { subject = "" } = delivery.envelope;
+      const delayMs = delays.get(subject);
+      if (delayMs === undefined) delays.set(subject, await handle([delivery]));
+      else await settleAll([delivery], (later) => later.nack({ delayMs }));
+    }
+  };
+
+  /** @returns the delay of the batch's redelivery, if it was returned to the broker */
+  const handle = async (batch: readonly BrokerDelivery[]): Promise<number | undefined> => {
     try {
       if (!(await record(batch))) {
-        for (const delivery of batch) await handle([delivery]);
-        return;
+        await handleEach(batch);
+        return undefined;
       }
       failures = 0;
       storeFailure = undefined;
       database.worked();
-      watch.worked(batch.length);
+      report(batch.length);
     } catch (error) {
       failures += 1;
       storeFailure = { error, atMs: performance.now() };
@@ -167,27 +187,32 @@ export function createIntake(options: IntakeOptions): Intake {
         ? exponentialDelayMs(OUTAGE_DELAY, failures)
         : OUTAGE_DELAY.maxMs;
       await settleAll(batch, (delivery) => delivery.nack({ delayMs }));
-      return;
+      return delayMs;
     }
     // If an acknowledgement is lost, the inbox recognises the redelivery.
-    await settleAll(batch, (delivery) => delivery.ack());
+    const acked = settleAll(batch, (delivery) => delivery.ack()).finally(() => acks.delete(acked));
+    acks.add(acked);
+    return undefined;
   };
 
   const loop = async (open: BrokerSubscription): Promise<void> => {
     for (;;) {
       const batch = await open.take(BATCH_MAX);
-      if (batch.length === 0) return;
+      if (batch.length === 0) break;
       await handle(batch);
     }
+    await Promise.all(acks);
   };
 
-  const subscribe = (settings: SubscribeOptions): BrokerSubscription =>
+  const subscribe = (settings: IntakeSubscribeOptions): IntakeSubscription =>
     input?.subscribe(settings) ?? broker.subscribe(from, settings);
 
   return {
     start() {
       subscription ??= subscribe({
         windowMax: BATCH_MAX,
+        isPipelined: true,
+        onExpired: watch.expired,
         logger,
         decode: intake.decode,
         onUndecodable: ({ error }, raw) => deadLetter(error, raw),

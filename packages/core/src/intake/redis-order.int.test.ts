@@ -92,7 +92,10 @@ describe.skipIf(isMissing)(
         store: {
           async receive(events) {
             if (stored.size === 0) {
-              await eventually("a full buffer", async () => broker.held("in") > 490);
+              await eventually(
+                "a full buffer",
+                async () => broker.held("in") + events.length > 490,
+              );
               pause();
             }
             for (const event of events) stored.add(numberOf(event));

@@ -29,6 +29,8 @@ export interface ConnectionCheck {
    * @throws {BrokerAddressMissingError} or another broker error
    */
   run(): Promise<CheckResult | undefined>;
+  /** For an intake whose broker supports it: one message for each permission that is missing or cannot be checked. */
+  readonly checkPermissions?: () => Promise<readonly string[]>;
 }
 
 interface CheckResult {
@@ -98,12 +100,17 @@ async function describeQueue(
 function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {
   return intakes.map((intake) => {
     const { broker, from } = intake;
-    if (typeof from === "string") return namesakeCheck(`intake '${from}'`, broker, from);
+    if (typeof from === "string")
+      return {
+        ...namesakeCheck(`intake '${from}'`, broker, from),
+        checkPermissions: broker.checkPermissions?.bind(broker, from),
+      };
     const input = inputOf(name, { ...intake, from });
     return {
       what: `intake from ${addressName(from)}`,
       mustExist: true,
       run: () => input.check().then(() => ({ found: `exists; the intake ${input.effect}` })),
+      checkPermissions: input.checkPermissions?.bind(input),
     };
   });
 }

@@ -11,6 +11,7 @@ import type { PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OpenSource } from "../operations/operation-dependencies.ts";
+import { createSharedAbortController } from "../outbox/work/shared-abort-controller.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
 import { reportInputs } from "./input-reporter.ts";
@@ -44,7 +45,7 @@ export function createEngineIntakes(options: {
   const intakes = (project.intakes ?? []).map((intake) =>
     createIntake({ ...parts, intake, store: stores.intake }),
   );
-  const stopped = new AbortController();
+  const stopped = createSharedAbortController();
   const watches: InputWatch[] = intakes.map(({ watch }) => watch);
   const imports: Promise<void>[] = [];
   let reporter: PeriodicTask | undefined;

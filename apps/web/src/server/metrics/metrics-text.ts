@@ -280,6 +280,12 @@ function inputGauges(inputs: MetricFacts["inputs"], ageOf: (at: Date) => number)
       labels,
       values: values(({ backlog }) => backlog),
     },
+    {
+      name: "sagascope_input_expired_messages",
+      help: "Messages that the broker deleted before they were read, as found by live and recently stopped workers",
+      labels,
+      values: values(({ expired }) => expired ?? null),
+    },
   ];
 }
 

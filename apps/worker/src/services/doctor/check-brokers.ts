@@ -46,6 +46,7 @@ export async function checkBrokers(
   const named = await Promise.all(
     connectionChecksOf(project).map(async (check) => {
       const findings = await runCheck(check, limits);
+      if (check.checkPermissions !== undefined) return examineIntake(check, findings, limits);
       const [first, ...leftovers] = findings;
       if (first?.state !== "ok") return findings;
       return [...(await examineSource(project.name, check, first, state, limits)), ...leftovers];
@@ -87,10 +88,7 @@ async function examineSource(
   const status = state?.inputs.find(({ kind, name }) => kind === "source" && name === source.name);
   const isKnown = state !== undefined && status?.state !== "unknown";
   const importers = isKnown ? (status?.workers.reading ?? 0) : undefined;
-  const unchecked = (why: string) => [
-    exists,
-    warning(what, `its permissions could not be checked (${why})`, "check them on the broker"),
-  ];
+  const unchecked = (why: string) => [exists, uncheckedPermissions(what, why)];
   try {
     const advising = adviseOnSource(project, source, { origins, importers });
     const advised = await within(advising, ADVICE_ROUND_TRIPS * answerMs);
@@ -105,6 +103,31 @@ async function examineSource(
   } catch (error) {
     return unchecked(nameOf(error));
   }
+}
+
+/** Add a warning for each permission that an intake's account lacks, unless its broker has already failed a check. */
+async function examineIntake(
+  { what, checkPermissions }: ConnectionCheck,
+  findings: readonly Finding[],
+  { answerMs }: BrokerCheckLimits,
+): Promise<readonly Finding[]> {
+  if (checkPermissions === undefined || findings.some(({ state }) => state !== "ok"))
+    return findings;
+  try {
+    const problems = await within(checkPermissions(), ADVICE_ROUND_TRIPS * answerMs);
+    if (problems === TIMED_OUT)
+      return [...findings, uncheckedPermissions(what, "no answer in time")];
+    return [
+      ...findings.map(({ found }) => ok(what, `${found}; permissions were checked`)),
+      ...problems.map((found) => warning(what, found, "check the account's permissions")),
+    ];
+  } catch (error) {
+    return [...findings, uncheckedPermissions(what, nameOf(error))];
+  }
+}
+
+function uncheckedPermissions(what: string, why: string): Finding {
+  return warning(what, `its permissions could not be checked (${why})`, "check them on the broker");
 }
 
 async function runCheck(

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { BrokerDeniedError } from "../errors.ts";
 import type {
   KafkaConsumer,
   KafkaError,
@@ -8,10 +9,13 @@ import type {
   KafkaPositions,
   KafkaSettings,
 } from "./kafka-client.ts";
+import { classifyKafkaError } from "./kafka-errors.ts";
 import { ask, call } from "./kafka-producer.ts";
 import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 const COMMIT_POLL_INTERVAL_MS = 10;
+/** A denied query is never answered, so the first attempt is short: it blocks a thread of libuv's pool. */
+const FIRST_ATTEMPT_MS = 1_000;
 
 /** A consumer group's committed offsets, accessed without joining the group. Methods throw the client's own errors. */
 export interface GroupOffsets {
@@ -45,14 +49,23 @@ export function openGroupOffsets(
   consumer.setDefaultConsumeTimeout(0);
 
   let isConnected = false;
+  /** The client reports a denied group once, and only to a poll. */
+  let denial: unknown;
   let last: Promise<unknown> = Promise.resolve();
   const inTurn = <Result>(act: () => Promise<Result>): Promise<Result> => {
     const result = last.then(act);
     last = result.catch(() => undefined);
     return result;
   };
-  /** Serve the client's queued events. Errors among them are old, or are reported by the call that they affect. */
-  const poll = () => ask((answer) => consumer.consume(1, answer)).catch(() => undefined);
+  /** Serve the client's queued events. Other errors among them are old, or are reported by the call that they affect. */
+  const poll = () =>
+    ask((answer) => consumer.consume(1, answer)).catch((error: unknown) => {
+      if (classifyKafkaError(error) instanceof BrokerDeniedError) denial = error;
+    });
+  const query = (partitions: readonly KafkaPartition[], withinMs: number) =>
+    ask<readonly (Partial<KafkaOffset> | Error)[]>((answer) =>
+      consumer.committed(partitions, withinMs, answer),
+    );
   const request = <Result>(act: () => Promise<Result>): Promise<Result> =>
     inTurn(async () => {
       if (!isConnected)
@@ -65,9 +78,16 @@ export function openGroupOffsets(
   return {
     read: (partitions) =>
       request(async () => {
-        const found = await ask<readonly (Partial<KafkaOffset> | Error)[]>((answer) =>
-          consumer.committed(partitions, timeoutMs, answer),
-        );
+        const explain = async (error: unknown) => {
+          await poll();
+          throw denial ?? error;
+        };
+        const found = await query(partitions, Math.min(FIRST_ATTEMPT_MS, timeoutMs))
+          .catch(explain)
+          .catch((error: unknown) =>
+            error === denial ? Promise.reject(error) : query(partitions, timeoutMs).catch(explain),
+          );
+        denial = undefined;
         const offsets = new Map<number, number>();
         for (const one of found) {
           if ("message" in one) throw one;

@@ -9,6 +9,7 @@ import { kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
 import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
+import { checkKafkaReading } from "./kafka-permissions.ts";
 import { ignoredProperties } from "./kafka-settings.ts";
 import { parseKafkaUrl } from "./kafka-url.ts";
 
@@ -101,6 +102,12 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
         onMissing: () => topics.forget(topic),
       }),
     existing: kafkaExisting(kafka),
+    checkPermissions: (topic) =>
+      checkKafkaReading(
+        kafka,
+        { topic: nameOf(topic), group: groupOf(topic) },
+        options.createsTopics !== false,
+      ),
     layoutOf: (topic) => ({ protocol: "kafka", addresses: [nameOf(topic)], group: groupOf(topic) }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);

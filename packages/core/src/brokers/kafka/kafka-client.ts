@@ -54,7 +54,10 @@ interface KafkaHandle {
 
 /** A client's log events. They are not part of the public {@link KafkaPackage}, which a user's stand-in may implement. */
 export interface KafkaLog {
-  on(event: "event.log", hear: (entry: { readonly message: string }) => void): unknown;
+  on(
+    event: "event.log",
+    hear: (entry: { readonly message: string; readonly severity?: number }) => void,
+  ): unknown;
 }
 
 export interface KafkaMetadata {
@@ -106,7 +109,7 @@ export interface KafkaConsumer extends KafkaHandle {
     topic: string,
     partition: number,
     timeoutMs: number,
-    answer: Answer<{ readonly highOffset: number }>,
+    answer: Answer<{ readonly lowOffset?: number; readonly highOffset: number }>,
   ): unknown;
   on(event: "event.error", hear: (error: KafkaError) => void): unknown;
   on(event: "partition.eof", hear: (end: KafkaOffset) => void): unknown;

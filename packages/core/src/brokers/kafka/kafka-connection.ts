@@ -8,6 +8,7 @@ import {
   isOutage,
 } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
+import { createGroupStarts } from "./group-starts.ts";
 import { type KafkaSettings, loadKafka, warnOfMissingCodec } from "./kafka-client.ts";
 import { openConsumer } from "./kafka-consumer.ts";
 import { CODES, classifyKafkaError, hasCode, isBatchRefusal, NAME } from "./kafka-errors.ts";
@@ -46,11 +47,13 @@ export interface KafkaConnection {
    * @throws {BrokerAddressMissingError} if the topic does not exist
    */
   partitionsOf(topic: string): Promise<number>;
+  /** The number of a topic's offsets that a group has not committed. */
+  lagOf(from: { readonly topic: string; readonly group: string }): Promise<number>;
   consume(
     inflow: Inflow,
     from: { readonly topic: string; readonly group: string } & Pick<
       KafkaSourceParts,
-      "ensure" | "onMissing" | "commitsEnds"
+      "ensure" | "onMissing" | "wasRefused"
     >,
   ): BrokerSource;
   close(): Promise<void>;
@@ -83,12 +86,28 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     isAnswer: (error) => !(classifyKafkaError(error) instanceof BrokerUnavailableError),
     isDenied: () => false, // the admin client does not connect before its first request
   });
+  const inspect: KafkaConnection["inspect"] = (act) =>
+    inspectors.use(act).catch((error: unknown) => {
+      throw classifyKafkaError(error);
+    });
+  const starts = createGroupStarts(startsAtEnd(connection));
+  const partitionsOf: KafkaConnection["partitionsOf"] = async (topic) => {
+    const partitions = await use((producer) => producer.countPartitions(topic));
+    if (partitions > 0) return partitions;
+    starts.noteMissing(topic);
+    throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
+  };
+  const lagOf: KafkaConnection["lagOf"] = async (from) => {
+    const of = { ...from, partitions: await partitionsOf(from.topic) };
+    return inspect((inspector) => inspector.lag({ ...of, startsAtEnd: starts.isAtEnd(from) }));
+  };
+  const skipExisting = async (from: { readonly topic: string; readonly group: string }) => {
+    const partitions = await partitionsOf(from.topic);
+    return inspect((inspector) => inspector.skipExisting({ ...from, partitions }));
+  };
   return {
     use,
-    inspect: (act) =>
-      inspectors.use(act).catch((error: unknown) => {
-        throw classifyKafkaError(error);
-      }),
+    inspect,
     recordMaxBytes: Number(settings["message.max.bytes"]),
     async produce(topic, record) {
       const send = (producer: ProducerSession) => sendRecord(producer, topic, record, timeoutMs);
@@ -100,25 +119,27 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
         await unbatched.use(send);
       }
     },
-    async partitionsOf(topic) {
-      const partitions = await use((producer) => producer.countPartitions(topic));
-      if (partitions === 0) throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
-      return partitions;
-    },
-    consume: (inflow, { topic, group, ensure, onMissing, commitsEnds = startsAtEnd(connection) }) =>
-      createKafkaSource(inflow, {
+    partitionsOf,
+    lagOf,
+    consume: (inflow, { topic, group, ...parts }) => ({
+      ...createKafkaSource(inflow, {
+        ...parts,
         timeoutMs,
         handoverMs,
         aheadMax,
-        ensure,
-        onMissing,
-        commitsEnds,
         async open(events) {
+          const from = { topic, group };
+          const startAt = starts.isAtEnd(from) ? await skipExisting(from) : undefined;
           const protocol = options.groupProtocol ?? "classic";
           const member = nodes.addTo(consumerSettings(client, { group, leaseMs, protocol }));
-          return openConsumer(await load(), { topic, settings: member, timeoutMs }, events);
+          const own = { topic, settings: member, timeoutMs, startAt };
+          const session = await openConsumer(await load(), own, events);
+          starts.noteStarted(from);
+          return session;
         },
       }),
+      depth: () => lagOf({ topic, group }),
+    }),
     close: async () =>
       void (await Promise.all([producers.close(), unbatched.close(), inspectors.close()])),
   };

@@ -48,7 +48,15 @@ describe.skipIf(isKafkaMissing())(`a Kafka consumer${KAFKA_SKIP}`, () => {
       { url, timeoutMs, connection: { "group.remote.assignor": "range" } },
       { group: TOPIC, leaseMs: 10_000, protocol: "consumer" },
     );
-    const events = { onAssigned() {}, async onRevoked() {}, onEnd() {}, onTrouble() {} };
+    const events = {
+      onAssigned() {},
+      async onRevoked() {},
+      onEnd() {},
+      onAdmitted() {},
+      onReset() {},
+      onRecreated() {},
+      onTrouble() {},
+    };
     const sessions = [];
     // Add consumers until one of them has lost its last partition.
     while (held.length === 0) {

@@ -4,6 +4,7 @@ import { withContentType } from "../existing-endpoints.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
+import { checkKafkaReading } from "./kafka-permissions.ts";
 
 /**
  * The driver for existing topics. Each topic is looked up before its first use, because a server may auto-create any
@@ -20,6 +21,7 @@ export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
         effect: `reads through consumer group '${group}'`,
         layout: { protocol: "kafka", addresses: [topic], group },
         check: () => check(topic),
+        checkPermissions: () => checkKafkaReading(kafka, { topic, group }),
         open: (inflow) =>
           kafka.consume(inflow, {
             topic,

@@ -8,6 +8,7 @@ import type {
   KafkaResult,
   KafkaSettings,
 } from "./kafka-client.ts";
+import { CODES, hasCode } from "./kafka-errors.ts";
 
 /** Kafka's codes for the start and the end of a partition, and for the isolation level that consumers use. */
 const EARLIEST = -2;
@@ -30,8 +31,14 @@ export interface KafkaInspector {
    * compacted or transactional.
    */
   lag(of: GroupOnTopic): Promise<number>;
-  /** Commit the end of every partition, unless the group already has an offset on the topic. */
-  skipExisting(of: Omit<GroupOnTopic, "startsAtEnd">): Promise<void>;
+  /**
+   * Commit the end of every partition, unless the group already has an offset on the topic.
+   *
+   * @returns the ends if only a member may commit them, because the group is already reading other topics
+   */
+  skipExisting(
+    of: Omit<GroupOnTopic, "startsAtEnd">,
+  ): Promise<ReadonlyMap<number, number> | undefined>;
   /** The codes of the ACL operations that the account has on a topic; undefined if the server does not report them. */
   operationsOn(topic: string): Promise<readonly number[] | undefined>;
   /**
@@ -94,11 +101,17 @@ export function openInspector(
     },
     async skipExisting({ group, topic, partitions: count }) {
       const partitions = partitionsOf(topic, count);
-      if ((await offsetsOf(group).read(partitions)).size > 0) return;
-      const ends = [...(await offsetsAt(LATEST, partitions))];
-      await offsetsOf(group).write(
-        ends.map(([partition, offset]) => ({ topic, partition, offset })),
-      );
+      const hasStarted = async () => (await offsetsOf(group).read(partitions)).size > 0;
+      if (await hasStarted()) return undefined;
+      const ends = await offsetsAt(LATEST, partitions);
+      try {
+        const offsets = [...ends].map(([partition, offset]) => ({ topic, partition, offset }));
+        await offsetsOf(group).write(offsets);
+        return undefined;
+      } catch (error) {
+        if (!hasCode(error, ...CODES.rebalancing)) throw error;
+        return (await hasStarted()) ? undefined : ends;
+      }
     },
     async operationsOn(topic) {
       const [found = {}] = await admin.request<readonly KafkaDescription[]>((queries, answer) =>

@@ -10,11 +10,14 @@ import type { PartitionState } from "./plan-pauses.ts";
 interface AssignedPartition {
   readonly partition: number;
   readonly progress: PartitionProgress;
-  /** Fetched messages that are neither settled nor released, with their offsets. */
-  readonly unsettled: Map<Arrival, number>;
+  /**
+   * Fetched messages that are neither settled nor released, with their offsets. A message has no offset once the
+   * partition's log no longer contains it.
+   */
+  readonly unsettled: Map<Arrival, number | undefined>;
   isLeaving: boolean;
-  /** The last end offset committed by `commitEnds`. */
-  committedEnd?: number;
+  /** The last offset passed to `commits`, unless that commit failed. */
+  committed?: number;
 }
 
 /** Tracks a consumer's assigned partitions, their unsettled messages and their committable offsets. */
@@ -26,13 +29,13 @@ export interface KafkaPartitions {
    * them.
    */
   receive(messages: readonly KafkaMessage[]): readonly Arrival[];
-  /** Record that the partition has been fetched up to this offset. */
-  reached(partition: number, offset: number): void;
   /**
-   * Commit the end offsets of partitions with no unsettled messages. Every fetched message must have been passed to
-   * `receive`.
+   * Record that every message before this offset has been passed to `receive`, and commit as far as possible. This moves
+   * the group past a transaction's marker, and gives it an offset in a partition from which it has read nothing.
    */
-  commitEnds(): void;
+  reached(partition: number, offset: number): void;
+  /** Start every partition again at offset 0, because the topic was recreated. Buffered messages are still delivered. */
+  restart(): void;
   /**
    * Give up revoked partitions. Drops their buffered messages, then waits until the in-flight messages are settled (or
    * `isOver` resolves) and their offsets are committed. Messages still unsettled are then marked lost.
@@ -46,6 +49,33 @@ export interface KafkaPartitions {
 export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): KafkaPartitions {
   const all = new Map<number, AssignedPartition>();
   const changes = createBroadcast();
+
+  const commit = (owned: AssignedPartition, offset: number): Promise<void> => {
+    owned.committed = offset;
+    return commits.commit(owned.partition, offset).catch((error: unknown) => {
+      owned.committed = undefined;
+      throw error;
+    });
+  };
+
+  /** If the log has moved back to this offset, keep the messages from there on from committing their old offsets. */
+  const noteRewind = (owned: AssignedPartition, offset: number): void => {
+    if (offset >= (owned.progress.next() ?? 0)) return;
+    commits.forget(owned.partition);
+    owned.committed = undefined;
+    for (const [arrival, old = -1] of owned.unsettled)
+      if (old >= offset) owned.unsettled.set(arrival, undefined);
+  };
+
+  const reached: KafkaPartitions["reached"] = (partition, offset) => {
+    const owned = all.get(partition);
+    if (owned === undefined || owned.isLeaving) return;
+    noteRewind(owned, offset);
+    owned.progress.reached(offset);
+    const committable = owned.progress.committable() ?? offset;
+    // A failed commit is repeated at the next end, and a persistent failure surfaces in the next message's commit.
+    if (committable !== owned.committed) commit(owned, committable).catch(() => undefined);
+  };
 
   const toArrival = (owned: AssignedPartition, message: KafkaMessage): Arrival => {
     const { topic, partition, offset, timestamp, key, value } = message;
@@ -66,12 +96,13 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
       }),
       redeliveries: undefined,
       async ack() {
-        if (!done()) return;
+        const isInLog = owned.unsettled.get(arrival) !== undefined;
+        if (!done() || !isInLog) return;
         owned.progress.settled(offset);
         const committable = owned.progress.committable() ?? 0;
         // Commit only if the offset can advance past this message. While an earlier message is unsettled it cannot, and
         // that message's commit will cover this one.
-        if (committable > offset) await commits.commit(owned.partition, committable);
+        if (committable > offset) await commit(owned, committable);
       },
       async requeue() {
         if (owned.isLeaving && done()) return { kind: "returned" };
@@ -82,6 +113,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         done();
       },
     };
+    noteRewind(owned, offset);
     owned.unsettled.set(arrival, offset);
     owned.progress.received(offset);
     return arrival;
@@ -114,15 +146,12 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         const owned = all.get(message.partition);
         return owned === undefined || owned.isLeaving ? [] : [toArrival(owned, message)];
       }),
-    reached: (partition, offset) => all.get(partition)?.progress.reached(offset),
-    commitEnds() {
+    reached,
+    restart() {
       for (const owned of all.values()) {
-        const { partition, progress, isLeaving, committedEnd } = owned;
-        const end = progress.next();
-        if (end === undefined || isLeaving || progress.ahead() > 0) continue;
-        if (end === committedEnd || end === progress.committable()) continue;
-        owned.committedEnd = end;
-        commits.commit(partition, end).catch(() => undefined); // a persistent failure surfaces in the next message's commit
+        noteRewind(owned, 0);
+        owned.committed = undefined; // the server deleted the group's offsets with the topic
+        reached(owned.partition, 0);
       }
     },
     async handOver(partitions, isOver) {

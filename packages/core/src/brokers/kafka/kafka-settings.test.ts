@@ -69,9 +69,15 @@ describe("Kafka client settings", () => {
     expect(settings["enable.auto.commit"]).toBe(false);
   });
 
+  it("never let the client itself skip to the end of a partition that has no valid offset", () => {
+    const own = { "auto.offset.reset": "latest" };
+    const group = { group: "g", leaseMs: 9_000, protocol: "classic" } as const;
+    expect(consumerSettings(of("kafka://h", own), group)["auto.offset.reset"]).toBe("earliest");
+  });
+
   it("pass through every `connection` property that Sagascope does not enforce", () => {
     const own = {
-      "auto.offset.reset": "latest",
+      "auto.offset.reset": "error",
       "session.timeout.ms": 45_000,
       "heartbeat.interval.ms": 3_000,
       "max.poll.interval.ms": 600_000,

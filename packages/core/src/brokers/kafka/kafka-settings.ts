@@ -9,6 +9,8 @@ const RECONNECT_MAX_MS = 1_000;
  * meanwhile.
  */
 const FETCH_WAIT_MS = 100;
+/** How soon a full prefetch queue is checked again. With librdkafka's default, a backlog is fetched once per second. */
+const FETCH_QUEUE_BACKOFF_MS = 10;
 /** The minimum socket timeout; librdkafka requires at least one second more than `FETCH_WAIT_MS`. */
 const SOCKET_MIN_MS = 2_000;
 /** Allowance for a message's key, headers and framing. */
@@ -53,7 +55,7 @@ export function ignoredProperties(connection: KafkaSettings = {}): readonly stri
   );
 }
 
-/** Whether a group without a valid offset skips the existing records. */
+/** Whether a group skips the records that exist when it first starts. */
 export function startsAtEnd(connection: KafkaSettings = {}): boolean {
   return /^(latest|largest|end)$/i.test(String(connection["auto.offset.reset"]));
 }
@@ -146,6 +148,7 @@ export function consumerSettings(
 ): KafkaSettings {
   return {
     "fetch.wait.max.ms": FETCH_WAIT_MS,
+    "fetch.queue.backoff.ms": FETCH_QUEUE_BACKOFF_MS,
     "queued.max.messages.kbytes": PREFETCH_KBYTES,
     "queued.min.messages": PREFETCH_MESSAGES,
     "auto.offset.reset": "earliest", // a new group, or one whose offsets expired, skips no messages
@@ -153,6 +156,8 @@ export function consumerSettings(
     "topic.metadata.refresh.interval.ms": REFRESH_MS,
     "max.poll.interval.ms": Math.max(MAX_POLL_MS, leaseMs), // librdkafka rejects a value below the session timeout
     ...clientSettings(settings),
+    // The source skips existing records itself, once. librdkafka would also skip after retention or added partitions.
+    ...(startsAtEnd(settings.connection) ? { "auto.offset.reset": "earliest" } : {}),
     "group.id": group,
     "group.protocol": protocol,
     "enable.auto.commit": false,

@@ -4,6 +4,7 @@ import { IDLE_INFLOW } from "../../testing/fixtures/idle-inflow.ts";
 import type { Arrival } from "../broker-driver.ts";
 import type { KafkaMessage } from "./kafka-client.ts";
 import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
+import { CODES } from "./kafka-errors.ts";
 import { createKafkaSource } from "./kafka-source.ts";
 
 const messageAt = (offset: number): KafkaMessage => ({
@@ -13,23 +14,41 @@ const messageAt = (offset: number): KafkaMessage => ({
   value: Buffer.from(String(offset)),
 });
 
+const errorOf = (code: number) => Object.assign(new Error(`code ${code}`), { code });
+
 /** A source over fake consumers that return the messages a test queues. */
 function setup(roomOf: (out: number) => number = (out) => 8 - out) {
   const pushed: Arrival[] = [];
   const lost: Arrival[] = [];
-  const consumers: { events: ConsumerEvents; next: KafkaMessage[]; log: string[] }[] = [];
+  const consumers: {
+    events: ConsumerEvents;
+    next: KafkaMessage[];
+    log: string[];
+    onTake: (() => unknown)[];
+  }[] = [];
   const committed: [number, number][] = [];
+  const world = { end: 0, problem: undefined as unknown };
   let settled = 0;
   const open = async (events: ConsumerEvents): Promise<ConsumerSession> => {
-    const own = { events, next: [] as KafkaMessage[], log: [] as string[] };
+    const own = {
+      events,
+      next: [] as KafkaMessage[],
+      log: [] as string[],
+      onTake: [] as (() => unknown)[],
+    };
     consumers.push(own);
     return {
-      take: async (max) => own.next.splice(0, max),
+      async take(max) {
+        await own.onTake.shift()?.();
+        return own.next.splice(0, max);
+      },
       commit: async (offsets) => void committed.push(...offsets),
       pause: (partitions) => void own.log.push(`pause ${partitions}`),
       resume: (partitions) => void own.log.push(`resume ${partitions}`),
       probe: async () => undefined,
-      endOf: async () => 0,
+      rewind: async (partitions) => void own.log.push(`rewind ${partitions}`),
+      startOf: async () => 0,
+      endOf: async () => world.end,
       close: async () => void own.log.push("closed"),
     };
   };
@@ -40,6 +59,12 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
       push: (arrivals) => void pushed.push(...arrivals),
       recall: (arrivals) => arrivals.slice(1), // the first message is in flight, so it is not recalled
       lost: (arrivals) => void lost.push(...arrivals),
+      worked() {
+        world.problem = undefined;
+      },
+      failed(error) {
+        world.problem = error;
+      },
     },
     {
       ensure: async () => undefined,
@@ -54,7 +79,7 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
     settled += 1;
     await arrival?.ack();
   };
-  return { source, consumers, pushed, lost, committed, settle };
+  return { source, consumers, pushed, lost, committed, settle, world };
 }
 
 /** Wait for a condition. It normally holds within milliseconds; the long timeout is for busy machines. */
@@ -115,22 +140,108 @@ describe("a Kafka message source", () => {
     await source.close();
   });
 
-  it("rejoins the group with a new consumer after losing its partitions, and ignores events from the old consumer", async () => {
+  it("keeps its consumer after losing its partitions, so that the group does not wait for a member that is gone", async () => {
+    const { source, consumers, pushed, lost } = setup();
+    await until(() => expect(consumers).toHaveLength(1));
+    const [consumer] = consumers;
+    consumer?.events.onAssigned([0]);
+    consumer?.next.push(messageAt(0));
+    await until(() => expect(pushed).toHaveLength(1));
+    await consumer?.events.onRevoked([0], true);
+    expect(lost).toEqual(pushed);
+    consumer?.events.onAssigned([0]);
+    consumer?.next.push(messageAt(0));
+    await until(() => expect(pushed).toHaveLength(2));
+    expect([consumers.length, consumer?.log]).toEqual([1, []]);
+    await source.close();
+  });
+
+  it("replaces its consumer after a fatal error, and ignores events from the old consumer", async () => {
     const { source, consumers, pushed, lost } = setup();
     await until(() => expect(consumers).toHaveLength(1));
     const [old] = consumers;
     old?.events.onAssigned([0]);
     old?.next.push(messageAt(0));
     await until(() => expect(pushed).toHaveLength(1));
-    await old?.events.onRevoked([0], true);
-    expect(lost).toEqual(pushed);
+    old?.events.onTrouble(errorOf(CODES.fatal));
     await until(() => expect(consumers).toHaveLength(2));
+    expect(lost).toEqual(pushed);
     const next = consumers[1];
     next?.events.onAssigned([0]);
     await old?.events.onRevoked([0], false); // emitted while the old consumer closes
     next?.next.push(messageAt(0));
     await until(() => expect(pushed).toHaveLength(2));
     expect(old?.log).toEqual(["closed"]);
+    await source.close();
+  });
+
+  it("stays failing after a refusal until every partition has returned a record or its end", async () => {
+    const { source, consumers, pushed, world } = setup();
+    await until(() => expect(consumers).toHaveLength(1));
+    const [consumer] = consumers;
+    consumer?.onTake.push(() => {
+      throw errorOf(CODES.topicForbidden);
+    });
+    consumer?.events.onAssigned([0, 1]);
+    await until(() => expect(consumer?.log).toEqual(["pause 0,1", "resume 0,1"]));
+    consumer?.next.push(messageAt(0));
+    await until(() => expect(pushed).toHaveLength(1));
+    expect(world.problem).toMatchObject({ code: "BROKER_DENIED" });
+    consumer?.onTake.push(() => consumer.events.onEnd(1, 0));
+    await until(() => expect(world.problem).toBeUndefined());
+    await source.close();
+  });
+
+  it("commits a partition's end only after the messages of the same poll are settled", async () => {
+    const { source, consumers, pushed, committed, settle } = setup();
+    await until(() => expect(consumers).toHaveLength(1));
+    const [consumer] = consumers;
+    consumer?.events.onAssigned([0]);
+    consumer?.onTake.push(() => {
+      consumer.next.push(messageAt(5));
+      consumer.events.onEnd(0, 7); // offset 6 is a transaction's marker
+    });
+    await until(() => expect(committed).toEqual([[0, 5]]));
+    await settle(pushed[0]);
+    expect(committed.at(-1)).toEqual([0, 7]);
+    await source.close();
+  });
+
+  it("starts a recreated topic at offset 0, and commits nothing for a message of the old one", async () => {
+    const { source, consumers, pushed, committed, settle } = setup();
+    await until(() => expect(consumers).toHaveLength(1));
+    const [consumer] = consumers;
+    consumer?.events.onAssigned([0]);
+    consumer?.next.push(messageAt(1));
+    await until(() => expect(pushed).toHaveLength(1));
+    consumer?.events.onRecreated();
+    await until(() => expect(consumer?.log).toEqual(["rewind 0"]));
+    consumer?.next.push(messageAt(0), messageAt(1));
+    await until(() => expect(pushed).toHaveLength(3));
+    await settle(pushed[0]);
+    await settle(pushed[1]);
+    expect(committed).toEqual([
+      [0, 0],
+      [0, 1],
+    ]);
+    await source.close();
+  });
+
+  it("is not empty while a paused partition is about to be resumed", async () => {
+    const { source, consumers, pushed, settle, world } = setup();
+    await until(() => expect(consumers).toHaveLength(1));
+    const [consumer] = consumers;
+    world.end = 100;
+    consumer?.events.onAssigned([0]);
+    consumer?.next.push(...[0, 1, 2, 3].map(messageAt));
+    await until(() => expect(consumer?.log).toEqual(["pause 0"]));
+    expect(await source.isEmpty()).toBe(true);
+    const release = await new Promise<() => void>((onHeld) =>
+      consumer?.onTake.push(() => new Promise<void>((resolve) => onHeld(resolve))),
+    );
+    for (const arrival of pushed) await settle(arrival);
+    expect([await source.isEmpty(), consumer?.log]).toEqual([false, ["pause 0"]]);
+    release();
     await source.close();
   });
 

@@ -3,13 +3,17 @@ import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import { sleep } from "../../kernel/wait.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { BrokerSource, Inflow } from "../broker-driver.ts";
+import { BrokerNotReadyError, BrokerUnavailableError, isAddressMissing } from "../errors.ts";
 import { SOURCE_BACKOFF } from "../source-backoff.ts";
+import { createExpiryCheck } from "./expired-records.ts";
+import { createFetchHealth } from "./fetch-health.ts";
 import type { KafkaError, KafkaMessage } from "./kafka-client.ts";
 import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
-import { CODES, classifyKafkaError, hasCode, isTransient } from "./kafka-errors.ts";
+import { CODES, classifyKafkaError, hasCode, isTransient, NAME } from "./kafka-errors.ts";
 import { createKafkaPartitions } from "./kafka-partitions.ts";
 import { createOffsetCommits } from "./offset-commits.ts";
 import { planPauses } from "./plan-pauses.ts";
+import { createPollTimer } from "./poll-timer.ts";
 
 export interface KafkaSourceParts {
   readonly ensure: () => Promise<void>;
@@ -21,16 +25,13 @@ export interface KafkaSourceParts {
   readonly handoverMs: number;
   /** How many offsets of a partition may be fetched past its first unsettled one. */
   readonly aheadMax: number;
-  /**
-   * Whether to also commit the end offset of a partition that has no unsettled messages. Otherwise a group that starts
-   * at the end would skip records that arrive while it is stopped, and a transaction's marker would count as lag.
-   */
-  readonly commitsEnds?: boolean;
+  /** Whether this source replaces one that was refused, so that every partition must answer before it is healthy. */
+  readonly wasRefused?: boolean;
 }
 
 /** How often librdkafka is polled for fetched messages. */
 const POLL_INTERVAL_MS = 20;
-/** The polling interval while a commit is in flight, since its result arrives through the same poll. */
+/** The first polling interval while a commit is in flight, since its result arrives through the same poll. */
 const COMMIT_POLL_INTERVAL_MS = 1;
 /**
  * After the buffer has been full for this long, partitions are paused, so that polling for group events returns no
@@ -42,6 +43,10 @@ const OVERFLOW_MAX = 16;
 const BATCH_MAX = 256;
 /** How many consecutive checks must find a topic empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
+/** The minimum time without a record or a partition's end, after which the consumer is asked to prove that it can fetch. */
+const QUIET_MS = 10_000;
+/** After this many quiet periods in a row, the consumer is failing even if librdkafka has reported nothing. */
+const QUIET_PERIODS_MAX = 3;
 
 /**
  * Create a source that consumes as a consumer group member. A nacked message stays in the local buffer at the head of
@@ -57,21 +62,38 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   /** Identifies the current consumer; events from earlier ones are ignored. */
   let current: object | undefined;
   let isFetching = true;
-  let isJoined = false;
+  /** A member is `admitted` until its first assignment, and a `standby` once it has long had no partitions. */
+  let membership: "joining" | "admitted" | "assigned" | "standby" = "joining";
+  let isRecreated = false;
   /** Whether the next poll first probes the server, because librdkafka or a call reported an error. */
   let needsProbe = false;
   let isBroken = false;
   /** Messages that arrived while the buffer was full, because the source had to poll for a commit result. */
-  let overflow: readonly KafkaMessage[] = [];
+  let overflow: KafkaMessage[] = [];
   let fullSinceMs: number | undefined;
   let shouldPauseAll = false;
   let arrived = 0;
+  let commitStartedMs = 0;
+  /** Partition ends that apply once the messages before them have been pushed. */
+  const ends = new Map<number, number>();
+  /** The partitions that have returned a message or their end during the current poll. */
+  const answered = new Set<number>();
+  const quietMs = Math.max(QUIET_MS, 2 * parts.timeoutMs);
+  const health = createFetchHealth(inflow, { quietMs, wasRefused: parts.wasRefused });
+  const timer = createPollTimer(inflow, signal);
+  const checkExpiry = createExpiryCheck(
+    inflow,
+    async (partition) => session?.startOf(partition) ?? Promise.reject(new Error("no consumer")),
+    signal,
+  );
 
   const commits = createOffsetCommits(async (offsets) => {
     const startedMs = performance.now();
     for (;;) {
       const ours = new Map([...offsets].filter(([partition]) => partitions.has(partition)));
       if (ours.size === 0 || session === undefined) return;
+      commitStartedMs = performance.now();
+      timer.wake();
       try {
         return await session.commit(ours);
       } catch (error) {
@@ -109,18 +131,24 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
    * partitions that its replacement owns by then.
    */
   const eventsOf = (own: object): ConsumerEvents => ({
+    onAdmitted() {
+      if (own === current && membership === "joining") membership = "admitted";
+    },
     onAssigned(given) {
       if (own !== current) return;
       partitions.assign(given);
       resumeAssigned(given);
-      isJoined = true;
-      inflow.worked();
+      if (given.length > 0 || membership !== "standby") membership = "assigned";
+      health.stirred();
     },
     async onRevoked(given, isLost) {
       if (own !== current) return;
       if (isLost) {
         partitions.lose(given);
-        isBroken = true; // rejoin and recheck the topic: a server that lost the group may have lost the topic too
+        // Keep the consumer, which rejoins by itself. A new one would leave the group waiting a lease for this member.
+        membership = "joining";
+        parts.onMissing(); // a server that lost the group may have lost the topic too
+        needsProbe = true;
       } else {
         const over = new AbortController();
         const timeUp = delay(parts.handoverMs, undefined, { signal: over.signal });
@@ -128,9 +156,19 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
         over.abort();
       }
       overflow = overflow.filter(({ partition }) => partitions.has(partition));
+      for (const partition of given) ends.delete(partition);
+      health.stirred();
     },
     onEnd(partition, offset) {
-      if (own === current) partitions.reached(partition, offset);
+      if (own !== current || !partitions.has(partition)) return;
+      ends.set(partition, offset);
+      answered.add(partition);
+    },
+    onReset(partition, offset) {
+      if (own === current) void checkExpiry(partition, offset);
+    },
+    onRecreated() {
+      isRecreated ||= own === current;
     },
     onTrouble(error) {
       if (own !== current) return;
@@ -151,9 +189,11 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     const dropped = session;
     session = undefined;
     current = undefined;
-    isJoined = false;
+    membership = "joining";
+    isRecreated = false;
     isBroken = false;
     paused.clear();
+    ends.clear();
     overflow = [];
     partitions.lose();
     parts.onMissing();
@@ -163,7 +203,54 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   const push = (messages: readonly KafkaMessage[]): void => {
     const arrivals = partitions.receive(messages);
     arrived += arrivals.length;
-    inflow.push(arrivals);
+    if (arrivals.length > 0) inflow.push(arrivals);
+    if (overflow.length > 0) return;
+    for (const [partition, end] of ends) partitions.reached(partition, end);
+    ends.clear();
+  };
+
+  /** The partitions that are neither paused nor being revoked. */
+  const fetching = (): readonly number[] =>
+    partitions
+      .states()
+      .filter(({ partition, isLeaving }) => !isLeaving && !paused.has(partition))
+      .map(({ partition }) => partition);
+
+  /**
+   * Make every partition report its next record, its end or its error again. librdkafka reports an end or a denial only
+   * once per resume, and the client drops an error that follows a message in the same poll.
+   */
+  const refetch = (consumer: ConsumerSession): void => {
+    const all = fetching();
+    if (all.length === 0) return;
+    consumer.pause(all);
+    consumer.resume(all);
+  };
+
+  /** Look for the reason why nothing was fetched for a quiet period. */
+  const checkQuiet = async (consumer: ConsumerSession): Promise<void> => {
+    const periods = health.checkQuiet();
+    if (periods === 0) return;
+    const isJoined = membership !== "joining";
+    if (isJoined && partitions.states().length === 0) {
+      await consumer.probe(); // a missing or hidden topic also leaves a member without partitions
+      if (membership === "joining" || partitions.states().length > 0) return;
+      membership = "standby";
+      return health.stoodBy();
+    }
+    if (isJoined && fetching().length === 0) return health.stirred();
+    if (health.failures() > 0) needsProbe = true;
+    else if (periods < QUIET_PERIODS_MAX) refetch(consumer);
+    else throw silenceError(isJoined, periods * quietMs);
+  };
+
+  /** Continue at the start of a recreated topic. */
+  const restart = async (consumer: ConsumerSession): Promise<void> => {
+    isRecreated = false;
+    ends.clear();
+    push(overflow.splice(0));
+    partitions.restart();
+    await consumer.rewind(partitions.states().map(({ partition }) => partition));
   };
 
   /**
@@ -202,77 +289,100 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       current = {};
       session = await parts.open(eventsOf(current));
       needsProbe = false;
+      health.stirred();
       if (signal.aborted) return 0;
     }
     if (needsProbe) {
       needsProbe = false; // cleared first, so that an error during the probe sets it again
+      await parts.ensure();
       await session.probe();
-      inflow.worked();
+      if (health.failures() > 0) refetch(session);
     }
+    if (isRecreated) await restart(session);
     const room = isFetching ? inflow.room() : 0;
     if (room > 0 && overflow.length > 0) {
-      const messages = overflow.slice(0, room);
-      overflow = overflow.slice(room);
-      push(messages);
+      push(overflow.splice(0, room));
       return 0;
     }
     noteRoom(room);
+    if (room === 0) timer.wakeOnRoom();
     if (room === 0 && !shouldPauseAll && !commits.isBusy()) return POLL_INTERVAL_MS;
     applyBackpressure(session);
+    answered.clear();
     const messages = await session.take(room === 0 ? 1 : Math.min(room, BATCH_MAX));
-    if (parts.commitsEnds && isFetching && messages.length + overflow.length === 0)
-      partitions.commitEnds();
-    if (messages.length === 0) return commits.isBusy() ? COMMIT_POLL_INTERVAL_MS : POLL_INTERVAL_MS;
-    inflow.worked();
+    // Messages from the new topic's old offsets would overtake those before them.
+    if (isRecreated) return 0;
+    for (const { partition, offset } of messages) {
+      answered.add(partition);
+      if (offset >= (ends.get(partition) ?? Infinity)) ends.delete(partition);
+    }
+    if (answered.size > 0) health.fetched(answered, fetching);
+    if (!isFetching) ends.clear(); // the messages before them are discarded
     if (room > 0) push(messages);
-    else if (isFetching) overflow = [...overflow, ...messages];
-    return room > 0 ? 0 : COMMIT_POLL_INTERVAL_MS;
+    else if (isFetching) overflow.push(...messages);
+    if (room > 0 && messages.length > 0) return 0;
+    await checkQuiet(session);
+    if (!commits.isBusy()) return POLL_INTERVAL_MS;
+    // Poll less often as a commit takes longer, because each poll of a full buffer adds a message to the overflow.
+    const commitMs = performance.now() - commitStartedMs;
+    return Math.min(POLL_INTERVAL_MS, Math.max(COMMIT_POLL_INTERVAL_MS, commitMs / 4));
   };
 
   const loop = async (): Promise<void> => {
-    let failures = 0;
     while (!signal.aborted) {
       try {
-        const waitMs = await pollOnce();
-        failures = 0;
-        if (waitMs > 0) await sleep(waitMs, { signal });
+        await timer.wait(await pollOnce());
       } catch (error) {
         needsProbe = true;
-        inflow.failed(classifyKafkaError(error));
-        isBroken ||= hasCode(error, CODES.fatal, CODES.unknownTopic);
-        failures += 1;
-        await sleep(exponentialDelayMs(SOURCE_BACKOFF, failures), { signal });
+        health.failed(classifyKafkaError(error));
+        const cause = (error as Error | undefined)?.cause;
+        isBroken ||=
+          isAddressMissing(error) ||
+          [error, cause].some((one) => hasCode(one, CODES.fatal, CODES.unknownTopic));
+        await sleep(exponentialDelayMs(SOURCE_BACKOFF, health.failures()), { signal });
       }
     }
   };
   const looping = loop();
 
   /**
-   * Whether all assigned partitions are fetched to their end, ignoring those that are paused, revoked or blocked by a
-   * full buffer.
+   * Whether all assigned partitions are fetched to their end, ignoring those that are revoked, or blocked by unsettled
+   * messages. A partition that is paused but about to be resumed is not blocked.
    */
   const isAtEnd = async (consumer: ConsumerSession): Promise<boolean> => {
     if (inflow.room() === 0) return true;
-    if (overflow.length > 0) return false;
-    const open = partitions
-      .states()
-      .filter(({ partition, isLeaving }) => !isLeaving && !paused.has(partition));
-    const ends = await Promise.all(open.map(({ partition }) => consumer.endOf(partition)));
-    return open.every(({ next }, at) => next !== undefined && next >= (ends[at] ?? 0));
+    const last = new Map<number, number>();
+    const assigned = partitions.states().map(({ partition }) => partition);
+    await Promise.all(assigned.map(async (one) => last.set(one, await consumer.endOf(one))));
+    const states = partitions.states();
+    const { pause, resume } = planPauses(states, paused, {
+      isFull: false,
+      aheadMax: parts.aheadMax,
+    });
+    const isBlocked = (partition: number) =>
+      paused.has(partition) ? !resume.includes(partition) : pause.includes(partition);
+    return (
+      overflow.length === 0 &&
+      states.every(
+        ({ partition, next = -1 }) =>
+          isBlocked(partition) || next >= (last.get(partition) ?? Infinity),
+      )
+    );
   };
 
   return {
     leaseMs: undefined,
+    isStandby: () => membership === "standby",
     async isEmpty() {
       for (let checks = 0; checks < EMPTY_CHECKS; checks += 1) {
-        if (signal.aborted) return true;
         const before = arrived;
+        await sleep(POLL_INTERVAL_MS, { signal });
+        if (signal.aborted) return true;
         const isEnd =
           session !== undefined &&
-          isJoined &&
+          (membership === "assigned" || membership === "standby") &&
           !needsProbe &&
           (await isAtEnd(session).catch(() => false));
-        await sleep(POLL_INTERVAL_MS, { signal });
         if (!isEnd || arrived > before) return false;
       }
       return true;
@@ -291,4 +401,14 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       partitions.lose();
     },
   };
+}
+
+function silenceError(isJoined: boolean, silentMs: number): Error {
+  const time = `${Math.round(silentMs / 1_000)} s`;
+  return isJoined
+    ? new BrokerUnavailableError(NAME, `no partition has answered a fetch for ${time}`)
+    : new BrokerNotReadyError(
+        NAME,
+        `the consumer has not been admitted to its group for ${time}; check that the server and the group's other members use the same groupProtocol`,
+      );
 }

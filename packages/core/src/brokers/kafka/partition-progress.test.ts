@@ -8,10 +8,20 @@ const offsets = fc
   .map((some) => some.sort((one, other) => one - other));
 
 describe("tracking a Kafka partition's progress [BRK-30]", () => {
-  it("commits nothing before a message is received", () => {
+  it("allows a commit of the end of a partition that has no unsettled message", () => {
     const progress = createPartitionProgress();
+    expect(progress.committable()).toBeUndefined();
     progress.reached(40);
-    expect([progress.committable(), progress.next(), progress.ahead()]).toEqual([undefined, 40, 0]);
+    expect([progress.committable(), progress.next(), progress.ahead()]).toEqual([40, 40, 0]);
+  });
+
+  it("follows a log that has moved back, and keeps the unsettled offsets that it still has", () => {
+    const progress = createPartitionProgress();
+    for (const offset of [90, 98, 99]) progress.received(offset);
+    progress.received(95);
+    expect([progress.committable(), progress.next()]).toEqual([90, 96]);
+    progress.reached(0);
+    expect([progress.committable(), progress.next(), progress.ahead()]).toEqual([0, 0, 0]);
   });
 
   it("allows a commit only up to the first message that is still being processed", () => {

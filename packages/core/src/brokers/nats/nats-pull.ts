@@ -64,11 +64,10 @@ export async function pull(nats: NatsParts, request: PullRequest): Promise<reado
       expires: waitMs * 1_000_000,
       no_wait: endsEarly,
     });
-    connection.publish(
-      `${apiPrefixOf(nats.domain)}.CONSUMER.MSG.NEXT.${stream}.${consumer}`,
-      body,
-      { reply },
-    );
+    const requestSubject = `${apiPrefixOf(nats.domain)}.CONSUMER.MSG.NEXT.${stream}.${consumer}`;
+    // The client passes a denied publish to the subscription that names its subject. Otherwise it would look like an empty pull.
+    Object.assign(inbox, { requestSubject });
+    connection.publish(requestSubject, body, { reply });
     const outcome = await waitAtMost(waitMs + GRACE_MS, ended);
     // The round trip detects an outage, and receives whatever a slow connection still has in transit.
     if (outcome === undefined) await withinTime({ timeoutMs }, () => connection.flush());

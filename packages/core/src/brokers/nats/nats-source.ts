@@ -92,7 +92,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
   };
 
   const readShard = (consumer: string): BrokerSource => {
-    const health = inflow.apart();
+    const health = pullHealth(inflow.apart());
     const batch = new Set<Pulled>();
     const batchEnd = createBroadcast();
     const onSettled = (pulled: Pulled): void => {
@@ -115,7 +115,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       const manager = await nats.manager();
       const address = { stream, consumer, timeoutMs, bytesMax };
       const shard: ShardRequests = {
-        ...shardRequests(nats, manager, address, () => state?.config, health.worked),
+        ...shardRequests(nats, manager, address, () => state?.config, health.pulled),
         repair: (sample) => stall.check({ connection, manager }, sample),
       };
       const earlier = state;
@@ -158,7 +158,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     };
 
     return createPullSource(
-      { ...inflow, ...health },
+      { ...inflow, worked: health.polled, failed: health.failed },
       {
         leaseMs,
         idleMs: 0,
@@ -262,6 +262,24 @@ function shardRequests(
         return undefined;
       }),
     hasReconnected: () => connection.info !== server,
+  };
+}
+
+/** A shard's health. A poll that only read the consumer's state ends an outage, but only a pull ends a denial. */
+function pullHealth({ worked, failed }: ReturnType<Inflow["apart"]>) {
+  let wasDenied = false;
+  return {
+    pulled() {
+      wasDenied = false;
+      worked();
+    },
+    polled() {
+      if (!wasDenied) worked();
+    },
+    failed(error: unknown) {
+      wasDenied ||= isDenied(error);
+      failed(error);
+    },
   };
 }
 
