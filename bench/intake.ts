@@ -5,27 +5,10 @@
  */
 import { randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
-import {
-  type Broker,
-  createEnvelope,
-  encodeEnvelope,
-  natsBroker,
-  rabbitMqBroker,
-  redisStreamsBroker,
-} from "@sagascope/core";
+import { createEnvelope, encodeEnvelope } from "@sagascope/core";
 import pg from "pg";
-import {
-  TEST_NATS_URL,
-  TEST_RABBITMQ_URL,
-  TEST_REDIS_URL,
-} from "../packages/core/src/testing/fixtures/test-servers.ts";
-import {
-  inChunks,
-  type OpenPlainQueue,
-  openNatsQueue,
-  openRabbitQueue,
-  openRedisQueue,
-} from "./brokering/plain-consumers.ts";
+import { type BenchBroker, BROKERS } from "./brokering/bench-brokers.ts";
+import { inChunks } from "./brokering/plain-consumers.ts";
 import { removeBrokerTopic } from "./brokering/remove-broker-topic.ts";
 import { openDatabases } from "./comparison/databases.ts";
 import { countOf } from "./comparison/options.ts";
@@ -36,17 +19,6 @@ import { openBenchEngine } from "./contenders/bench-engine.ts";
 import { benchProject, COMMANDS, COUNT } from "./contenders/bench-project.ts";
 import { openServerCpu } from "./server-cpu.ts";
 
-interface Target {
-  readonly url: string;
-  readonly open: (options: { url: string; shards?: number; prefetch?: number }) => Broker;
-  readonly openPlain: OpenPlainQueue;
-}
-
-const BROKERS: Readonly<Record<string, Target>> = {
-  rabbitmq: { url: TEST_RABBITMQ_URL, open: rabbitMqBroker, openPlain: openRabbitQueue },
-  nats: { url: TEST_NATS_URL, open: natsBroker, openPlain: openNatsQueue },
-  redis: { url: TEST_REDIS_URL, open: redisStreamsBroker, openPlain: openRedisQueue },
-};
 const SUBJECTS = 2_000;
 const INSERT = { name: "insert", text: "INSERT INTO plain_event (envelope) VALUES ($1)" };
 
@@ -117,7 +89,7 @@ try {
  * Measure one worker with default settings. Each message is stored as an event, and then causes a step with its
  * receipt, snapshot and history.
  */
-async function runEngine({ url, open }: Target): Promise<Run> {
+async function runEngine({ url, open }: BenchBroker): Promise<Run> {
   const from = `bench-${randomUUID()}`;
   const broker = open({ url, shards, prefetch });
   const project = benchProject(async () => {}, [{ broker, from, topic: COMMANDS }]);
@@ -139,7 +111,7 @@ async function runEngine({ url, open }: Target): Promise<Run> {
   }
 }
 
-async function runPlain({ url, openPlain }: Target): Promise<Run> {
+async function runPlain({ url, openPlain }: BenchBroker): Promise<Run> {
   const queue = await openPlain(url, `bench-${randomUUID()}`);
   try {
     await queue.fill(createBodies());
