@@ -166,6 +166,20 @@ describe("checkBrokers", () => {
     expect(JSON.stringify(findings)).not.toContain(PASSWORD);
   });
 
+  it("warns of each permission that an intake lacks", async () => {
+    const code = `
+      import { memoryBroker } from ${JSON.stringify(core)};
+      const input = { effect: "reads", check: async () => {}, checkPermissions: async () => ["lacks Read on the group"] };
+      const broker = { ...memoryBroker(), input: () => input, checkPermissions: async (topic) => ["lacks Read on " + topic] };
+      export default { name: "shop", machines: [], routes: [], topics: ["in"], intakes: [{ broker, from: "in" }, { broker, from: { topic: "orders" }, topic: "in" }] };`;
+    const [, ...findings] = await checkBrokers(projectFile(code), LIMITS);
+    expect(findings).toMatchObject([
+      { state: "warning", found: "lacks Read on in" },
+      { state: "ok", found: "exists; the intake reads; permissions were checked" },
+      { state: "warning", found: "lacks Read on the group" },
+    ]);
+  });
+
   it("times out on a server that never responds", async () => {
     const { server, port } = await startSilentServer();
     const findings = await checkBrokers(projectFile(project(port)), { ...LIMITS, answerMs: 200 });

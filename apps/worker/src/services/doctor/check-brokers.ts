@@ -122,7 +122,8 @@ async function examineIntake(
       ...problems.map((found) => warning(what, found, "check the account's permissions")),
     ];
   } catch (error) {
-    return [...findings, uncheckedPermissions(what, nameOf(error))];
+    // Without an earlier finding, the broker has not answered yet, and its own check reports why.
+    return findings.length === 0 ? [] : [...findings, uncheckedPermissions(what, nameOf(error))];
   }
 }
 

@@ -1,4 +1,4 @@
-import { BrokerAddressMissingError, BrokerDeniedError, isAddressMissing } from "../errors.ts";
+import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 
 /** Kafka's codes of ACL operations. */
@@ -57,7 +57,11 @@ export async function checkKafkaReading(
   from: { readonly topic: string; readonly group: string },
   isCreated = false,
 ): Promise<readonly string[]> {
-  if (isCreated && (await kafka.partitionsOf(from.topic).then(() => false, isAddressMissing)))
-    return [];
+  try {
+    if (isCreated) await kafka.partitionsOf(from.topic);
+  } catch (error) {
+    if (error instanceof BrokerAddressMissingError) return [];
+    throw error;
+  }
   return checkKafkaPermissions(kafka, from, [], "read");
 }

@@ -18,7 +18,7 @@ import {
   natsName,
 } from "./nats-connection.ts";
 import { type ActivityCheck, createActivityCheck } from "./nats-consumer-activity.ts";
-import { domainOf } from "./nats-domain.ts";
+import { apiPrefixOf, domainOf } from "./nats-domain.ts";
 import { NAME } from "./nats-errors.ts";
 import { countWithin, SUBSCRIPTION_BYTES } from "./nats-limits.ts";
 import { checkNatsPermissions } from "./nats-permissions.ts";
@@ -107,7 +107,12 @@ async function openReader(
         const { config } = await pull.info(true);
         const max_messages = Math.min(BATCH_MAX, config.max_batch || BATCH_MAX);
         const messages = await pull.fetch({ max_messages, expires: WAIT_MS });
-        for await (const message of messages) batch.push(message);
+        try {
+          for await (const message of messages) batch.push(message);
+        } catch (error) {
+          await throwIfPullIsDenied(nats, stream, consumer);
+          throw error;
+        }
       });
       const step = await nats.use(async (parts) => countWithin(parts, SUBSCRIPTION_BYTES));
       const failed: FailedMessage[] = [];
@@ -123,6 +128,25 @@ async function openReader(
       for (const message of batch.splice(0)) message.nak();
     },
   };
+}
+
+/**
+ * The client reports a denied fetch as missed heartbeats. A request shows the denial, and an incomplete one cannot
+ * receive a message.
+ */
+async function throwIfPullIsDenied(
+  nats: JetStreamConnection,
+  stream: string,
+  consumer: string,
+): Promise<void> {
+  await nats
+    .use(({ connection, domain }) => {
+      const subject = `${apiPrefixOf(domain)}.CONSUMER.MSG.NEXT.${stream}.${consumer}`;
+      return connection.request(subject, "{", { timeout: WAIT_MS });
+    })
+    .catch((error: unknown) => {
+      if (error instanceof BrokerDeniedError) throw error;
+    });
 }
 
 async function planReplay(
