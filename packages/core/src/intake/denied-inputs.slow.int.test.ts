@@ -26,10 +26,11 @@ async function expectToStayFailing(
   { expect }: TestContext,
   input: WatchedInput,
   warnings: readonly unknown[],
+  reason: RegExp,
 ): Promise<void> {
   await input.reports({ state: "failing" });
   expect(await input.statesDuring(4_000)).toEqual(["failing"]);
-  expect((await input.report()).error?.message).toContain("denied the operation");
+  expect((await input.report()).error?.message).toMatch(reason);
   expect(warnings).toHaveLength(1);
 }
 
@@ -65,7 +66,12 @@ describe.skipIf(isNatsMissing)(
         kind === "intake"
           ? startIntake({ broker: natsBroker({ url }), from: { stream } })
           : startSource(natsDeadLetters({ url, stream }), "test");
-      await expectToStayFailing(context, input, warnings);
+      await expectToStayFailing(
+        context,
+        input,
+        warnings,
+        /denied the operation: Permissions Violation/,
+      );
     });
   },
 );
@@ -81,6 +87,11 @@ it.skipIf(isRedisMissing)(
     context.onTestFinished(() => server.stop());
     const broker = redisStreamsBroker({ url: `redis://127.0.0.1:${server.port}` });
     const { warnings, startIntake } = watchedInputs(context);
-    await expectToStayFailing(context, startIntake({ broker, from: "in" }), warnings);
+    await expectToStayFailing(
+      context,
+      startIntake({ broker, from: "in" }),
+      warnings,
+      /can't run this command|no permissions to run/,
+    );
   },
 );
