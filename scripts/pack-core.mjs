@@ -1,4 +1,4 @@
-// `npm run pack:core [FOLDER]`: pack @sagascope/core as a compiled library, without the console and the CLI.
+// `npm run pack:core [FOLDER]`: pack @sagascope/core, the package for applications, without the console and the CLI.
 const [destination = "."] = process.argv.slice(2);
 if (destination === "--refuse") {
   console.error(

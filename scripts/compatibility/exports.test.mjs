@@ -47,6 +47,13 @@ it("every new public export is documented (undocumented ones belong in @sagascop
   expect(ADDED.filter(({ name, isInternal }) => isInternal || !documented.has(name))).toEqual([]);
 });
 
+it("@sagascope/core exports every name of sagascope and sagascope/brokers, so that an application can use either package", () => {
+  const namesOf = (...entryPoints) =>
+    EXPORTS.filter(({ entryPoint }) => entryPoints.includes(entryPoint)).map(({ name }) => name);
+  const inCore = new Set(namesOf("@sagascope/core"));
+  expect(namesOf("sagascope", "sagascope/brokers").filter((name) => !inCore.has(name))).toEqual([]);
+});
+
 it("the console and the CLI import exports tagged @internal or @deprecated only from @sagascope/core/internal", () => {
   const internals = EXPORTS.filter(({ isInternal }) => isInternal).map(
     ({ entryPoint, name }) => `${entryPoint} ${name}`,

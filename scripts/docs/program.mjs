@@ -1,6 +1,6 @@
 import path from "node:path";
 import ts from "typescript";
-import { sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
+import { SHARED_SUBPATHS, sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
 import { readManifest } from "../package/manifest.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 
@@ -29,7 +29,14 @@ export function createProgram(files) {
     moduleDetection: ts.ModuleDetectionKind.Force,
     types: ["node"],
     typeRoots: [fromRoot("node_modules/@types")],
-    paths: Object.fromEntries(Object.entries(ENTRY_POINTS).map(([name, file]) => [name, [file]])),
+    paths: Object.fromEntries([
+      ...Object.entries(ENTRY_POINTS).map(([name, file]) => [name, [file]]),
+      // The workspace `@sagascope/core` has these entry points only once it is packed.
+      ...SHARED_SUBPATHS.map((key) => key.slice(1)).map((subpath) => [
+        `@sagascope/core${subpath}`,
+        [ENTRY_POINTS[`sagascope${subpath}`]],
+      ]),
+    ]),
   };
   const host = ts.createCompilerHost(options);
   const { readFile } = host;

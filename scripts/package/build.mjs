@@ -1,8 +1,8 @@
-import { cpSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import path from "node:path";
 import { fromRoot, ROOT } from "../steps/paths.mjs";
 import { listInstalledLocations, readLockedPackages, writeBill } from "./bill-of-materials.mjs";
-import { compile } from "./compile.mjs";
+import { compile, copyMigrations } from "./compile.mjs";
 import { copyConsole, ensureConsoleBuilt } from "./console.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 import { listBundledFolders, listCopiedFolders, writeNotices } from "./notices.mjs";
@@ -14,7 +14,7 @@ export async function buildPackage() {
   rmSync(dist, { recursive: true, force: true });
   const targets = Object.values(readManifest(".").exports).filter((to) => to.startsWith("./dist/"));
   compile(dist, targets, ["apps/worker/src/cli/main.ts"]);
-  cpSync(fromRoot("prisma/migrations"), path.join(dist, "prisma/migrations"), { recursive: true });
+  copyMigrations(dist);
   copyConsole(path.join(dist, "console"));
   describeContents(dist);
 }

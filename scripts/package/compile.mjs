@@ -17,9 +17,11 @@ const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
  *
  * Everything that a `.cjs` target imports becomes CommonJS, so `import` and `require` share one copy of the engine
  * under any loader. The rest becomes ESM. `programs` are further entry files, compiled without type declarations.
+ * `vendoredNames` are the packages to copy into `dist`.
  */
-export function compile(dist, targets, programs = []) {
+export function compile(dist, targets, programs = [], vendoredNames = VENDORED) {
   const shared = collectFiles(targets.filter((to) => to.endsWith(".cjs")).map(sourceOf));
+  const entries = targets.map((target) => fromRoot(sourceOf(target)));
   const library = collectFiles(targets.map(sourceOf), shared);
   const outputOf = (file) =>
     path.join(dist, path.relative(ROOT, file)).replace(/\.ts$/, shared.has(file) ? ".cjs" : ".mjs");
@@ -27,7 +29,7 @@ export function compile(dist, targets, programs = []) {
   const relink = (file, text) =>
     replaceImports(text, (specifier) => {
       const own = findOwnFile(specifier, file);
-      const target = VENDORED.includes(specifier) ? vendored(specifier) : own && outputOf(own);
+      const target = vendoredNames.includes(specifier) ? vendored(specifier) : own && outputOf(own);
       return target ? relativeSpecifier(outputOf(file), target) : specifier;
     });
   const shim = path.join(dist, "require-shim.cjs");
@@ -46,11 +48,11 @@ export function compile(dist, targets, programs = []) {
       writeFileSync(output, code);
     }
   }
-  emitDeclarations([...library], (file, text) => {
+  emitDeclarations(entries, [...library], (file, text) => {
     const output = outputOf(file).replace(/\.([cm])js$/, ".d.$1ts");
-    writeFileSync(output, tolerateMissingPeers(relink(file, text)));
+    writeFileSync(output, withoutPrivateBrands(tolerateMissingPeers(relink(file, text))));
   });
-  for (const name of VENDORED) {
+  for (const name of vendoredNames) {
     buildSync({
       entryPoints: [name],
       absWorkingDir: ROOT,
@@ -62,17 +64,24 @@ export function compile(dist, targets, programs = []) {
   }
 }
 
+/** Copy the migrations to where the compiled worker looks for them. */
+export function copyMigrations(dist) {
+  cpSync(fromRoot("prisma/migrations"), path.join(dist, "prisma/migrations"), { recursive: true });
+}
+
 /** The entry points, the files of this repository that they import, and `known`. */
 function collectFiles(entries, known = new Set()) {
   const files = new Set([...known, ...entries.map((entry) => fromRoot(entry))]);
   for (const file of files) {
     if (known.has(file) || !file.endsWith(".ts")) continue;
-    for (const { fileName } of ts.preProcessFile(readFileSync(file, "utf8")).importedFiles) {
-      const own = findOwnFile(fileName, file);
-      if (own) files.add(own);
-    }
+    for (const own of listOwnImports(readFileSync(file, "utf8"), file)) files.add(own);
   }
   return files;
+}
+
+function listOwnImports(text, importer) {
+  const { importedFiles } = ts.preProcessFile(text);
+  return importedFiles.flatMap(({ fileName }) => findOwnFile(fileName, importer) ?? []);
 }
 
 function findOwnFile(specifier, importer) {
@@ -105,10 +114,12 @@ function toCommonjs(text) {
   return outputText;
 }
 
-function emitDeclarations(files, write) {
+/** Emit the declarations of the entry points, and of only those files that these declarations lead to. */
+function emitDeclarations(entries, library, write) {
   const { config } = ts.readConfigFile(fromRoot("tsconfig.base.json"), ts.sys.readFile);
   const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, ROOT);
-  const program = ts.createProgram(files, {
+  // Every file is a root, because TypeScript emits nothing for one that it finds through node_modules.
+  const program = ts.createProgram(library, {
     ...options,
     noEmit: false,
     noCheck: true, // `npm run check` does the type checking
@@ -116,11 +127,15 @@ function emitDeclarations(files, write) {
     emitDeclarationOnly: true,
     stripInternal: false, // released exports that are marked as internal keep their types
   });
-  const { diagnostics } = program.emit(undefined, (_name, text, _bom, _onError, [source]) =>
-    write(path.resolve(source.fileName), text),
-  );
-  if (diagnostics.length > 0) {
-    throw new Error(ts.formatDiagnostics(diagnostics, ts.createCompilerHost(options)));
+  const files = new Set(entries);
+  for (const file of files) {
+    const { diagnostics } = program.emit(program.getSourceFile(file), (_name, text) => {
+      write(file, text);
+      for (const own of listOwnImports(text, file)) if (own.endsWith(".ts")) files.add(own);
+    });
+    if (diagnostics.length > 0) {
+      throw new Error(ts.formatDiagnostics(diagnostics, ts.createCompilerHost(options)));
+    }
   }
 }
 
@@ -132,4 +147,12 @@ function tolerateMissingPeers(declarations) {
   return declarations.replace(/^.*(?:from |import\()"([^"]+)".*$/gm, (line, name) =>
     OPTIONAL_PEERS.includes(name) ? `// @ts-ignore optional peer dependency\n${line}` : line,
   );
+}
+
+/**
+ * Remove the `#private` members from declared classes. TypeScript compares such a class by its declaration, so a project
+ * of `@sagascope/core` would not be assignable to the `Project` of `sagascope`.
+ */
+function withoutPrivateBrands(declarations) {
+  return declarations.replace(/^ +#private;\r?\n/gm, "");
 }

@@ -1,20 +1,32 @@
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { fullKeyOf, SHARED_SUBPATHS } from "../../apps/worker/bin/engine-aliases.mjs";
 import { npm } from "../steps/install.mjs";
 import { fromRoot } from "../steps/paths.mjs";
-import { compile } from "./compile.mjs";
-import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs";
+import { compile, copyMigrations } from "./compile.mjs";
+import { writeEntries } from "./core-entries.mjs";
+import { listPublishedEntryPoints, readManifest } from "./manifest.mjs";
 import { listBundledFolders, writeNotices } from "./notices.mjs";
+
+/** The packages that are shipped as a copy instead of as dependencies. */
+const VENDORED = [
+  "canonicalize", // `require` cannot load it
+  "zod", // takes 8 MB when installed, and only parses the worker's settings
+];
 
 /** Write the tarball of the compiled `@sagascope/core` to a folder. Resolves to npm's exit code. */
 export async function packCore(destination) {
   const stage = mkdtempSync(path.join(os.tmpdir(), "sagascope-core-"));
   try {
-    const manifest = libraryManifest();
+    const root = readManifest(".");
+    const keys = [...listPublishedEntryPoints().map(([key]) => key), ...SHARED_SUBPATHS];
+    const targets = Object.fromEntries(keys.map((key) => [key, root.exports[fullKeyOf(key)]]));
     const dist = path.join(stage, "dist");
-    compile(dist, Object.values(manifest.exports));
-    writeNotices(dist, listBundledFolders(VENDORED, "apps/web"));
+    compile(dist, Object.values(targets), [], VENDORED);
+    copyMigrations(dist);
+    writeNotices(dist, listBundledFolders(VENDORED, "apps/worker"));
+    const manifest = libraryManifest(root, targets, writeEntries(stage, root.version, targets));
     cpSync(fromRoot("LICENSE"), path.join(stage, "LICENSE"));
     writeFileSync(path.join(stage, "package.json"), JSON.stringify(manifest, null, 2));
     return await npm([
@@ -29,24 +41,22 @@ export async function packCore(destination) {
   }
 }
 
-function libraryManifest() {
-  const root = readManifest(".");
+function libraryManifest(root, targets, entries) {
   const core = readManifest("packages/core");
   const needed = [...Object.keys(core.dependencies), "pg", "@types/pg"];
-  const exports = listPublishedEntryPoints().map(([key]) => [
-    key,
-    root.exports[`./core${key.slice(1)}`],
-  ]);
-  const types = exports
-    .slice(1)
-    .map(([key, to]) => [key.slice(2), [to.replace(/\.([cm])js$/, ".d.$1ts")]]);
+  const typesOf = (key) => targets[key].replace(/\.([cm])js$/, ".d.$1ts");
+  const keys = Object.keys(targets);
+  const exports = keys.map((key) => [key, { types: typesOf(key), default: entries[key] }]);
+  const types = keys.slice(1).map((key) => [key.slice(2), [typesOf(key)]]);
   return {
     name: core.name,
     version: core.version,
-    description: "Sagascope's durable statechart engine and transactional outbox, as a library",
+    description:
+      "Sagascope for applications: sagas, clients, the worker, the outbox and the test kit",
     license: core.license,
     engines: root.engines,
-    main: root.exports["./core"],
+    main: entries["."],
+    types: typesOf("."),
     exports: Object.fromEntries(exports),
     typesVersions: { "*": Object.fromEntries(types) },
     dependencies: Object.fromEntries(

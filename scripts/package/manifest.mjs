@@ -8,7 +8,7 @@ export const VENDORED = [
   "@trpc/client", // its peer dependency would dictate the user's TypeScript version
 ];
 
-/** The entry points of `@sagascope/core` that users can import, as pairs of key and source file. */
+/** The entry points of the workspace `@sagascope/core` that users can import, as pairs of key and source file. */
 export function listPublishedEntryPoints() {
   return Object.entries(readManifest("packages/core").exports).filter(
     ([key]) => !key.startsWith("./internal"),

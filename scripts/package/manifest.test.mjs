@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { findEngineUrl } from "../../apps/worker/bin/engine-aliases.mjs";
+import { findEngineUrl, SHARED_SUBPATHS } from "../../apps/worker/bin/engine-aliases.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs";
 
@@ -36,3 +36,9 @@ it.each(listPublishedEntryPoints())(
     expect(existsSync(new URL(url))).toBe(true);
   },
 );
+
+it.each(SHARED_SUBPATHS)("the CLI resolves %s of both packages to the same file", (key) => {
+  const url = findEngineUrl(`@sagascope/core${key.slice(1)}`);
+  expect(url).toBe(findEngineUrl(`sagascope${key.slice(1)}`));
+  expect(existsSync(new URL(url))).toBe(true);
+});

@@ -13,10 +13,19 @@ export function sourceOf(target) {
   return target.replace(/^\.\/dist\/(.+)\.[cm]js$/, "./$1.ts");
 }
 
+/** The entry points that both packages have under the same subpath. The others of `@sagascope/core` are under `sagascope/core`. */
+export const SHARED_SUBPATHS = ["./client", "./client/postgres", "./worker"];
+
+/** The key in the `exports` of `sagascope` for a key in those of `@sagascope/core`. */
+export function fullKeyOf(coreKey) {
+  return SHARED_SUBPATHS.includes(coreKey) ? coreKey : `./core${coreKey.slice(1)}`;
+}
+
 /** The URL of the engine entry point that a specifier names, if any. */
 export function findEngineUrl(specifier) {
   const [, name, subpath = ""] = /^(sagascope|@sagascope\/core)(\/.+)?$/.exec(specifier) ?? [];
-  const target = name && exports[`${name === "sagascope" ? "." : "./core"}${subpath}`];
+  const key = `.${subpath}`;
+  const target = name && exports[name === "sagascope" ? key : fullKeyOf(key)];
   return target && new URL(isCheckout ? sourceOf(target) : target, ROOT).href;
 }
 

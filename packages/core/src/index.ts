@@ -90,6 +90,7 @@ export {
 } from "./brokers/redis-streams/redis-streams-broker.ts";
 export { type SqsOptions, sqsBroker } from "./brokers/sqs/sqs-broker.ts";
 export { type SqsDeadLetterOptions, sqsDeadLetters } from "./brokers/sqs/sqs-dead-letters.ts";
+export type { CallLimit } from "./charts/call-limit.ts";
 export type { Chart } from "./charts/chart.ts";
 export { consumedEventsOf } from "./charts/consumed-events.ts";
 export { InvalidChartError } from "./charts/errors.ts";
@@ -331,7 +332,7 @@ export type {
 } from "./projects/feed.ts";
 export { fromXState, type XStateOptions } from "./projects/from-xstate.ts";
 export { type IntakeDefinition, toBroker } from "./projects/intake.ts";
-export type { MachineRef, TypedMachine } from "./projects/machine-types.ts";
+export type { MachineRef, TypedMachine, XStateTypes } from "./projects/machine-types.ts";
 export { letterTopic } from "./projects/names.ts";
 export type {
   DocumentSettings,
@@ -368,11 +369,21 @@ export {
   type OnceRunnerOptions,
 } from "./runtime/run-once.ts";
 export type { EnvelopeOutcome, HandleOutcome, RunResult } from "./runtime/run-result.ts";
-export type { SagaBuilder, SagaMachine } from "./sagas/builder-types.ts";
+export type { SagaBuilder, SagaMachine, SagaOptions } from "./sagas/builder-types.ts";
 export { fromSaga } from "./sagas/child-saga.ts";
+export type { ForEachOptions, ItemCall } from "./sagas/for-each.ts";
+export type { RequestOptions } from "./sagas/request-types.ts";
 export { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./sagas/retry-policy.ts";
 export { sagaBuilder } from "./sagas/saga-builder.ts";
 export type { SagaStep, SagaStepOptions } from "./sagas/saga-step.ts";
-export type { SagaCall, SagaContext } from "./sagas/saga-types.ts";
+export type {
+  CompensationCall,
+  SagaCall,
+  SagaContext,
+  SleepOptions,
+  StepOptions,
+  WaitOptions,
+} from "./sagas/saga-types.ts";
+export type { ItemOutcome } from "./sagas/tolerance.ts";
 export type { DataSchema } from "./schemas/data-schema.ts";
 export { type ClientOptions, createClient } from "./stores/create-client.ts";

@@ -114,6 +114,18 @@ describe("sagascope init", () => {
     for (const file of own) expect(readFileSync(path.join(cwd, file), "utf8")).toBe("mine");
   });
 
+  it.each([
+    [["@sagascope/core"], "@sagascope/core"],
+    [["@sagascope/core", "sagascope"], "sagascope"],
+    [[], "sagascope"],
+  ])("with the dependencies %j, writes a project that imports %s", async (names, imported) => {
+    const dependencies = Object.fromEntries(names.map((name) => [name, "*"]));
+    write("package.json", JSON.stringify({ dependencies }));
+    await run("init");
+    for (const file of ["sagas/booking.ts", "sagascope.config.ts"])
+      expect(readFileSync(path.join(cwd, file), "utf8")).toContain(`} from "${imported}";`);
+  });
+
   it("adds no starter saga to an existing project", async () => {
     write("sagascope.config.mjs", "");
     const { output } = await run("init", "--json");

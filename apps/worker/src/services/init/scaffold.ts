@@ -20,9 +20,11 @@ export function scaffold(
 ): { readonly created: readonly string[]; readonly kept: readonly string[] } {
   const created: string[] = [];
   const kept: string[] = [];
+  const library = libraryOf(folder);
   const copy = (template: string, files: readonly string[]) => {
     for (const file of files) {
-      const content = readFileSync(path.join(ROOT, "templates", template, file));
+      const text = readFileSync(path.join(ROOT, "templates", template, file), "utf8");
+      const content = text.replaceAll('from "sagascope"', `from "${library}"`);
       (createFile(path.join(folder, file), content) ? created : kept).push(file);
     }
   };
@@ -31,6 +33,18 @@ export function scaffold(
   else copy("starter", hasTsconfig(folder) ? STARTER_FILES : [...STARTER_FILES, "tsconfig.json"]);
   if (docker) copy("docker", DOCKER_FILES);
   return { created, kept };
+}
+
+/** The package that a project must import, because a development dependency is missing in production. */
+function libraryOf(folder: string): "sagascope" | "@sagascope/core" {
+  try {
+    const { dependencies } = JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8"));
+    if ("@sagascope/core" in dependencies && !("sagascope" in dependencies))
+      return "@sagascope/core";
+  } catch {
+    // The folder has no readable package.json, or one without dependencies.
+  }
+  return "sagascope";
 }
 
 /**
@@ -43,7 +57,7 @@ function hasTsconfig(folder: string): boolean {
   );
 }
 
-function createFile(file: string, content: Buffer): boolean {
+function createFile(file: string, content: string): boolean {
   try {
     mkdirSync(path.dirname(file), { recursive: true });
     writeFileSync(file, content, { flag: "wx" });

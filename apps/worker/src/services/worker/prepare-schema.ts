@@ -6,7 +6,7 @@ import type pg from "pg";
 import { describeDistributed, findCitusTables, UNDISTRIBUTE } from "./citus-tables.ts";
 
 const BUNDLED_ADVICE =
-  "A bundled worker has no migration files, so it cannot migrate; alternatively, mark 'sagascope' as external in the bundler";
+  "A bundled worker has no migration files, so it cannot migrate; alternatively, mark 'sagascope' or '@sagascope/core' as external in the bundler";
 
 /** The database needs migrations that this worker may not or cannot apply. */
 class NotMigratedError extends SagascopeError {
