@@ -113,7 +113,7 @@ describe("the default time range of the charts", () => {
 
 describe("the dead letters of an outage", () => {
   const SERVICES = ["capture", "refund"] as const;
-  const TITLES = SERVICES.map((service) => `Error: no answer for order-… (invoke.${service})`);
+  const TITLES = SERVICES.map((service) => `Error: no answer for order-… (${service})`);
   const exported = (query: string): Promise<Response> =>
     serveLetters(new Request(`http://console/api/export/dead-letters?${query}`), {
       actor: actorAs("viewer"),
