@@ -87,13 +87,16 @@ describe("metrics", () => {
 
   it("omit the backlog of a dead-letter source that cannot be read, and report a killed worker as down", async () => {
     const scrape = async () => (await get(await tokenFor("metrics"))).text();
-    await seedInputs(database.pool, [{ name: "billing", state: "failing", failingMs: 40_000 }]);
+    await seedInputs(database.pool, [
+      { name: "billing", state: "failing", failingMs: 40_000, expired: 7 },
+    ]);
     text = await scrape();
     expect(text).toContain(
       'sagascope_input_state{project="ops",kind="source",name="billing",state="failing"} 1',
     );
     expect(valuesOf("sagascope_input_failing_seconds")[0]).toBeGreaterThanOrEqual(40);
     expect(valuesOf("sagascope_input_backlog")).toEqual([]);
+    expect(valuesOf("sagascope_input_expired_messages")).toEqual([7]);
     expect(text).toMatch(/^sagascope_worker_up\{project="ops".* 1$/m);
 
     await database.pool.query("UPDATE sagascope.worker SET heartbeat_at = now() - interval '16 s'");
