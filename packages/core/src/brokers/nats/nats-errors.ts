@@ -40,9 +40,13 @@ export function isOverAckLimit(error: unknown): boolean {
   return isError(error) && "code" in error && error.code === 10_121;
 }
 
-/** Whether no stream listens on a publish's subject, which the client reports as JetStream being disabled. */
+/**
+ * Whether no stream listens on a publish's subject. The client reports that as JetStream being disabled, or as "no
+ * responders" if its two packages use different copies of `@nats-io/nats-core`.
+ */
 export function isStreamMissing(error: unknown): boolean {
-  return isError(error) && (error.name === "JetStreamNotEnabled" || isStreamMissing(error.cause));
+  const names = ["JetStreamNotEnabled", "NoResponders"];
+  return isError(error) && (names.includes(error.name) || isStreamMissing(error.cause));
 }
 
 /** Convert a client error to the common broker errors. Only a size error is attributed to the message. */
