@@ -1,6 +1,7 @@
 import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
-import { isJsonObject } from "../kernel/json.ts";
+import { isJsonObject, MAX_JSON_DEPTH } from "../kernel/json.ts";
+import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
@@ -106,7 +107,10 @@ function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): Effe
 
 function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknown): EffectOutcome {
   try {
-    return { kind: "answered", output: toJsonValue(output) };
+    // Two levels fewer, because a saga's context holds the result without checking it again.
+    const result = toJsonValue(output, MAX_JSON_DEPTH - 2);
+    resultText(result); // caches the text of a long result, which every later step writes again
+    return { kind: "answered", output: result };
   } catch {
     if (isResultUnused(machines, effect)) return { kind: "answered", output: null };
     const error = new UnstorableResultError(effect.src, findNonJson(output, "result"));

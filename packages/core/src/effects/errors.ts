@@ -79,6 +79,20 @@ export class CallNotMadeError extends SagascopeError {
   }
 }
 
+/** A saga's results have reached their limit, so its next step was not called. */
+export class SagaTooLargeError extends SagascopeError {
+  readonly code = "SAGA_TOO_LARGE";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+  readonly outcomeUnknown = false;
+
+  constructor(step: string, lengthMax: number) {
+    super(
+      `step '${step}' was not called, because the saga's results exceed ${lengthMax / 2 ** 20} MiB; store large data elsewhere, and return its id`,
+    );
+  }
+}
+
 /** A child saga did not complete, or could not be undone. */
 export class ChildSagaError extends SagascopeError {
   readonly code = "CHILD_SAGA_FAILED";

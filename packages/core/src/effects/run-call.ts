@@ -1,6 +1,7 @@
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { lengthOfResults } from "../kernel/result-texts.ts";
 import { isNonRetryable } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { handlesError, versionOf } from "../planner/machines/machine-runtime.ts";
@@ -26,6 +27,7 @@ import { createCallHost } from "./create-call-host.ts";
 import {
   CallKillsWorkerError,
   CallNotMadeError,
+  SagaTooLargeError,
   StateLeftError,
   WorkerStoppingError,
 } from "./errors.ts";
@@ -35,6 +37,9 @@ import { noteLateAnswer, recordLate } from "./record-late.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
 import { whenAvailable } from "./when-available.ts";
+
+/** The limit on the JSON of a saga's results. Each further step writes all of it again. */
+const RESULTS_LENGTH_MAX = 64 * 2 ** 20;
 
 export interface EffectRunnerDependencies {
   readonly env: PlanEnvironment;
@@ -104,6 +109,10 @@ export async function runCall(
   if (controller.reason !== undefined) return; // the call was ended or released during one of the reads above
   if (isCancelled)
     return deps.onResult(effect, { kind: "failed", error: new CallNotMadeError(effect.src) });
+  if (lacksRoom(deps.env, effect)) {
+    const error = new SagaTooLargeError(effect.ref, RESULTS_LENGTH_MAX);
+    return deps.onResult(effect, { kind: "failed", error });
+  }
   const ready = deps.items.owns(effect) ? await deps.items.prepare(effect, controller) : resumed;
   if (ready === undefined) return;
   const child = childCallOf(deps.env, ready);
@@ -112,6 +121,13 @@ export async function runCall(
   const outcome = await call(deps, progress, policy, controller);
   if (progress.saving !== undefined) await progress.saving;
   return settleAttempt(deps, progress.effect, policy, controller, outcome);
+}
+
+/** Whether a call is that of a saga's step, and the saga's results have reached their limit. Compensations always run. */
+function lacksRoom({ machines }: PlanEnvironment, effect: EffectRecord): boolean {
+  if (lengthOfResults(effect.call.context) <= RESULTS_LENGTH_MAX) return false;
+  const lookup = versionOf(machines, effect);
+  return lookup.kind === "found" && lookup.runtime.saga?.calls.has(effect.ref) === true;
 }
 
 /**

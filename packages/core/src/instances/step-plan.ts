@@ -3,6 +3,7 @@ import type { GraphPublication } from "../charts/graph.ts";
 import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import type { Assigner } from "../charts/witness.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isCachedResult } from "../kernel/result-texts.ts";
 import { cloneJson, shareJson, toJsonValue } from "../kernel/to-json-value.ts";
 import { snapshotOf } from "./configuration.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
@@ -93,7 +94,8 @@ export function triggeringEventOf(
 ): MachineEvent {
   const type = chartEventName(event.type, machine.internals.timers);
   const payload = event.payload ?? event.output ?? event.error ?? event.input;
-  return payload === undefined ? { type } : { type, payload: toJsonValue(payload) };
+  if (payload === undefined) return { type };
+  return { type, payload: isCachedResult(payload) ? payload : toJsonValue(payload) };
 }
 
 function effectsOf(

@@ -1,8 +1,9 @@
 import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
-import { MAX_JSON_DEPTH } from "./json.ts";
+import { isJsonObject, MAX_JSON_DEPTH } from "./json.ts";
 import { isBytes, isError, isMap, isSet } from "./realm.ts";
+import { isCachedResult } from "./result-texts.ts";
 
 /**
  * Convert any value to deeply frozen JSON that shares nothing with `value`.
@@ -20,21 +21,34 @@ export function toJsonValue(value: unknown, maxDepth: number = MAX_JSON_DEPTH): 
 
 /**
  * {@link toJsonValue} with structural sharing: properties that are identical to those of `known` are reused rather than
- * copied.
+ * copied. So are those of its properties, because a saga's step replaces `results` but keeps the earlier entries.
  *
  * @param known deeply frozen JSON, as returned by {@link toJsonValue}
  * @throws {InvalidJsonError} as {@link toJsonValue} does
  */
 export function shareJson(value: object, known: JsonObject): JsonObject {
-  if ("toJSON" in value) return toJsonValue(value) as JsonObject;
+  return "toJSON" in value ? (toJsonValue(value) as JsonObject) : shareProperties(value, known, 1);
+}
+
+function shareProperties(value: object, known: JsonObject, depth: 1 | 2): JsonObject {
   const copy: Record<string, JsonValue> = {};
   for (const key of Object.keys(value)) {
     const part = (value as Record<string, unknown>)[key];
-    const isKnown = part !== undefined && Object.hasOwn(known, key) && known[key] === part;
-    const json = isKnown ? (part as JsonValue) : copySafely(part, MAX_JSON_DEPTH - 1);
+    const earlier = Object.hasOwn(known, key) ? known[key] : undefined;
+    const json =
+      part === earlier || (depth === 2 && isCachedResult(part))
+        ? (part as JsonValue | undefined)
+        : depth === 1 && isJsonObject(earlier) && isPlain(part)
+          ? shareProperties(part, earlier, 2)
+          : copySafely(part, MAX_JSON_DEPTH - depth);
     if (json !== undefined) setProperty(copy, key, json);
   }
   return Object.freeze(copy);
+}
+
+function isPlain(value: unknown): value is object {
+  const isObject = typeof value === "object" && value !== null;
+  return isObject && Object.getPrototypeOf(value) === Object.prototype && !("toJSON" in value);
 }
 
 function copySafely(value: unknown, maxDepth: number): JsonValue | undefined {

@@ -19,6 +19,7 @@ import type {
 import { outboundTopicOf } from "../projects/define-project.ts";
 import { quotedStates } from "../sagas/saga-labels.ts";
 import { DEPTH_EXTENSION, depthAfterTimer } from "./causation-depth.ts";
+import { fitContext } from "./fit-context.ts";
 import type { LetterPosition } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import { phaseOf } from "./phase.ts";
@@ -238,7 +239,10 @@ export function eventsOf(
   cause: Pick<StepCause, "causeEventId" | "causeDepth" | "correlationId" | "traceparent">,
 ): readonly EventWrite[] {
   const topic = outboundTopicOf(runtime.definition);
-  return outgoing.map((publication) => ({
+  const fitted = outgoing.map((one) =>
+    one.source === "state" ? { ...one, ...fitContext(one.data) } : one,
+  );
+  return fitted.map((publication) => ({
     topic,
     revision,
     envelope: createEnvelope({

@@ -86,9 +86,16 @@ export function createLaneRuns(deps: RunDependencies): LaneRuns {
   };
 }
 
+/** Each item of a `forEach` asks about the same snapshot, which holds the whole list. */
+const largeness = new WeakMap<object, boolean>();
+
 function isLarge({ cache }: RunDependencies, work: BatchWork): boolean {
   const instance = cache.find(laneOf(work));
-  return typeof instance === "object" && jsonTextOf(instance.snapshot).length >= LARGE_LENGTH;
+  if (typeof instance !== "object") return false;
+  const snapshot = instance.snapshot as object;
+  const answer = largeness.get(snapshot) ?? jsonTextOf(snapshot).length >= LARGE_LENGTH;
+  largeness.set(snapshot, answer);
+  return answer;
 }
 
 async function extend(

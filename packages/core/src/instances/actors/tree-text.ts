@@ -1,3 +1,4 @@
+import { textWithResults } from "../../kernel/result-texts.ts";
 import type { StoredChild } from "./tree-snapshot.ts";
 
 /** The children of a stored actor, by id. */
@@ -40,11 +41,11 @@ export function createChildList(initial: Children): ChildList {
   };
 }
 
-/** Like `JSON.stringify`, but reuses the cached text of a snapshot's children. */
+/** Like `JSON.stringify`, but reuses the cached text of a snapshot's children, or of a saga's results. */
 export function jsonTextOf(value: unknown): string {
   const { children } = (value ?? {}) as { readonly children?: object };
   const known = children === undefined ? undefined : texts.get(children);
-  if (known === undefined) return JSON.stringify(value);
+  if (known === undefined) return textWithResults(value);
   const members = Object.entries(value as object)
     .filter(([, part]) => part !== undefined)
     .map(([key, part]) => memberText(key, key === "children" ? known : JSON.stringify(part)));

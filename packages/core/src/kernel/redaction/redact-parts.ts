@@ -2,6 +2,7 @@ import type { JsonObject, JsonValue } from "../json.ts";
 import { escapePointerName } from "../json-pointer.ts";
 import { taggedDigits } from "../json-text.ts";
 import { isBytes, isDate, isError, isMap, isSet } from "../realm.ts";
+import { setProperty } from "../to-json-value.ts";
 import type { Holder } from "./declared-names.ts";
 import { UnredactableError } from "./errors.ts";
 import { isErrorKey } from "./known-secrets.ts";
@@ -171,20 +172,24 @@ function redactProperties(
   entries: readonly (readonly [string, unknown])[],
   walk: Walk,
 ): JsonObject {
-  const copy = new Map<string, JsonValue>();
-  const nameFor = createKeyDeduplicator(copy);
+  const copy: Record<string, JsonValue> = {};
+  let nameFor: ((name: string) => string) | undefined;
   const holder: Holder = { key: walk.keys.at(-1), entries };
   for (const [key, part] of entries) {
-    const name = nameFor(walk.rules.maskText(key));
+    let name = walk.rules.maskText(key);
+    if (Object.hasOwn(copy, name)) {
+      nameFor ??= createKeyDeduplicator(copy);
+      name = nameFor(name);
+    }
     const isNamedSecret =
       walk.rules.readsNamedValues &&
       namesOfProperty(key, entries).some((label) => walk.rules.isSecretKey(label, part));
     const value = at(walk, name, () =>
       isNamedSecret ? maskPart(part, walk) : redactProperty(key, name, part, holder, walk),
     );
-    if (value !== undefined) copy.set(name, value);
+    if (value !== undefined) setProperty(copy, name, value);
   }
-  return Object.fromEntries(copy);
+  return copy;
 }
 
 function redactProperty(
@@ -204,12 +209,12 @@ function redactProperty(
  * Create a function that keeps keys unique, since two keys may be equal once masked. A duplicate gets a numeric suffix,
  * continuing from the last suffix used.
  */
-function createKeyDeduplicator(taken: ReadonlyMap<string, JsonValue>): (name: string) => string {
+function createKeyDeduplicator(taken: object): (name: string) => string {
   const counts = new Map<string, number>();
   return (name) => {
     let free = name;
     let count = counts.get(name) ?? 1;
-    while (taken.has(free)) {
+    while (Object.hasOwn(taken, free)) {
       count += 1;
       free = `${name}#${count}`;
     }

@@ -9,6 +9,9 @@ import { createKeyTest } from "./secret-keys.ts";
 import type { SecretTextRules } from "./secret-pairs.ts";
 import { maskSecretText } from "./secret-text.ts";
 
+/** The smallest number with enough digits for a card number. */
+const CARD_NUMBER_MIN = 1e12;
+
 /** What a redactor masks. */
 export interface RedactionRules extends SecretKeyRules {
   /** Also scan strings and numbers for secrets, regardless of their key. On by default. */
@@ -70,7 +73,10 @@ export function createMachineRedactor(rules: RedactionRules, names: NameSource):
         maskText: (text, field) => mask(text, "value", field),
         maskMessage: (text) => mask(text, "message"),
         isSecretNumber: (number, field = "") =>
-          values && isCardNumber(String(number)) && !isIdentifierName(field),
+          values &&
+          number >= CARD_NUMBER_MIN &&
+          isCardNumber(String(number)) &&
+          !isIdentifierName(field),
       });
     },
     redactText: (text) => mask(text, "message"),

@@ -39,15 +39,34 @@ const EMAIL =
  */
 const LOOKS_RANDOM = /\d|[_+=]|[a-z][A-Z]|^.{24,}$/;
 
-/** Fast path for most keys and many values: no secret pattern matches a short run of letters. */
-const PLAIN_WORD = /^[A-Za-z]{0,16}$/;
+/** Fast path for most keys and many values: no secret pattern matches a short run of letters, a UUID or a time. */
+const PLAIN =
+  /^(?:[A-Za-z]{0,16}|[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?Z)$/;
+
+/** Matches wherever a pattern of {@link maskShapes} does, so that one scan clears most texts. */
+const ANY_SHAPE = new RegExp(
+  [PRIVATE_KEY, JWT, AUTH_SCHEME, URL_PASSWORD, URL_TOKEN, VENDOR_TOKEN, ...POSITIONAL]
+    .map(({ source }) => source)
+    .join("|"),
+  "i",
+);
+
+/** Every IBAN and card number has at least this many characters, and two consecutive digits. */
+const NUMBER_LENGTH_MIN = 13;
 
 /**
  * Mask secrets that are recognizable by pattern: private keys, tokens, passwords in URLs, key-value pairs, IBANs, card
  * numbers and e-mail addresses.
  */
 export function maskSecretText(text: string, rules: SecretTextRules): string {
-  if (PLAIN_WORD.test(text)) return text;
+  if (PLAIN.test(text)) return text;
+  const paired = maskPairs(ANY_SHAPE.test(text) ? maskShapes(text) : text, rules);
+  const mayHaveNumber = paired.length >= NUMBER_LENGTH_MIN && /\d\d/.test(paired);
+  const numbered = mayHaveNumber ? maskCardNumbers(maskIbans(paired), rules.field) : paired;
+  return rules.emails ? numbered.replace(EMAIL, MASK) : numbered;
+}
+
+function maskShapes(text: string): string {
   const shaped = text
     .replace(PRIVATE_KEY, MASK)
     .replace(JWT, MASK)
@@ -55,10 +74,7 @@ export function maskSecretText(text: string, rules: SecretTextRules): string {
     .replace(URL_PASSWORD, `$1${MASK}@`)
     .replace(URL_TOKEN, `$1${MASK}@`)
     .replace(VENDOR_TOKEN, MASK);
-  const placed = POSITIONAL.reduce((left, pattern) => left.replace(pattern, `$1${MASK}`), shaped);
-  const paired = maskPairs(placed, rules);
-  const numbered = maskCardNumbers(maskIbans(paired), rules.field);
-  return rules.emails ? numbered.replace(EMAIL, MASK) : numbered;
+  return POSITIONAL.reduce((left, pattern) => left.replace(pattern, `$1${MASK}`), shaped);
 }
 
 function maskAuthScheme(match: string, scheme: string, space: string, value: string): string {

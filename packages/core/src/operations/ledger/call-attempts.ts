@@ -6,7 +6,12 @@ import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
 
 /** The codes of attempts that the engine did not make. They had no effect, and say nothing about earlier attempts. */
-const NOT_MADE: readonly unknown[] = ["CALL_NOT_MADE", "UNKNOWN_SERVICE", "LIMIT_KEY"];
+const NOT_MADE: readonly unknown[] = [
+  "CALL_NOT_MADE",
+  "UNKNOWN_SERVICE",
+  "LIMIT_KEY",
+  "SAGA_TOO_LARGE",
+];
 
 /**
  * Combine the calls that share a key. Without any call, the outcome is unknown.

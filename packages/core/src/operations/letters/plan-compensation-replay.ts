@@ -86,8 +86,16 @@ async function loadCompensationTarget(
   const compensation = ofItem
     ? { ...ofItem, step, ref: `compensate_${step}` }
     : runtime.saga?.calls.get(step)?.compensation;
-  if (compensation !== undefined) return { runtime, call, compensation };
-  return [refusal(noCompensationText(step)), keyFinding(call)];
+  if (compensation === undefined) return [refusal(noCompensationText(step)), keyFinding(call)];
+  // The store keeps the context with a step's first attempt, and may have dropped it from a later one.
+  let first = call;
+  while (first.call.earlierAttempts && Object.keys(first.call.context).length === 0) {
+    const earlier = await findCall(first.revision - 1);
+    if (earlier === undefined) break;
+    first = earlier;
+  }
+  const { context } = first.call;
+  return { runtime, call: { ...call, call: { ...call.call, context } }, compensation };
 }
 
 export function noCompensationText(step: string): string {

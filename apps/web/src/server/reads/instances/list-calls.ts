@@ -96,6 +96,7 @@ export async function listCalls(
     prisma,
     kept.map(({ progress }) => awaitedChildOf(progress)),
   );
+  const contextOf = contextsOf(kept);
   return {
     more: rows.length > CALLS_MAX,
     rows: kept.map((row) => ({
@@ -122,10 +123,10 @@ export async function listCalls(
           : shown(row.progress, redactor),
       leasedUntil: row.leasedUntil,
       leasedBy: row.leasedBy,
-      errors: numberAttempts(shownErrors(row.errors, redactor, contextOf(row.call)), row.call),
+      errors: numberAttempts(shownErrors(row.errors, redactor, contextOf(row)), row.call),
       idempotencyKey: row.idempotencyKey,
       output: row.status === "done" ? shown(row.output, redactor) : undefined,
-      late: lateOf(row.late, redactor, row.call),
+      late: lateOf(row.late, redactor, row.call, contextOf(row)),
     })),
   };
 }
@@ -143,19 +144,35 @@ export function itemCountsOf(items: unknown): ItemCounts | undefined {
   return total === undefined ? undefined : { total, succeeded, failed };
 }
 
-function contextOf(call: unknown): unknown {
-  return (call as { readonly context?: unknown } | null)?.context;
+type Attempt = { readonly idempotencyKey: string; readonly call: unknown };
+
+/**
+ * A lookup of the context whose secrets a call's errors may quote. An attempt of a saga's step that has lost its copy gets
+ * that of another attempt; the latest always has one.
+ */
+export function contextsOf(attempts: readonly Attempt[]): (attempt: Attempt) => unknown {
+  const ownOf = ({ call }: Attempt): object | undefined => {
+    const { context = {} } = (call ?? {}) as { readonly context?: object };
+    return Object.keys(context ?? {}).length === 0 ? undefined : context;
+  };
+  const byKey = new Map(attempts.filter(ownOf).map((one) => [one.idempotencyKey, ownOf(one)]));
+  return (attempt) => ownOf(attempt) ?? byKey.get(attempt.idempotencyKey);
 }
 
 function earlierAttemptsOf(call: unknown): number {
   return (call as { readonly earlierAttempts?: number } | null)?.earlierAttempts ?? 0;
 }
 
-function lateOf(late: unknown, redactor: Redactor, call: unknown): LateResult | undefined {
+function lateOf(
+  late: unknown,
+  redactor: Redactor,
+  call: unknown,
+  context: unknown,
+): LateResult | undefined {
   if (late === null || typeof late !== "object") return undefined;
   const { at, output, error, attempt } = late as Readonly<Record<string, unknown>>;
   const [shownError] =
-    error === undefined ? [] : shownErrors([{ message: error }], redactor, contextOf(call));
+    error === undefined ? [] : shownErrors([{ message: error }], redactor, context);
   return {
     at: typeof at === "string" ? new Date(at) : undefined,
     output: output === undefined ? undefined : shown(output, redactor),

@@ -33,3 +33,22 @@ it("listTimeline numbers failed attempts across the retries of a saga step", asy
     "attempt 3: declined",
   ]);
 });
+
+it("masks the error of an attempt that has lost its context with that of the latest attempt", async () => {
+  const { prisma } = database;
+  const key = { machineId: "mail", subject: "order-2" };
+  const chart = { id: "mail", initial: "idle", states: { idle: {} } };
+  const chartId = await seedChart(prisma, { machineId: "mail", chart });
+  await seedInstance(prisma, { ...key, chartId });
+  for (const [at, context] of [{}, { password: "plum orchard" }].entries())
+    await seedEffect(prisma, {
+      ...key,
+      src: "send",
+      revision: at + 1,
+      idempotencyKey: "one key",
+      call: { context },
+      errors: [{ name: "Error", message: "refused plum orchard", attempt: 1 }],
+    });
+  const { entries } = await listTimeline(prisma, key.subject);
+  expect(entries.map(({ detail }) => detail)).toEqual(Array(2).fill("attempt 1: refused ***"));
+});

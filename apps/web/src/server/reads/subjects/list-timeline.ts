@@ -6,7 +6,7 @@ import { paths } from "@/lib/paths.ts";
 import { readInstanceLabels, readLabels } from "../charts/chart-labels.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
-import { numberAttempts } from "../instances/list-calls.ts";
+import { contextsOf, numberAttempts } from "../instances/list-calls.ts";
 import { type Key, keysQuery } from "../instances/matching-instances.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 
@@ -151,16 +151,22 @@ async function listFailures(
       ref: string;
       errors: unknown;
       call: unknown;
+      idempotencyKey: string;
       createdAt: Date;
     }[]
   >`
-    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.ref, e.errors, e.call, e.created_at AS "createdAt"
+    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.ref, e.errors, e.call,
+           e.idempotency_key AS "idempotencyKey", e.created_at AS "createdAt"
     FROM (${keysQuery(keys)}) AS k JOIN sagascope.effect e USING (machine_id, subject)
     WHERE e.errors::text <> '[]'
     ORDER BY e.created_at DESC LIMIT ${take}`;
   const labels = await readInstanceLabels(prisma, rows);
+  const contextOf = contextsOf(rows);
   return rows.flatMap((row) =>
-    numberAttempts(shownErrors(row.errors, redaction.of(row.machineId), row.call), row.call)
+    numberAttempts(
+      shownErrors(row.errors, redaction.of(row.machineId), [row.call, contextOf(row)]),
+      row.call,
+    )
       .map(
         ({ name, message, at = row.createdAt, attempt }, index): TimelineEntry => ({
           id: `failure ${row.id} ${index}`,

@@ -1,4 +1,5 @@
 import { gather } from "../../../kernel/gather.ts";
+import { resultText } from "../../../kernel/result-texts.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
@@ -10,7 +11,7 @@ import type { Statement } from "../statement.ts";
  * condition on `status` would let the planner choose the index of all pending calls.
  *
  * A call that succeeded on its first attempt drops its copy of a large context. Other calls keep it, because the
- * secrets in it are needed to mask their errors.
+ * secrets in it are needed to mask their errors. A later attempt may drop that of a failed call; see `writeEffects`.
  */
 const updateEnded = overRows(
   "end service calls",
@@ -24,7 +25,7 @@ const updateEnded = overRows(
       errors = CASE WHEN s.status = 'done' THEN e.errors ELSE s.outcome END,
       call = CASE WHEN e.brief_call IS NOT NULL AND s.status = 'done' AND e.attempts = 1 AND e.deaths = 0
                        AND e.errors::text = '[]' AND e.late IS NULL THEN e.brief_call::json ELSE e.call END,
-      brief_call = NULL, finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL, alone = false
+      brief_call = CASE WHEN s.status = 'failed' THEN e.brief_call END, finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL, alone = false
   FROM ${rows} s
   WHERE e.id = s.id AND e.token = s.token AND e.finished_at IS NULL`,
       5,
@@ -105,14 +106,9 @@ export function endEffects(ended: readonly Ended[]): readonly Statement[] {
     one.effectId,
     one.token,
     STATUS[one.kind],
-    jsonOf(one.kind === "effect-done" ? one.output : one.errors),
+    one.kind === "effect-done" ? resultText(one.output) : JSON.stringify(one.errors),
   ]);
   return [updateEnded(rows, rows.length)];
-}
-
-/** An `undefined` result is stored as JSON null. */
-function jsonOf(value: unknown): string {
-  return JSON.stringify(value ?? null);
 }
 
 /** The statement that restarts dead-lettered calls. It fails if a call is not dead-lettered. */

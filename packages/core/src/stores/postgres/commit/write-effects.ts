@@ -1,4 +1,5 @@
 import { gather } from "../../../kernel/gather.ts";
+import { textWithResults } from "../../../kernel/result-texts.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
@@ -43,6 +44,14 @@ const LINK_COMMAND = `
   UPDATE sagascope.effect SET command_id = $5, replay = $6::json
   WHERE machine_id = $1 AND subject = $2 AND revision = $3 AND ref = $4`;
 
+/** Replaces the call before this one with its brief form, if that attempt has ended and had the same key. */
+const DROP_EARLIER_CONTEXT = `
+  UPDATE sagascope.effect SET call = brief_call::json, brief_call = NULL
+  WHERE id = (
+    SELECT id FROM sagascope.effect WHERE machine_id = $1 AND subject = $2 AND revision < $3 AND ref = $4
+    ORDER BY revision DESC LIMIT 1)
+    AND idempotency_key = $5 AND status IN ('failed', 'cancelled') AND brief_call IS NOT NULL`;
+
 interface RequestedEffect {
   readonly commit: StepCommit;
   readonly effect: EffectWrite;
@@ -63,7 +72,19 @@ export function writeEffects(
 ): readonly Statement[] {
   if (requested.length === 0) return [];
   const insert = insertEffects(requested.map(rowOf), owner.project, owner.workerId, owner.leaseMs);
-  return [insert, ...requested.flatMap(linkCommand)];
+  return [insert, ...requested.flatMap(linkCommand), ...requested.flatMap(dropEarlierContext)];
+}
+
+/**
+ * Only the first and the latest attempt of a saga's step keep a copy of a large context. The attempts between them have the
+ * same input and results.
+ */
+function dropEarlierContext({ commit, effect }: RequestedEffect): readonly Statement[] {
+  const { revision, ref, idempotencyKey, call } = effect;
+  if ((call.earlierAttempts ?? 0) < 2 || textWithResults(call).length < LARGE_SNAPSHOT_LENGTH)
+    return [];
+  const values = [commit.machineId, commit.subject, revision, ref, idempotencyKey];
+  return [{ operation: "drop an attempt's context", text: DROP_EARLIER_CONTEXT, values }];
 }
 
 /**
@@ -79,7 +100,7 @@ function linkCommand({ commit, effect }: RequestedEffect): readonly Statement[] 
 }
 
 function rowOf({ commit, effect }: RequestedEffect): Row {
-  const call = JSON.stringify(effect.call);
+  const call = textWithResults(effect.call);
   return [
     commit.machineId,
     commit.subject,
@@ -99,7 +120,7 @@ function rowOf({ commit, effect }: RequestedEffect): Row {
 
 /** The call's JSON without its context; null if dropping the context would save too little space. */
 function briefCall(call: EffectCall, length: number): string | null {
-  const brief = JSON.stringify({ ...call, context: {} });
+  const brief = textWithResults({ ...call, context: {} });
   return length - brief.length < LARGE_SNAPSHOT_LENGTH ? null : brief;
 }
 

@@ -31,9 +31,11 @@ export function writeHistory(
     const row = historyRow(texts, commit, history);
     // Consecutive steps of an instance go into the same statement, so that their timestamps are in order.
     const isNext = isNextStep(commits[at - 1], commit);
-    const isAlone = !isNext && !isNextStep(commit, commits[at + 1]);
-    if (text.length < LARGE_SNAPSHOT_LENGTH && isAlone) small.push(row);
-    else large.push({ row, text, previousSnapshot, isNext });
+    const isLast = !isNextStep(commit, commits[at + 1]);
+    const { snapshot } = history;
+    const isInInstance = isLast && commit.instance?.snapshot === snapshot;
+    if (text.length < LARGE_SNAPSHOT_LENGTH && !isNext && isLast) small.push(row);
+    else large.push({ row, text, snapshot, previousSnapshot, isNext, isInInstance });
   }
   const statements = small.length === 0 ? [] : [insertHistory(small, workerId)];
   if (large.length > 0) statements.push(writeLargeSteps(workerId, large));

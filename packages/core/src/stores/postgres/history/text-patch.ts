@@ -13,6 +13,16 @@ const OUTGOING = Array.from({ length: BLOCK }).reduce<number>((w) => Math.imul(w
 /** Keeps map keys within V8's small integers. */
 const KEY_MASK = 0x3fff_ffff;
 
+const FILTER_WORDS = 16;
+
+/** The indexed blocks of a base. */
+interface Blocks {
+  /** The offset of the first block with each hash. */
+  readonly offsets: Map<number, number>;
+  /** One bit for each hash. Most steps index few blocks, so this saves nearly every lookup in `offsets`. */
+  readonly filter: Int32Array;
+}
+
 /**
  * A patch that turns `base` into `text`, in linear time. As in rsync, a rolling hash finds the blocks of `base` wherever they moved.
  * It works on text, so key order and the spelling of numbers need no handling. Literals never split a surrogate pair.
@@ -35,7 +45,7 @@ export function diffText(base: string, text: string): TextPatch {
   const first = { at: 0, from: 0, length: prefix };
   const last = { at: end, from: baseEnd, length: suffix };
   const anchors = [first, ...anchorsBetween(base, text, first, last), last];
-  const blocks = new Map<number, number>();
+  const blocks: Blocks = { offsets: new Map(), filter: new Int32Array(FILTER_WORDS) };
   for (const [place, { from }] of anchors.entries()) {
     const before = anchors[place - 1];
     if (before !== undefined) indexBlocks(blocks, base, before.from + before.length, from);
@@ -98,26 +108,28 @@ function anchorsBetween(base: string, text: string, left: Match, right: Match): 
   ];
 }
 
-/** Index the blocks of `base` between `start` and `end`: map each hash to the offset of the first block that has it. */
-function indexBlocks(blocks: Map<number, number>, base: string, start: number, end: number): void {
+/** Index the blocks of `base` between `start` and `end`. */
+function indexBlocks({ offsets, filter }: Blocks, base: string, start: number, end: number): void {
   for (let at = start; at + BLOCK <= end; at += BLOCK) {
     const key = hashBlock(base, at) & KEY_MASK;
-    if (!blocks.has(key)) blocks.set(key, at);
+    if (!offsets.has(key)) offsets.set(key, at);
+    filter[wordOf(key)] = (filter[wordOf(key)] ?? 0) | (1 << key);
   }
 }
 
 /** The first indexed block in `text` between `start` and `end`, extended in both directions. */
 function findMatch(
   base: string,
-  blocks: ReadonlyMap<number, number>,
+  { offsets, filter }: Blocks,
   text: string,
   start: number,
   end: number,
 ): Match | undefined {
-  if (blocks.size === 0 || start + BLOCK > end) return undefined;
+  if (offsets.size === 0 || start + BLOCK > end) return undefined;
   let hash = hashBlock(text, start);
   for (let at = start; at + BLOCK <= end; at += 1) {
-    const from = blocks.get(hash & KEY_MASK);
+    const mayMatch = ((filter[wordOf(hash)] ?? 0) & (1 << hash)) !== 0;
+    const from = mayMatch ? offsets.get(hash & KEY_MASK) : undefined;
     const ahead = from === undefined ? 0 : matchForward(base, from, text, at, end);
     if (from !== undefined && ahead >= BLOCK) {
       const behind = matchBackward(base, from, text, at, start);
@@ -127,6 +139,11 @@ function findMatch(
     hash = (Math.imul(hash, MULTIPLIER) + text.charCodeAt(at + BLOCK) - outgoing) | 0;
   }
   return undefined;
+}
+
+/** The word of the filter that holds a hash's bit. A shift takes only the hash's last five bits, which choose that bit. */
+function wordOf(hash: number): number {
+  return (hash >>> 5) & (FILTER_WORDS - 1);
 }
 
 function hashBlock(text: string, start: number): number {

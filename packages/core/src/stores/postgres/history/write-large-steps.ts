@@ -18,6 +18,11 @@ const IN_SAME_PARTITION = `
   AND CASE WHEN p.at >= (SELECT date_trunc('day', at, 'UTC') FROM now) THEN true ELSE
     p.at >= (SELECT max(starts_at) FROM sagascope.partitions_of('history'), now WHERE starts_at <= at AND at < ends_at) END`;
 
+/** A step's whole snapshot. It is not sent if the same commit has written it to the instance's row. */
+const WHOLE = `
+  CASE WHEN json_typeof(h.snapshot) <> 'null' THEN h.snapshot ELSE (
+    SELECT i.snapshot FROM sagascope.instance i WHERE i.machine_id = h.machine_id AND i.subject = h.subject) END`;
+
 /**
  * The server chooses between the patch and the whole snapshot, because only it knows the previous row: that may have expired, or
  * have been written by an older version. A whole snapshot is stored once the patches since the last one would outweigh it, so
@@ -45,7 +50,7 @@ const insertLargeSteps = overRows(
     (machine_id, subject, revision, chart_id, cause_kind, cause_id, cause_seq, event, transitions, entered, states, phase,
      snapshot, snapshot_hash, patch_depth, patch_bytes, at, time_ms, worker_id)
   SELECT h.machine_id, h.subject, h.revision, h.chart_id, h.cause_kind, h.cause_id, h.cause_seq, h.event, h.transitions, h.entered,
-         h.states, h.phase, CASE WHEN h.place = 0 AND chain.depth IS NULL THEN h.snapshot ELSE h.patch END, h.hash,
+         h.states, h.phase, CASE WHEN h.place = 0 AND chain.depth IS NULL THEN ${WHOLE} ELSE h.patch END, h.hash,
          nullif(coalesce(chain.depth, 0) + h.place, 0), nullif(coalesce(chain.bytes, 0) + h.bytes, 0),
          (SELECT at FROM now), h.time_ms, $23
   FROM ${rows} h
@@ -64,11 +69,14 @@ const SNAPSHOT_COLUMN = Object.keys(STEP_COLUMNS).indexOf("snapshot");
 export interface LargeStep {
   /** Values of {@link STEP_COLUMNS}. */
   readonly row: Row;
-  /** Its snapshot as JSON. */
+  readonly snapshot: JsonValue;
+  /** The snapshot as JSON. */
   readonly text: string;
   readonly previousSnapshot: JsonValue | undefined;
   /** Whether this step is the next step of the same instance as the previous entry in the list. */
   readonly isNext: boolean;
+  /** Whether an earlier statement of the commit writes this snapshot to the instance's row. */
+  readonly isInInstance: boolean;
 }
 
 interface Member extends HashedText {
@@ -82,12 +90,13 @@ interface Member extends HashedText {
 /** Store each snapshot as a patch against the previous step's where that is safe and smaller, and otherwise whole. */
 export function writeLargeSteps(workerId: string, steps: readonly LargeStep[]): Statement {
   const segments: Member[][] = [];
-  for (const { row, text, previousSnapshot, isNext } of steps) {
+  for (const { text, snapshot, previousSnapshot, isNext, ...step } of steps) {
+    const row = step.isInInstance ? step.row.with(SNAPSHOT_COLUMN, "null") : step.row;
     const segment = isNext ? (segments.at(-1) ?? []) : [];
     const last = segment.at(-1);
     const own = hashed(text);
-    const base =
-      last ?? (previousSnapshot === undefined ? undefined : hashed(jsonTextOf(previousSnapshot)));
+    const base = last ?? (previousSnapshot === undefined ? undefined : takeBase(previousSnapshot));
+    written.set(snapshot as object, own);
     const patch = base && patchOf(base, own);
     const bytes = (last?.bytes ?? 0) + Buffer.byteLength(patch?.json ?? "");
     if (last && patch && bytes <= text.length && segment.length <= PATCH_DEPTH_MAX) {
@@ -99,6 +108,15 @@ export function writeLargeSteps(workerId: string, steps: readonly LargeStep[]): 
     }
   }
   return insertLargeSteps(segments.flatMap(rowsOf), workerId);
+}
+
+/** The text and hash of each instance's latest large snapshot, for as long as the instance cache holds that snapshot. */
+const written = new WeakMap<object, HashedText>();
+
+function takeBase(snapshot: JsonValue): HashedText {
+  const known = written.get(snapshot as object);
+  written.delete(snapshot as object);
+  return known ?? hashed(jsonTextOf(snapshot));
 }
 
 function hashed(text: string): HashedText {

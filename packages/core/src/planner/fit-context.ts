@@ -1,0 +1,70 @@
+import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../envelope/envelope.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { utf8Bytes } from "../kernel/parse-json.ts";
+
+/** Leaves room for the event's attributes. */
+const DATA_BYTES_MAX = DEFAULT_MAX_BYTES - 16_384;
+const ATTRIBUTE_LENGTH_MAX = 1_000;
+
+/** The data of an event that carries a context, and the attribute that names what was left out of it. */
+export interface FittedContext {
+  readonly data: JsonValue | undefined;
+  readonly attributes?: { readonly omitted: string };
+}
+
+interface Part {
+  readonly path: readonly [field: string, step?: string];
+  readonly bytes: number;
+  readonly isTooDeep: boolean;
+}
+
+/**
+ * Leave the largest fields out of a context until one event can hold it, so that its size never keeps an instance from
+ * ending. Each entry of `results` counts as a field.
+ */
+export function fitContext(data: JsonValue | undefined): FittedContext {
+  if (!isJsonObject(data)) return { data };
+  let excess = utf8Bytes(JSON.stringify(data)) - DATA_BYTES_MAX;
+  if (excess <= 0 && !isTooDeep(data, 0)) return { data };
+  const omitted: Part["path"][] = [];
+  for (const { path, bytes, isTooDeep } of partsOf(data)) {
+    if (excess <= 0 && !isTooDeep) continue;
+    omitted.push(path);
+    excess -= bytes;
+  }
+  const names = omitted.map((path) => path.join(".")).join(",");
+  return {
+    data: omitted.reduce(without, data),
+    attributes: { omitted: names.slice(0, ATTRIBUTE_LENGTH_MAX) },
+  };
+}
+
+/** Those that are too deep come first, and then the largest. */
+function partsOf(context: JsonObject): readonly Part[] {
+  const partOf = (path: Part["path"], value: JsonValue | undefined): Part => {
+    const bytes = utf8Bytes(JSON.stringify(value)) + utf8Bytes(path.at(-1) ?? "");
+    return { path, bytes, isTooDeep: isTooDeep(value, path.length) };
+  };
+  return Object.entries(context)
+    .flatMap(([field, value]) =>
+      field === "results" && isJsonObject(value)
+        ? Object.entries(value).map(([step, result]) => partOf([field, step], result))
+        : partOf([field], value),
+    )
+    .sort(
+      (one, other) => Number(other.isTooDeep) - Number(one.isTooDeep) || other.bytes - one.bytes,
+    );
+}
+
+function isTooDeep(value: JsonValue | undefined, level: number): boolean {
+  if (level > MAX_DATA_DEPTH) return true;
+  if (typeof value !== "object" || value === null) return false;
+  return Object.values(value).some((part) => isTooDeep(part, level + 1));
+}
+
+function without(context: JsonObject, [field, step]: Part["path"]): JsonObject {
+  const { [field]: value, ...others } = context;
+  return step === undefined
+    ? others
+    : { ...context, [field]: without(value as JsonObject, [step]) };
+}

@@ -1,0 +1,129 @@
+import { randomBytes } from "node:crypto";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Client } from "../client/client.ts";
+import { defineProject } from "../projects/define-project.ts";
+import type { SagaBuilder } from "../sagas/builder-types.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { createClient } from "../stores/create-client.ts";
+import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
+import { requestCommand } from "../stores/postgres/operations/request-command.ts";
+import { fromPgPool } from "../stores/postgres/sql.ts";
+import { type CountingPool, makeCountingPool } from "../testing/fixtures/counting-pool.ts";
+import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import { startTestEngine } from "../testing/fixtures/test-engine.ts";
+import type { Engine } from "./engine.ts";
+
+const RESULT = 2_000;
+const STEPS = 30;
+const ATTEMPTS = 12;
+/** Text that does not compress. */
+const textOf = (length: number): string => randomBytes(length / 2).toString("hex");
+
+const long = Array.from({ length: STEPS })
+  .reduce<SagaBuilder>(
+    (saga, _, at) => saga.step(`step${at}`, { invoke: async () => ({ text: textOf(RESULT) }) }),
+    sagaBuilder("long"),
+  )
+  .machine();
+
+const payroll = sagaBuilder<{ payees: string[] }>("payroll")
+  .forEach("pay", {
+    items: ({ context }) => context.input.payees,
+    concurrency: 20,
+    invoke: async () => 1,
+  })
+  .machine();
+
+const refunded: unknown[] = [];
+const mailing = sagaBuilder<{ text: string }>("mailing")
+  .step("send", {
+    invoke: () => Promise.reject(Object.assign(new Error("hang up"), { code: "ECONNRESET" })),
+    retry: new RetryPolicy({ maxAttempts: ATTEMPTS, baseMs: 1, maxMs: 1 }),
+    compensate: async ({ context }) => refunded.push(context.input),
+  })
+  .machine();
+
+let database: TestDatabase;
+let engine: Engine;
+let client: Client;
+let counting: CountingPool;
+
+beforeAll(async () => {
+  database = await createTestDatabase();
+  const project = defineProject({ name: "bytes", machines: [long, payroll, mailing] });
+  engine = await startTestEngine(database, project, {
+    wrapPool(pool) {
+      counting = makeCountingPool(pool);
+      return counting.pool;
+    },
+  });
+  client = createClient({ databaseUrl: database.url });
+});
+afterAll(async () => {
+  await Promise.all([client.close(), engine.stop()]);
+  await database.drop();
+});
+
+/** The characters that the process serializes, and that the worker sends in its commits, while a saga runs. */
+async function costOf(machine: string, input?: object) {
+  const { stringify } = JSON;
+  let serialized = 0;
+  JSON.stringify = (...args: unknown[]) => {
+    const text = Reflect.apply(stringify, JSON, args);
+    serialized += text?.length ?? 0;
+    return text;
+  };
+  try {
+    counting.takeLength();
+    const subject = textOf(8);
+    await client.start(machine, subject, input);
+    await client.result(machine, subject, { timeoutMs: 120_000 });
+    return { serialized, sent: counting.takeLength() };
+  } finally {
+    JSON.stringify = stringify;
+  }
+}
+
+it("serializes each result a fixed number of times, and sends the context twice per step", async () => {
+  await costOf("long"); // XState interprets a worker's first instance, and later ones replay its plans
+  const { serialized, sent } = await costOf("long");
+  expect(serialized / (STEPS * RESULT)).toBeLessThan(14);
+  // The contexts of all steps together. One copy is the instance's, and the other the next call's.
+  const contexts = (RESULT * STEPS * (STEPS + 1)) / 2;
+  expect(sent / contexts).toBeLessThan(2.7);
+});
+
+it("serializes as much for each item of a long list as of a short one", async () => {
+  const perItem = async (length: number) => {
+    const payees = Array.from({ length }, () => textOf(500));
+    return (await costOf("payroll", { payees })).serialized / length;
+  };
+  expect((await perItem(400)) / (await perItem(50))).toBeLessThan(1.5);
+});
+
+it("keeps a large context only with the first and the last attempt, and a replay gets it", async () => {
+  const input = { text: textOf(10_000) };
+  await client.start(mailing, "m-1", input);
+  const { deadLetterId: letterId } = await client.result(mailing, "m-1").catch((error) => error);
+  const { rows } = await database.pool.query(
+    "SELECT length(call::text) > 10000 AS whole FROM sagascope.effect WHERE subject = 'm-1' ORDER BY id",
+  );
+  expect(rows.map(({ whole }) => whole)).toEqual([true, ...Array(ATTEMPTS - 2).fill(false), true]);
+
+  // A late success can name any attempt.
+  await database.pool.query(
+    "UPDATE sagascope.dead_letter SET work_key = regexp_replace(work_key, '\\d+$', '9') WHERE id = $1",
+    [letterId],
+  );
+  const sql = fromPgPool(database.pool);
+  const by = { project: "bytes", actor: "mara", reason: "a test", dryRun: false };
+  await awaitCommand(
+    sql,
+    await requestCommand(sql, { ...by, kind: "replay", target: { letterId } }),
+    {
+      timeoutMs: 60_000,
+    },
+  );
+  expect(refunded).toEqual([input]);
+});
