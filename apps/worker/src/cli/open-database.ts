@@ -25,7 +25,7 @@ export async function withDatabase<Result>(
   const { checkDatabase } = await import("../services/up/check-database.ts");
   await checkDatabase(databaseUrl).catch(rethrowMissingDatabaseAsUsage);
   // Compiling the many subqueries of a status takes longer than running them.
-  const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli", settings: { jit: "off" } });
+  const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
   try {
     return await use(fromPgPool(pool));
   } catch (error) {

@@ -19,8 +19,7 @@ const FEED_CONNECTIONS_MAX = 3;
 
 /**
  * Forces key lookups regardless of table statistics. Statistics are far off just after a burst, and one sequential scan
- * stalls every lane. Plans are cached per connection. JIT compilation would pay off for reports, but not for these
- * statements.
+ * stalls every lane. Plans are cached per connection.
  */
 export const PLANS_BY_KEY: SessionSettings = {
   plan_cache_mode: "force_generic_plan",
@@ -29,7 +28,6 @@ export const PLANS_BY_KEY: SessionSettings = {
   enable_mergejoin: "off",
   enable_indexscan: "on",
   enable_nestloop: "on",
-  jit: "off",
 };
 /**
  * Settings for sessions with synchronous commit. The timeouts ensure that a worker that freezes inside a transaction

@@ -18,8 +18,7 @@ export const CONSOLE_POOL: PoolOptions = {
   name: "sagascope-web",
   max: 10,
   connectMs: 5_000,
-  // JIT is off because compiling a query with many subqueries takes longer than running it.
-  settings: { statement_timeout: "10s", jit: "off" },
+  settings: { statement_timeout: "10s" },
 };
 
 /** A `pg` pool that works through poolers, overrides server defaults that would change results, and bounds every wait. */

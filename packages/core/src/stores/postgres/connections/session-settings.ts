@@ -5,7 +5,7 @@ export type SessionSettings = Readonly<Record<string, string>>;
 
 /**
  * Every setting that affects how a statement is parsed, which rows it finds, how values are formatted, or when a
- * transaction is terminated.
+ * transaction is terminated, and the one planner setting that suits every pool.
  */
 const BASE_SETTINGS: SessionSettings = {
   TimeZone: "UTC",
@@ -22,6 +22,7 @@ const BASE_SETTINGS: SessionSettings = {
   statement_timeout: "10min",
   lock_timeout: "60s",
   idle_in_transaction_session_timeout: "60s",
+  jit: "off", // compiling a statement with many subqueries takes longer than running it
 };
 
 /**
