@@ -48,10 +48,12 @@ export interface Purged {
   readonly kind: "partition" | "rows";
   /** The table or partition. */
   readonly name: string;
-  /** The number of rows. For a partition in a preview, this is the server's estimate. */
+  /** The number of deleted rows. For a held partition in a preview, the server's estimate of all its rows. */
   readonly rows: number;
-  /** Rows of a dropped partition that are still needed, and were moved out of it first. */
+  /** Expired events or history rows that are still needed. Those of a dropped partition are moved out of it first. */
   readonly kept: number;
+  /** The kept rows by what needs them, such as `running instances`. Absent if none is kept. */
+  readonly keptFor?: Readonly<Record<string, number>>;
   /** A partition's size on disk. Undefined for rows, whose deletion frees no space immediately. */
   readonly bytes: number | undefined;
   /** Why the data is kept although it has expired. Undefined if it is deleted. */
@@ -67,11 +69,12 @@ export interface PurgeReport {
 export interface RetentionStore {
   /**
    * Delete expired data in small transactions. Safe to call concurrently: all callers but one find nothing to do. It
-   * may be aborted at any point.
+   * may be aborted at any point. A call passes over a limited number of rows that must be kept, and the next call
+   * continues from there.
    *
    * @throws {StoreUnavailableError} if the store is unreachable; earlier deletions are not rolled back
    */
   purge(policy: RetentionPolicy, signal?: AbortSignal): Promise<PurgeReport>;
-  /** Report what {@link purge} would do now, without changing anything. */
+  /** Report what {@link purge} would delete now, in as many calls as it needs, without changing anything. */
   preview(policy: RetentionPolicy): Promise<PurgeReport>;
 }

@@ -18,9 +18,14 @@ export async function purgeExpired(
   const { receipts: _receipts, ...policy } = retention?.policy ?? {};
   if (retention === undefined || Object.keys(policy).length === 0) return;
   const { purged } = await retention.store.purge(policy, signal);
-  for (const { what, kind, name, rows, kept, heldBy } of purged) {
-    const fields = { what, kind, name, rows, kept };
-    if (heldBy === undefined) logger.info("retention deleted expired data", fields);
-    else logger.warn("retention could not delete some expired data", { ...fields, heldBy });
+  for (const { what, kind, name, rows, kept, keptFor, heldBy } of purged) {
+    const fields = { what, kind, name, rows, kept, ...(keptFor && { keptFor }) };
+    if (heldBy !== undefined) {
+      logger.warn("retention could not delete some expired data", { ...fields, heldBy });
+    } else if (rows > 0 || kind === "partition") {
+      logger.info("retention deleted expired data", fields);
+    } else {
+      logger.debug("retention kept expired data that is still needed", fields);
+    }
   }
 }

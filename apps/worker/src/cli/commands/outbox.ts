@@ -1,8 +1,8 @@
 import type { Backlog, PartitionView } from "@sagascope/core/internal";
+import { sizeText } from "../../services/size-text.ts";
 import { ageText } from "../age-text.ts";
 import { defineCommand } from "../command.ts";
 import { withDatabase } from "../open-database.ts";
-import { sizeText } from "../size-text.ts";
 import { tableText } from "../table-text.ts";
 
 export const outboxStats = defineCommand({

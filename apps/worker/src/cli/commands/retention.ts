@@ -1,4 +1,5 @@
 import type { Purged, RetentionPolicy } from "@sagascope/core";
+import { sizeText } from "../../services/size-text.ts";
 import { currentActor } from "../actor.ts";
 import { parseDurationOption } from "../arguments.ts";
 import { CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
@@ -6,7 +7,6 @@ import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";
 import { flag, parsed } from "../options.ts";
-import { sizeText } from "../size-text.ts";
 import { tableText } from "../table-text.ts";
 
 const AGES = ["events", "history", "instances", "receipts", "operations"] as const;
@@ -71,14 +71,21 @@ function purgedText(purged: readonly Purged[], dryRun: boolean): string {
       row.what,
       row.name,
       String(row.rows),
-      String(row.kept),
+      keptText(row),
       row.bytes === undefined ? "-" : sizeText(row.bytes),
       row.heldBy !== undefined
         ? `kept: held by ${row.heldBy}`
         : row.kind === "partition"
           ? "dropped"
-          : "deleted",
+          : row.rows > 0
+            ? "deleted"
+            : "kept",
     ]),
     "nothing is old enough",
   );
+}
+
+function keptText({ keptFor = {} }: Purged): string {
+  const reasons = Object.entries(keptFor).map(([reason, rows]) => `${rows} for ${reason}`);
+  return reasons.join(", ") || "0";
 }

@@ -59,14 +59,19 @@ export function PurgePreview() {
       )}
       {preview.data && (
         <ul className="border-t border-line px-3.5 py-2 text-12 leading-[22px]">
-          {preview.data.purged.map(({ what, kind, name, rows, heldBy }) => (
+          {preview.data.purged.map(({ what, kind, name, rows, keptFor = {}, heldBy }) => (
             <li key={name} className="flex gap-2">
               <span className="w-20 text-ink-3">{what}</span>
               <code className="mono min-w-0 flex-1 truncate">{name}</code>
               <span>
                 {heldBy
                   ? `kept: in use by ${heldBy}`
-                  : `${kind === "partition" ? "all of about " : ""}${formatCount(rows)} rows`}
+                  : [
+                      `${formatCount(rows)} rows${kind === "partition" ? " and the partition" : ""}`,
+                      ...Object.entries(keptFor).map(
+                        ([reason, kept]) => `${formatCount(kept)} kept for ${reason}`,
+                      ),
+                    ].join(", ")}
               </span>
             </li>
           ))}

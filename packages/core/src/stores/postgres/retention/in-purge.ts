@@ -3,11 +3,12 @@ import type { Sql, SqlPool } from "../sql.ts";
 /**
  * Re-enables scans and joins for a purge, which reads many rows; the engine's sessions are tuned for key lookups. The
  * lock timeout is short because other lock requests queue behind the purge's. After a timeout, the next purge retries.
+ * JIT is turned off here too, because the pool may be the application's own.
  */
 const SETTINGS = `
   SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),
          set_config('enable_mergejoin', 'on', true), set_config('plan_cache_mode', 'force_custom_plan', true),
-         set_config('lock_timeout', '300ms', true)`;
+         set_config('jit', 'off', true), set_config('lock_timeout', '300ms', true)`;
 
 const LEAD = "SELECT pg_try_advisory_xact_lock(727075, 2) AS leads";
 

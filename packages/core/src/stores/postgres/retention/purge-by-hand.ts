@@ -38,10 +38,11 @@ export async function purgeByHand(
   await note("started", { keepMs });
   const purged = await purge(pool, policy, signal);
   await note("done", {
-    purged: purged.map(({ name, rows, kept, heldBy }) => ({
+    purged: purged.map(({ name, rows, kept, keptFor, heldBy }) => ({
       name,
       rows,
       kept,
+      ...(keptFor && { keptFor }),
       ...(heldBy === undefined ? {} : { heldBy }),
     })),
   });

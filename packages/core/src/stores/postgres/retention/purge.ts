@@ -1,100 +1,208 @@
-import type { Purged, RetentionPolicy } from "../../../ports/retention.ts";
+import type { Purged, Retained, RetentionPolicy } from "../../../ports/retention.ts";
 import { deleteOrphanedStreamRows } from "../feeds/delete-orphaned-streams.ts";
-import { deleteExpiredFeedPositions } from "../feeds/lowest-feed-cursor.ts";
+import { deleteExpiredFeedPositions, lowestFeedCursor } from "../feeds/lowest-feed-cursor.ts";
 import type { SqlPool } from "../sql.ts";
+import { compactPartition } from "./compact-partition.ts";
 import { type Cutoffs, cutoffsOf } from "./cutoffs-of.ts";
-import { dropPartition } from "./drop-partition.ts";
+import { dropPartition, holderOf, tableExists } from "./drop-partition.ts";
 import { inPurge } from "./in-purge.ts";
 import { listOldPartitions, type OldPartition } from "./list-old-partitions.ts";
 import type { Partitioned } from "./needed.ts";
-import { PURGE_BATCH_ROWS, purgeRows } from "./purge-rows.ts";
-import type { RowPurge } from "./row-purge.ts";
-import { ROW_PURGES } from "./row-purges.ts";
+import { BUSY, countsOf, reportsOf, runSweep, type Swept } from "./run-sweep.ts";
+import {
+  findSweep,
+  forgetSweep,
+  type SweepProgress,
+  saveSweep,
+  sweepKey,
+} from "./sweep-progress.ts";
+import { partitionSweep, SWEEPS, type Sweep } from "./sweeps.ts";
 
-const BUSY = "an open transaction or another purge";
+/**
+ * The most needed rows that are moved out of an expired partition; with more, its other rows are deleted in place. It
+ * is also about the most rows per table that a worker's run reads without deleting them.
+ */
+export const KEPT_MAX = 100_000;
+/** The most rows that are copied to compact a partition, as a multiple of `KEPT_MAX`. */
+const COMPACTED_FACTOR = 5;
+/** How long workers leave a table alone after a pass that kept more than `KEPT_MAX` rows. */
+const REST_MS = 86_400_000;
 
-/** Delete the data that has expired under a policy; see `RetentionStore`. */
+interface Run {
+  readonly pool: SqlPool;
+  readonly signal: AbortSignal | undefined;
+  readonly keptMax: number;
+  /** The policy of a run that is bounded, and continues where the previous one stopped. */
+  readonly resumes?: RetentionPolicy;
+}
+
+/** Delete all data that has expired under a policy, however long it takes. */
 export async function purge(
   pool: SqlPool,
   policy: RetentionPolicy,
   signal?: AbortSignal,
+  keptMax = KEPT_MAX,
 ): Promise<readonly Purged[]> {
-  return purgeBefore(pool, await cutoffsOf(pool, policy), signal);
+  return purgeAll({ pool, signal, keptMax }, await cutoffsOf(pool, policy));
 }
 
 /** Like {@link purge}, with cutoff times instead of ages. */
-export async function purgeBefore(
+export function purgeBefore(pool: SqlPool, cutoffs: Cutoffs): Promise<readonly Purged[]> {
+  return purgeAll({ pool, signal: undefined, keptMax: KEPT_MAX }, cutoffs);
+}
+
+/** One of a worker's periodic runs, whose cost does not grow with the rows that must be kept; see `RetentionStore`. */
+export async function purgeSome(
   pool: SqlPool,
-  cutoffs: Cutoffs,
+  policy: RetentionPolicy,
   signal?: AbortSignal,
+  keptMax = KEPT_MAX,
 ): Promise<readonly Purged[]> {
+  return purgeAll({ pool, signal, keptMax, resumes: policy }, await cutoffsOf(pool, policy));
+}
+
+async function purgeAll(run: Run, cutoffs: Cutoffs): Promise<readonly Purged[]> {
   const done: Purged[] = [];
-  for (const rows of ROW_PURGES) {
-    const before = cutoffs[rows.what];
-    if (before === undefined || signal?.aborted) continue;
-    const purged = await purgeTable(pool, rows, before, signal);
-    if (purged.rows > 0 || purged.heldBy !== undefined) done.push(purged);
+  for (const sweep of SWEEPS) {
+    const before = cutoffs[sweep.what];
+    if (before === undefined || run.signal?.aborted) continue;
+    const progress = await findProgress(run, sweep.what, sweep.table);
+    if (isResting(progress, before)) continue;
+    done.push(...reportsOf(sweep, await sweepTable(run, sweep, before, progress)));
   }
   for (const what of ["events", "history"] as const) {
     const before = cutoffs[what];
-    if (before !== undefined) done.push(...(await purgePartitions(pool, what, before, signal)));
+    if (before !== undefined) done.push(...(await purgePartitions(run, what, before)));
   }
-  while (!signal?.aborted && (await deleteOrphanedStreamRows(pool)) > 0);
+  while (!run.signal?.aborted && (await deleteOrphanedStreamRows(run.pool)) > 0);
   return done;
 }
 
-async function purgeTable(
-  pool: SqlPool,
-  rows: RowPurge,
-  before: Date,
-  signal: AbortSignal | undefined,
-): Promise<Purged> {
-  const { what, table } = rows;
-  const report = { what, kind: "rows", name: table, kept: 0, bytes: undefined } as const;
-  let total = 0;
-  for (let from = rows.firstPlace; ; ) {
-    const batch = await inPurge(pool, `purge ${table}`, (sql) =>
-      purgeRows(sql, rows, before, from),
-    );
-    if (batch === "busy") return { ...report, rows: total, heldBy: BUSY };
-    total += batch.count;
-    const isLast = batch.count < PURGE_BATCH_ROWS && from === rows.firstPlace;
-    if (isLast || signal?.aborted) return { ...report, rows: total, heldBy: undefined };
-    // The server may start a table scan in the middle, so finish with a pass from the start to catch skipped rows.
-    from = batch.count < PURGE_BATCH_ROWS ? rows.firstPlace : batch.place;
-  }
+function keyOf({ resumes }: Run, what: Retained, table: string): string | undefined {
+  const keepMs = resumes?.[what];
+  return keepMs === undefined ? undefined : sweepKey(table, keepMs);
 }
 
-/** Drops partitions oldest first, and stops at the first that must be kept. */
+async function findProgress(
+  run: Run,
+  what: Retained,
+  table: string,
+): Promise<SweepProgress | undefined> {
+  const key = keyOf(run, what, table);
+  return key === undefined ? undefined : findSweep(run.pool, key);
+}
+
+function isResting(progress: SweepProgress | undefined, before: Date): boolean {
+  if (progress === undefined || progress.place !== undefined) return false;
+  return Math.abs(before.getTime() - progress.beforeMs) < REST_MS;
+}
+
+/**
+ * Run or continue a pass, and store its progress if the run is bounded.
+ *
+ * @param onPassed - called after a whole pass, with its totals
+ */
+async function sweepTable(
+  run: Run,
+  sweep: Sweep,
+  before: Date,
+  earlier: SweepProgress | undefined,
+  onPassed?: (totals: SweepProgress) => Promise<SweepProgress>,
+): Promise<Swept> {
+  const { pool, signal, keptMax } = run;
+  const key = keyOf(run, sweep.what, sweep.table);
+  const swept = await runSweep(
+    earlier?.place ?? sweep.firstPlace,
+    (from) =>
+      inPurge(pool, `purge ${sweep.table}`, async (sql) =>
+        (await tableExists(sql, sweep.table)) ? sweep.remove(sql, before, from) : "busy",
+      ),
+    ({ passed }) => signal?.aborted === true || (key !== undefined && passed > keptMax),
+  );
+  const totals = {
+    passed: (earlier?.place === undefined ? 0 : earlier.passed) + swept.passed,
+    deleted: (earlier?.deleted ?? 0) + swept.deleted,
+    beforeMs: before.getTime(),
+  };
+  const progress =
+    swept.next === undefined
+      ? ((await onPassed?.(totals)) ?? totals)
+      : { ...totals, place: swept.next };
+  // A run that was locked out leaves the progress to the purge that holds the lock.
+  if (key === undefined || (swept.isBusy && swept.deleted + swept.passed === 0)) return swept;
+  if (progress.passed > keptMax) await saveSweep(pool, key, progress);
+  else if (earlier !== undefined) await forgetSweep(pool, key);
+  return swept;
+}
+
+/** Purges partitions oldest first. A lock or a feed that holds one also holds the later ones. */
 async function purgePartitions(
-  pool: SqlPool,
+  run: Run,
   what: Partitioned,
   before: Date,
-  signal: AbortSignal | undefined,
 ): Promise<readonly Purged[]> {
+  const { pool, signal } = run;
   const done: Purged[] = [];
-  for (const partition of await listOldPartitions(pool, what, before)) {
+  const partitions = await listOldPartitions(pool, what, before);
+  for (const [at, partition] of partitions.entries()) {
     if (signal?.aborted) break;
-    const purged = await purgePartition(pool, what, partition);
-    if (purged === undefined) continue;
-    done.push(purged);
-    if (purged.heldBy !== undefined) break;
-    if (what === "events") while ((await deleteExpiredFeedPositions(pool, partition.endsAt)) > 0);
+    const misnamed = holderOf(what, partition, undefined);
+    if (misnamed !== undefined) {
+      done.push(held(what, partition, misnamed));
+      continue;
+    }
+    const purged = await purgePartition(run, what, partition, before);
+    done.push(...purged);
+    const heldBy = purged[0]?.heldBy;
+    if (heldBy !== undefined) {
+      const later = run.resumes === undefined ? partitions.slice(at + 1) : [];
+      return [...done, ...later.map((other) => held(what, other, heldBy))];
+    }
+    if (what !== "events" || purged.length === 0) continue;
+    while ((await deleteExpiredFeedPositions(pool, partition.endsAt)) > 0);
   }
   return done;
 }
 
 async function purgePartition(
-  pool: SqlPool,
+  run: Run,
   what: Partitioned,
   partition: OldPartition,
-): Promise<Purged | undefined> {
+  before: Date,
+): Promise<readonly Purged[]> {
+  const { pool, keptMax } = run;
   const { name, bytes } = partition;
-  const report = { what, kind: "partition", name, bytes: Number(bytes) } as const;
-  const dropped = await inPurge(pool, `drop ${name}`, (sql) => dropPartition(sql, what, partition));
-  if (dropped === "busy") return { ...report, rows: 0, kept: 0, heldBy: BUSY };
-  if (dropped.outcome === "gone") return undefined;
-  return dropped.outcome === "held"
-    ? { ...report, rows: 0, kept: 0, heldBy: dropped.heldBy }
-    : { ...report, rows: dropped.rows, kept: dropped.kept, heldBy: undefined };
+  const progress = await findProgress(run, what, name);
+  if (isResting(progress, before)) return [];
+  if (progress?.place === undefined) {
+    const dropped = await inPurge(pool, `drop ${name}`, (sql) =>
+      dropPartition(sql, what, partition, keptMax),
+    );
+    if (dropped === "busy") return [held(what, partition, BUSY)];
+    if (dropped.outcome === "gone") return [];
+    if (dropped.outcome === "held") return [held(what, partition, dropped.heldBy)];
+    if (dropped.outcome === "dropped") {
+      const counts = countsOf(dropped.rows, dropped.keptFor);
+      return [
+        { what, kind: "partition", name, ...counts, bytes: Number(bytes), heldBy: undefined },
+      ];
+    }
+  } else if (what === "events") {
+    const heldBy = holderOf(what, partition, await lowestFeedCursor(pool));
+    if (heldBy !== undefined) return [held(what, partition, heldBy)];
+  }
+  const sweep = partitionSweep(what, name);
+  const swept = await sweepTable(run, sweep, before, progress, async (totals) => {
+    const { deleted, passed } = totals;
+    if (deleted < passed || passed > COMPACTED_FACTOR * keptMax) return totals;
+    const result = await inPurge(pool, `compact ${name}`, (sql) =>
+      compactPartition(sql, what, name),
+    );
+    return result === "busy" ? totals : { ...totals, deleted: 0 };
+  });
+  return reportsOf(sweep, swept);
+}
+
+function held(what: Partitioned, { name, bytes }: OldPartition, heldBy: string): Purged {
+  return { what, kind: "partition", name, rows: 0, kept: 0, bytes: Number(bytes), heldBy };
 }

@@ -246,7 +246,7 @@ describe("retention of events", () => {
     const { purged } = await retention().preview(EVENTS);
 
     expect(purged).toMatchObject([
-      { name: "event_old40", rows: 2, kept: 1, heldBy: undefined },
+      { name: "event_old40", rows: 1, keptFor: { "pending deliveries": 1 }, heldBy: undefined },
       { name: "event_old39" },
     ]);
     expect(await ids()).toEqual(["needed", "over"]);

@@ -11,7 +11,10 @@ export interface RowPurge {
   readonly isExpired: string;
   /** An expression for the number of other rows that are deleted together with a row `e`. */
   readonly dependents?: string;
-  /** Deletes at most $2 rows, starting at position $3. Returns the count and the last position. */
+  /**
+   * Deletes at most $2 rows, starting at position $3. Returns the `count` and the last `place`. A statement that
+   * limits the rows it reads, and not those it deletes, also returns how many it `examined`.
+   */
   readonly remove: string;
   /** A position that precedes all rows. */
   readonly firstPlace: string;
