@@ -263,12 +263,18 @@ export { forgetFeed } from "./stores/postgres/feeds/forget-feed.ts";
 export { type FeedHolder, listFeedHolders } from "./stores/postgres/feeds/list-feed-holders.ts";
 export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts";
 export { type MovedFeed, moveFeedCursor } from "./stores/postgres/feeds/move-feed-cursor.ts";
+export { type DatabaseSize, readDatabaseSize } from "./stores/postgres/growth/database-size.ts";
+export {
+  findVacuumHolder,
+  type VacuumHolder,
+} from "./stores/postgres/growth/find-vacuum-holder.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
 export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
   displayStatusSql,
   HAS_NO_PENDING_WORK,
+  IN_A_PROJECT,
   isInDoubtSql,
   lateWorkSql,
   STORED_AS,
@@ -394,7 +400,7 @@ export {
 } from "./stores/postgres/workers/list-lease-holders.ts";
 export { listStalledWork, type StalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
-export { heldBecause } from "./stores/postgres/workers/missing-versions.ts";
+export { heldBecause, MISSING_CHARTS } from "./stores/postgres/workers/missing-versions.ts";
 export { releaseWorkerLeases } from "./stores/postgres/workers/release-worker-leases.ts";
 export { retireWorker } from "./stores/postgres/workers/retire-worker.ts";
 export { workerIsAlive } from "./stores/postgres/workers/worker-is-alive.ts";

@@ -22,7 +22,9 @@ const KIB = 1024;
 export function formatBytes(bytes: number): string {
   if (bytes < KIB) return formatPlural(bytes, "byte");
   const kb = bytes / KIB;
-  return kb < KIB ? `${trim(kb)} kB` : `${trim(kb / KIB)} MB`;
+  if (kb < KIB) return `${trim(kb)} kB`;
+  const mb = kb / KIB;
+  return mb < KIB ? `${trim(mb)} MB` : `${trim(mb / KIB)} GB`;
 }
 
 function trim(value: number): string {

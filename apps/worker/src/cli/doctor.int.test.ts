@@ -59,7 +59,15 @@ describe("sagascope doctor", () => {
       BETTER_AUTH_SECRET: "a secret of a test that is long enough",
     });
     expect(code).toBe(0);
-    for (const what of ["database", "schema", "clock", "seal keys", "session secret"]) {
+    for (const what of [
+      "database",
+      "schema",
+      "database size",
+      "vacuum",
+      "clock",
+      "seal keys",
+      "session secret",
+    ]) {
       expect(of(what), what).toMatchObject({ state: "ok" });
     }
     expect(of("workers")).toMatchObject({

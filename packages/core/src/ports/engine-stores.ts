@@ -48,6 +48,8 @@ export interface UpkeepStore {
   foldCounts(): Promise<void>;
   /** Sample the size and age of each queue's backlog, at most once per minute across all callers. */
   recordPipes(): Promise<void>;
+  /** Sample the size of the store, at most once per day across all callers. */
+  recordSize?(): Promise<void>;
   /** Delete old per-minute and per-hour counts and samples. */
   forgetOldCounts(): Promise<number>;
   /** Apply dead-letter changes to their tallies. Safe to call at any frequency. */

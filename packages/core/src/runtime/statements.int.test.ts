@@ -169,8 +169,8 @@ describe("committing the steps of many subjects together", () => {
   });
 });
 
-/** Statements whose number depends on timing: change notifications, and discarding a session's cached plans. */
-const TIMING_DEPENDENT = ["announce changes", "DISCARD PLANS"];
+/** Statements whose number depends on timing: change notifications, discarding cached plans, and a periodic check. */
+const TIMING_DEPENDENT = ["announce changes", "DISCARD PLANS", "find what holds back vacuum"];
 /** Statements that every round sends, to balance shards and poll for work. */
 const POLLS = [
   ...["BEGIN", "record heartbeat", "renew shards", "find dead workers", "count workers", "COMMIT"],

@@ -101,6 +101,7 @@ export async function doUpkeep(
   const tasks: Readonly<Record<string, () => Promise<unknown>>> = {
     "create partitions": () => store.ensurePartitions(),
     "delete old counts": () => store.forgetOldCounts(),
+    "record database size": async () => store.recordSize?.(),
     "roll up tallies": () => store.rollUpTallies(),
     "delete expired receipts": () => store.forgetExpiredReceipts(),
     ...(letterRetention === undefined

@@ -10,6 +10,7 @@ import { useHasPermission } from "@/trpc/use-me.ts";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { RangeChoice } from "@/ui/range-choice.tsx";
+import { DatabaseCard } from "./components/database-card.tsx";
 import { DispatchersCard } from "./components/dispatchers-card.tsx";
 import { FeedsCard } from "./components/feeds-card.tsx";
 import { InputsCard } from "./components/inputs-card.tsx";
@@ -109,6 +110,9 @@ export function PipesPage() {
             </div>
             <div id="workers">
               <WorkersCard pipes={pipes} onRelease={mayOperate ? setWorkerToRelease : undefined} />
+            </div>
+            <div id="database">
+              <DatabaseCard size={pipes.database} />
             </div>
           </>
         )}

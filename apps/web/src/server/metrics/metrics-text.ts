@@ -188,7 +188,7 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
 }
 
 function healthGauges(facts: MetricFacts, ageOf: (at: Date) => number): GaugeValues[] {
-  const { due, writes, readings, alertsEvaluatedAt } = facts;
+  const { due, writes, vacuumHolder, readings, alertsEvaluatedAt } = facts;
   return [
     {
       name: "sagascope_oldest_due_seconds",
@@ -202,6 +202,14 @@ function healthGauges(facts: MetricFacts, ageOf: (at: Date) => number): GaugeVal
       labels: ["reason"],
       values: writes
         ? ["read-only", "full"].map((reason) => [{ reason }, writes.refusal === reason ? 1 : 0])
+        : [],
+    },
+    {
+      name: "sagascope_vacuum_held_transactions",
+      help: "Transactions since the oldest holder of vacuum began; absent while there is none",
+      labels: ["kind", "name"],
+      values: vacuumHolder
+        ? [[{ kind: vacuumHolder.kind, name: vacuumHolder.name }, vacuumHolder.transactions]]
         : [],
     },
     {

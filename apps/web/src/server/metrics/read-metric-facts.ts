@@ -2,10 +2,10 @@ import {
   type Backlog,
   type CountedSpan,
   countDueTimers,
-  countStatuses,
   type DueTimers,
   type DueWork,
   type FeedView,
+  findVacuumHolder,
   type InputStatus,
   type LimitView,
   listDueWork,
@@ -20,12 +20,14 @@ import {
   SKIP_REASONS,
   type StalledWork,
   type StatusCount,
+  type VacuumHolder,
   type WorkerView,
   type WriteRefusal,
   waitAtMost,
 } from "@sagascope/core/internal";
 import type { SqlPool } from "@sagascope/core/postgres";
 import { findRecentWriteRefusal } from "../health/recent-write-refusal.ts";
+import { readRecentStatusCounts } from "./recent-status-counts.ts";
 
 export interface MetricFacts {
   readonly totals: readonly CountedSpan[];
@@ -45,6 +47,7 @@ export interface MetricFacts {
   }[];
   /** Undefined if the test write timed out, or failed for another reason. */
   readonly writes: { readonly refusal: WriteRefusal | undefined } | undefined;
+  readonly vacuumHolder: VacuumHolder | undefined;
   readonly alertsEvaluatedAt: Date | null;
   readonly timers: DueTimers;
   readonly readings: readonly {
@@ -94,7 +97,8 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
     alertsEvaluatedAt: evaluation?.at ?? null,
     due: await listDueWork(sql),
     skippedRuns: await sql.query("count skipped runs", SKIPPED_RUNS, [SKIP_REASONS]),
-    statuses: await countStatuses(sql),
+    statuses: await readRecentStatusCounts(sql.notifier ?? sql, sql),
+    vacuumHolder: await findVacuumHolder(sql),
     limits: await listLimits(sql),
     inputs,
     stalled,

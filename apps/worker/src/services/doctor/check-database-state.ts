@@ -13,6 +13,7 @@ import { checkDatabase } from "../up/check-database.ts";
 import { describeDistributed, findCitusTables, UNDISTRIBUTE } from "../worker/citus-tables.ts";
 import { checkConnections } from "./check-connections.ts";
 import { checkDueWork } from "./check-due-work.ts";
+import { checkGrowth } from "./check-growth.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
@@ -49,6 +50,7 @@ export async function checkDatabaseState(
     return [
       ...found,
       ...(await checkStorage(pool)),
+      ...(await checkGrowth(fromPg(pool))),
       ...(await checkPeople(pool)),
       ...(await checkProgress(pool)),
       ...(await checkDueWork(fromPg(pool))),

@@ -1,4 +1,4 @@
-import { lateWorkSql } from "@sagascope/core/internal";
+import { IN_A_PROJECT, lateWorkSql } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
 import { readStatusSql } from "../instances/status-sql.ts";
@@ -16,7 +16,7 @@ export interface OverdueCount {
  * instances whose status is `overdue`.
  */
 export const OVERDUE_INSTANCES = Prisma.sql`
-    SELECT machine_id, subject, min(due_at) AS due_at FROM (${Prisma.raw(lateWorkSql("clock_timestamp()"))}) AS late
+    SELECT machine_id, subject, min(due_at) AS due_at FROM (${Prisma.raw(lateWorkSql("statement_timestamp()", IN_A_PROJECT))}) AS late
     GROUP BY machine_id, subject`;
 
 /** Count overdue instances per machine, most overdue first. */

@@ -132,7 +132,9 @@ export function conditionOf(
     states && Prisma.sql`i.states && ${[...states]}::text[]`,
     value && fieldCondition(field, value),
     preview && Prisma.sql`(i.machine_id, i.subject) IN (${previewKeys(preview)})`,
-    failure && Prisma.sql`(i.machine_id, i.subject) IN (${failureKeys(failure, ended)})`,
+    // `OFFSET 0` keeps this a lookup per row; as a join, it may read the whole group or all instances.
+    failure &&
+      Prisma.sql`EXISTS (${failureKeys(failure, ended)} AND machine_id = i.machine_id AND subject = i.subject OFFSET 0)`,
     patterns && subjectCondition(patterns),
   ].filter((part) => part instanceof Prisma.Sql);
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");

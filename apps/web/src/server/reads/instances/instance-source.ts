@@ -1,4 +1,9 @@
-import { findRetryGroup, RETRYING_KEYS, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
+import {
+  findRetryGroup,
+  MISSING_CHARTS,
+  RETRYING_KEYS,
+  UNKNOWN_OUTCOME_KEYS,
+} from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { FAMILY_STATUSES, selectsChildren } from "../../../lib/child-filter.ts";
@@ -59,7 +64,10 @@ export async function chooseSource(
       ? (known.statuses ?? (await readListStatuses(prisma)))
       : undefined;
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
-  const place = placeOf(filter, charts);
+  const place = placeOf(
+    filter,
+    filter.is === "held" ? await missingCharts(prisma, charts) : charts,
+  );
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const retrying = await retryingKeys(prisma, filter);
   const isRoot = await readRootCondition(prisma, filter, charts);
@@ -92,17 +100,27 @@ export async function chooseSource(
   if (patterns && (await countUpTo(prisma, ofSubjects(patterns))) <= RARE_MAX) {
     return { ...source, by: "subject" };
   }
-  if (
-    filter.ended &&
-    !filter.failure &&
-    (await countUpTo(prisma, endedSince(filter.ended))) <= RARE_MAX
-  ) {
+  // Even a large group of failures may be a small or an old part of all instances.
+  if (filter.failure) {
+    return { ...source, by: "group", fieldKeys: failureKeys(filter.failure, filter.ended) };
+  }
+  if (filter.ended && (await countUpTo(prisma, endedSince(filter.ended))) <= RARE_MAX) {
     return { ...source, by: "ended" };
   }
   if (states && (await countUpTo(prisma, endedIn(states))) <= RARE_MAX) {
     return { ...source, by: "state" };
   }
   return { ...source, by: place ? "place" : "order" };
+}
+
+/** The only versions whose instances can be held. */
+async function missingCharts(
+  prisma: PrismaClient,
+  charts: readonly ChartName[],
+): Promise<ChartName[]> {
+  const rows = await prisma.$queryRaw<{ id: number }[]>`
+    SELECT id FROM (${Prisma.raw(MISSING_CHARTS)}) AS missing (id)`;
+  return charts.filter(({ chartId }) => rows.some(({ id }) => id === chartId));
 }
 
 function statusConditions(filter: InstanceFilter, { sql, inDoubt }: ListStatuses): Prisma.Sql[] {

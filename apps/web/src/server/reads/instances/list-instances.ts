@@ -2,7 +2,14 @@ import { Prisma, type PrismaClient } from "@sagascope/database";
 import { describeInstances, type InstanceRow } from "./describe-instances.ts";
 import { type InstanceFilter, isConditional } from "./instance-filter.ts";
 import { chooseSource, countKeys, countUpTo, listChartNames } from "./instance-source.ts";
-import { afterCursor, type InstanceOrder, matchingInstances } from "./matching-instances.ts";
+import {
+  afterCursor,
+  type InstanceOrder,
+  type InstanceSource,
+  matchesAmongFirst,
+  matchingInstances,
+  type Wanted,
+} from "./matching-instances.ts";
 
 /** The sort key of the previous page's last instance. */
 export interface InstanceCursor {
@@ -56,7 +63,7 @@ export async function listInstances(
   const counting = { columns: Prisma.sql`1`, order, limit: COUNT_MAX + 1, each: true };
   const isKeysAlone = source.keys !== undefined && !source.place && !isConditional(filter);
   const [rows, matching, keys] = await Promise.all([
-    prisma.$queryRaw<Found[]>(matchingInstances(source, wanted)),
+    readPage(prisma, source, wanted),
     counted && !isKeysAlone ? countUpTo(prisma, cut(matchingInstances(source, counting))) : 0,
     counted && source.keys ? countKeys(prisma, source.keys) : undefined,
   ]);
@@ -80,6 +87,19 @@ export async function listInstances(
     countMax: COUNT_MAX,
     more: keys?.more ?? false,
   };
+}
+
+/** A large group is sorted only if it is too sparse for the next instances in list order to fill the page. */
+async function readPage(
+  prisma: PrismaClient,
+  source: InstanceSource,
+  wanted: Wanted,
+): Promise<Found[]> {
+  if (source.by === "group") {
+    const first = await prisma.$queryRaw<Found[]>(matchesAmongFirst(source, wanted));
+    if (first.length === wanted.limit) return first;
+  }
+  return prisma.$queryRaw<Found[]>(matchingInstances(source, wanted));
 }
 
 /** Limit the rows to be counted to `COUNT_MAX + 1`, whichever query strategy produced them. */

@@ -7,7 +7,7 @@ import type { Place } from "./instance-filter.ts";
  * applies, so that a wrong estimate by PostgreSQL's planner cannot cause a full scan.
  */
 export interface InstanceSource {
-  readonly by: "keys" | "field" | "subject" | "ended" | "state" | "place" | "order";
+  readonly by: "keys" | "field" | "group" | "subject" | "ended" | "state" | "place" | "order";
   /** See `attentionKeys`. */
   readonly keys?: Prisma.Sql;
   readonly place: Place | undefined;
@@ -32,6 +32,8 @@ export interface Wanted {
   /** Select `limit` rows per version, status and phase, unordered, for counting. */
   readonly each?: boolean;
 }
+
+const FIRST_MAX = 10_000;
 
 /** The columns that subqueries select: everything except the snapshot. */
 const NARROW = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.started_at,
@@ -72,11 +74,12 @@ export function matchingInstances(source: InstanceSource, wanted: Wanted): Prism
   const ended = orderAndLimit(wanted);
   const keys = source.keys ?? source.fieldKeys;
   if (keys) {
+    const isSample = source.by === "group" && wanted.each; // sorting would read the whole group
     return Prisma.sql`
       SELECT ${wanted.columns}
       FROM (${keys}) AS k
       ${INSTANCE_OF_KEY}
-      WHERE ${inPlace} ${ended}`;
+      WHERE ${inPlace} ${isSample ? Prisma.sql`LIMIT ${wanted.limit}` : ended}`;
   }
   if (source.by === "subject" || source.by === "ended") {
     return Prisma.sql`
@@ -104,6 +107,16 @@ export function matchingInstances(source: InstanceSource, wanted: Wanted): Prism
       ${wanted.each ? Prisma.empty : ended}`;
   }
   return Prisma.sql`SELECT ${wanted.columns} FROM sagascope.instance i WHERE ${condition} ${ended}`;
+}
+
+/** The matches among the next `FIRST_MAX` instances in list order. If they fill a page, they are that page. */
+export function matchesAmongFirst(source: InstanceSource, wanted: Wanted): Prisma.Sql {
+  return Prisma.sql`
+    SELECT ${wanted.columns}
+    FROM (
+      SELECT ${NARROW} FROM sagascope.instance i WHERE ${wanted.after ?? Prisma.sql`true`}
+      ${orderAndLimit({ ...wanted, limit: FIRST_MAX })}) AS i
+    WHERE ${source.condition} AND ${placeCondition(source)} ${orderAndLimit(wanted)}`;
 }
 
 /** The keyset pagination condition. `at` is the row's start time with microseconds, as text. */

@@ -1,5 +1,6 @@
 import {
   countDueTimers,
+  type DatabaseSize,
   type DueTimers,
   type FeedHolder,
   type FeedView,
@@ -16,6 +17,7 @@ import {
   listWorkers,
   measureBacklog,
   readCounts,
+  readDatabaseSize,
   readPipeTrend,
   type ScheduleView,
   samplesOf,
@@ -53,6 +55,7 @@ export interface Pipes {
   readonly leases: readonly LeaseHolder[];
   readonly trend: PipeTrend;
   readonly timers: DueTimers;
+  readonly database: DatabaseSize;
   /** Delivery outcomes in the range per machine and relay, busiest first. */
   readonly dispatchers: readonly DispatcherLine[];
 }
@@ -82,10 +85,11 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
   const { grain, bucketMs } = buckets;
   const since = new Date(buckets.sinceMs);
   const shown = [...outbox, ...feeds.map((feed) => ({ ...feed, kind: "feed" as const }))];
-  const [recorded, counted, limits] = await Promise.all([
+  const [recorded, counted, limits, database] = await Promise.all([
     readPipeTrend(sql, { grain, since, bucketMs }, shown),
     readCounts(sql, { grain, since, bucketMs: bucketMs * buckets.count }),
     listLimits(sql),
+    readDatabaseSize(sql),
   ]);
   return {
     now,
@@ -101,6 +105,7 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
     leases,
     trend: pipeTrend(buckets, recorded, samplesOf(backlog.rows, feeds), now),
     timers,
+    database,
     dispatchers: dispatcherLines(counted),
   };
 }

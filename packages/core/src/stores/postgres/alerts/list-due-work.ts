@@ -1,12 +1,11 @@
 import type { DueWork } from "../../../alerts/due-work.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import { OLDEST_UNDELIVERED_AT } from "../feeds/list-feeds.ts";
+import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
 import { runIsActive } from "../schedules/schedule-rows.ts";
 import type { Sql } from "../sql.ts";
 
 const NOW = "statement_timestamp()";
-/** Timers and calls are indexed by project first. Without this condition, those that are not due would be read too. */
-const IN_A_PROJECT = "project = ANY (ARRAY(SELECT DISTINCT project FROM sagascope.machine))";
 const DUE_CALL = `${IN_A_PROJECT} AND status = 'pending' AND due_at <= ${NOW}`;
 const IS_LIMITED = `queue NOT IN ('', '${WITHDRAWN_QUEUE}')`;
 

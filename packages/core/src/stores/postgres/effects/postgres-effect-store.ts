@@ -1,6 +1,7 @@
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import { queueRangeOf } from "../../../projects/service-limits.ts";
+import { createDueFloor } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
 import { postgresCallProgress } from "./call-progress.ts";
@@ -11,11 +12,12 @@ import { postgresItemStore } from "./postgres-item-store.ts";
 
 /**
  * Claims calls without a limit, then those in the queue ranges $6 to $7: withdrawn calls, and calls whose limit was
- * removed or changed.
+ * removed or changed. $8 is the `DueFloor`.
  */
 const CLAIM_EFFECTS = `
   WITH unlimited AS MATERIALIZED (
-    SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND shard = ANY ($4::smallint[])
+    SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND due_at >= $8::timestamptz
+      AND shard = ANY ($4::smallint[])
     ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED
   ), stranded AS MATERIALIZED (
     SELECT c.id FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
@@ -93,7 +95,11 @@ const RELEASE_EFFECTS = `
   WHERE id = ANY ($1::bigint[]) AND leased_by = $2 AND finished_at IS NULL`;
 
 /** {@link EffectStore} for one worker, on PostgreSQL. */
-export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectStore {
+export function postgresEffectStore(
+  sql: SqlPool,
+  owner: EffectOwner,
+  floor = createDueFloor(sql, "effect", owner.project),
+): EffectStore {
   return {
     ...postgresItemStore(sql),
 
@@ -110,6 +116,7 @@ export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectSto
         limit,
         ["", ...ranges.map(({ end }) => end).sort()],
         [...ranges.map(({ first }) => first).sort(), "~"],
+        floor.current(),
       ]);
       return rows.map(toEffect);
     },

@@ -1,14 +1,21 @@
 import type { DisplayStatus } from "../../../kernel/display-status.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
-import { displayStatusSql, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
+import {
+  displayStatusSql,
+  isPlainlyRunning,
+  TROUBLED_KEYS,
+  UNKNOWN_OUTCOME_KEYS,
+} from "./display-status-sql.ts";
 
 /**
  * Counts statuses over three disjoint sets of instances, each found by an index. Completed and compensated instances,
- * which are most rows, are not read.
+ * which are most rows, are not read. Neither are the timers and calls of sleeping sagas.
  */
 const COUNT = `
-  SELECT i.project, i.machine_id AS "machineId", ${displayStatusSql("$1::jsonb")} AS status, count(*)::int AS count
+  SELECT i.project, i.machine_id AS "machineId", count(*)::int AS count,
+         CASE WHEN troubled.subject IS NULL AND ${isPlainlyRunning("$1::jsonb")} THEN 'active'
+              ELSE ${displayStatusSql("$1::jsonb")} END AS status
   FROM (
     SELECT i.* FROM sagascope.instance i WHERE i.status = 'active'
     UNION ALL
@@ -18,7 +25,8 @@ const COUNT = `
     UNION ALL
     SELECT i.* FROM (${UNKNOWN_OUTCOME_KEYS}) AS k JOIN sagascope.instance i USING (machine_id, subject)
     WHERE i.status = 'done' AND i.phase = 'compensated') AS i
-  GROUP BY 1, 2, 3`;
+  LEFT JOIN (${TROUBLED_KEYS}) AS troubled ON troubled.machine_id = i.machine_id AND troubled.subject = i.subject
+  GROUP BY 1, 2, 4`;
 
 /** The instances of one machine that have one status. */
 export interface StatusCount {

@@ -2,7 +2,7 @@ import { LATE_MS } from "../../../alerts/raised-within.ts";
 import type { DisplayStatus, FilterStatus } from "../../../kernel/display-status.ts";
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
-import { heldBecause } from "../workers/missing-versions.ts";
+import { heldBecause, MISSING_CHARTS } from "../workers/missing-versions.ts";
 import { descendantsOf, mayBeChild, parentOfRow, withAncestors } from "./family-sql.ts";
 
 const OWN = (row: string): string =>
@@ -13,9 +13,7 @@ const LATE = `statement_timestamp() - ${LATE_MS} * interval '1 ms'`;
  * Whether an instance is held because its version's code is missing. The first condition skips the per-instance worker
  * lookup when no version is missing.
  */
-const IS_HELD = `
-  i.chart_id IN (SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL)
-  AND ${heldBecause("i")} IS NOT NULL`;
+const IS_HELD = `i.chart_id IN (${MISSING_CHARTS}) AND ${heldBecause("i")} IS NOT NULL`;
 
 /**
  * A condition on a row `i` of `sagascope.instance`: it has neither a pending service call nor a timer. A `forEach` that
@@ -77,6 +75,22 @@ export function lateWorkSql(now: string, scope = "true"): string {
         AND i.started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms') AS due
     WHERE due_at < ${now} - ${LATE_MS} * interval '1 ms'`;
 }
+
+/** Timers and calls are indexed by project first. Without this condition, those that are not due would be read too. */
+export const IN_A_PROJECT =
+  "project = ANY (ARRAY(SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.machine_version))";
+
+/** A query for the distinct `machine_id` and `subject` of the instances whose work may make them stuck or overdue. */
+export const TROUBLED_KEYS = `
+  SELECT machine_id, subject FROM (${lateWorkSql("statement_timestamp()", IN_A_PROJECT)}) AS late
+  UNION SELECT machine_id, subject FROM sagascope.effect WHERE status = 'dead'
+  UNION SELECT machine_id, subject FROM sagascope.dead_letter
+  WHERE resolved_at IS NULL AND machine_id IS NOT NULL AND reason = 'max_attempts'`;
+
+/** A condition that needs no other row: an instance `i` that meets it is `active`, unless it is among `TROUBLED_KEYS`. */
+export const isPlainlyRunning = (traits: string): string => `
+  i.status = 'active' AND i.phase = 'running' AND i.chart_id NOT IN (${MISSING_CHARTS})
+  AND (i.states[1] ~ '${PAUSED_REQUEST_STATE}' OR (${traits} -> 'deadEnds' -> i.chart_id::text) @> to_jsonb(i.states)) IS NOT TRUE`;
 
 const hasUnknownOutcome = (row: string): string => `
   EXISTS (

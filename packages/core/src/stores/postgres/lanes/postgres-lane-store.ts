@@ -2,6 +2,7 @@ import type { LaneStore } from "../../../ports/engine-store.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
 import type { Committer } from "../commit/plan-statements.ts";
 import { findLetters } from "../dead-letters/find-letter.ts";
+import { createDueFloor } from "../growth/due-floor.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import { findEnvelope } from "../outbox/find-envelope.ts";
 import type { SqlPool, SqlSession } from "../sql.ts";
@@ -25,6 +26,7 @@ export function postgresLaneStore(
   onCommit?: () => void,
 ): LaneStore {
   const reader = { sql, relaxed, floor: createDeliveryFloor(), ...committer };
+  const timerFloor = createDueFloor(sql, "timer", committer.project);
   return {
     readDeliveries: (request) => readDeliveries(reader, request),
     holdDeliveries: (ids, alone) => holdDeliveries(relaxed, committer, ids, alone),
@@ -45,7 +47,8 @@ export function postgresLaneStore(
       );
       return { effects, hasDeliveries: projects.includes(committer.project) };
     },
-    dueTimers: (shards, limit, after) => dueTimers(relaxed, committer, shards, limit, after),
+    dueTimers: (shards, limit, after) =>
+      dueTimers(relaxed, committer, shards, limit, after, timerFloor.current()),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,

@@ -1,3 +1,4 @@
+import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** Maximum number of timers counted for the next hour. */
@@ -9,7 +10,8 @@ const COUNT = `
   SELECT floor(extract(epoch FROM t.due_at - n.now) / 60)::int AS minute, count(*)::int AS count, min(t.due_at) AS "firstAt"
   FROM (SELECT clock_timestamp() AS now) n
   CROSS JOIN LATERAL (
-    SELECT due_at FROM sagascope.timer WHERE due_at < n.now + $1::int * interval '1 minute' LIMIT $2) t
+    SELECT due_at FROM sagascope.timer
+    WHERE ${IN_A_PROJECT} AND due_at < statement_timestamp() + $1::int * interval '1 minute' LIMIT $2) t
   GROUP BY 1 ORDER BY 1`;
 
 /** Counts of chart timers by due time. */

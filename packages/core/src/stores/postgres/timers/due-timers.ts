@@ -1,5 +1,6 @@
 import type { TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
 import type { TimerRecord } from "../../../ports/records.ts";
+import { NO_FLOOR } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 import { UNPUBLISHED, waitsForEvent } from "./timer-order.ts";
@@ -86,16 +87,21 @@ interface DueRow extends Row {
   readonly role: "free" | "last" | "some wait";
 }
 
-/** Take the timers that are due by the database's clock for this worker, soonest first. */
+/**
+ * Take the timers that are due by the database's clock for this worker, soonest first.
+ *
+ * @param floor - a `DueFloor`. It acts as a cursor, so even a wrong one cannot reorder an instance's timers.
+ */
 export async function dueTimers(
   sql: Sql,
   { project, workerId }: { readonly project: string; readonly workerId: string },
   shards: readonly number[],
   limit: number,
   after?: TimerPlace,
+  floor = NO_FLOOR,
 ): Promise<TimerPage> {
   const place = [
-    after?.dueAt ?? null,
+    after?.dueAt ?? (floor === NO_FLOOR ? null : floor),
     after?.machineId ?? "",
     after?.subject ?? "",
     after?.ref ?? "",

@@ -9,3 +9,7 @@ export function heldBecause(instance: string): string {
     FROM sagascope.lane_shard s JOIN sagascope.worker w ON w.id = s.owner
     WHERE s.project = ${instance}.project AND s.shard = sagascope.shard_of(${instance}.subject) AND ${instance}.status = 'active')`;
 }
+
+/** A query for the ids of the chart versions that some running worker lacks. */
+export const MISSING_CHARTS =
+  "SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL";

@@ -3,6 +3,7 @@ import { expireApprovals } from "../approvals/list-approvals.ts";
 import { deleteExpiredCounts, foldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { expireErasures } from "../erasure/find-erasure.ts";
+import { recordDatabaseSize } from "../growth/database-size.ts";
 import { NOW } from "../now.ts";
 import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { groupFailures } from "../saga-failures/group-failures.ts";
@@ -63,6 +64,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     forgetOldCounts: async () =>
       (await deleteExpiredCounts(sql)) + (await deleteExpiredSamples(sql)),
     recordPipes: () => recordPipes(sql),
+    recordSize: () => recordDatabaseSize(sql),
     foldTallies: async () => {
       let folded = 0;
       do {
