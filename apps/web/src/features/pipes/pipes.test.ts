@@ -205,6 +205,7 @@ describe("the summary of the Queues and workers page", () => {
       now: NOW,
       isCut: true,
       holders: [],
+      database: { bytes: 0, bytesPerDay: null },
       dispatchers: [],
       limits: [],
       scheduled: { waiting: 0, due: 0, isCut: false, nextDueAt: null },

@@ -1,9 +1,16 @@
-import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** Maximum number of timers counted for the next hour. */
 const SCAN_MAX = 100_000;
 const MINUTES = 60;
+
+/** Timers are indexed by project first. Naming the projects, by one probe each, keeps later timers from being read. */
+const PROJECTS = `
+  WITH RECURSIVE projects (name) AS (
+    SELECT min(project) FROM sagascope.timer
+    UNION ALL
+    SELECT (SELECT min(project) FROM sagascope.timer WHERE project > p.name) FROM projects p WHERE p.name IS NOT NULL)
+  SELECT name FROM projects WHERE name IS NOT NULL`;
 
 /** Counts timers by the minute in which they are due. Minute 0 starts now, and overdue timers have negative minutes. */
 const COUNT = `
@@ -11,7 +18,7 @@ const COUNT = `
   FROM (SELECT clock_timestamp() AS now) n
   CROSS JOIN LATERAL (
     SELECT due_at FROM sagascope.timer
-    WHERE ${IN_A_PROJECT} AND due_at < statement_timestamp() + $1::int * interval '1 minute' LIMIT $2) t
+    WHERE project = ANY (ARRAY(${PROJECTS})) AND due_at < statement_timestamp() + $1::int * interval '1 minute' LIMIT $2) t
   GROUP BY 1 ORDER BY 1`;
 
 /** Counts of chart timers by due time. */
