@@ -70,9 +70,18 @@ export function leavesOf(
   return ledger.flatMap((entry) => {
     if (entry.child === undefined || entry.isReadOnly) return { entry, path };
     const below = leavesOf(entry.child.ledger, [...path, entry]);
-    const isExplained = !remainsInEffect(entry) || below.some((one) => remainsInEffect(one.entry));
+    const isExplained =
+      !remainsInEffect(entry) ||
+      below.some((one) => remainsInEffect(one.entry)) ||
+      hasOnlyRead(entry, below);
     return isExplained ? below : [...below, { entry, path }];
   });
+}
+
+/** Whether an entry's child completed with read-only steps alone, and nothing has tried to compensate it. */
+function hasOnlyRead({ state, compensation }: LedgerEntry, below: readonly Leaf[]): boolean {
+  const isUntouched = state === "applied" && compensation === undefined;
+  return isUntouched && below.length > 0 && below.every(({ entry }) => entry.isReadOnly);
 }
 
 /** The most serious of these entries; the first of equals. */
