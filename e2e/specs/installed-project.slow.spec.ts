@@ -7,6 +7,7 @@ import {
   installCore,
   listCoreEntryPoints,
 } from "../installed/core-package.ts";
+import { checkDeclarations } from "../installed/declarations.ts";
 import { createDatabase, runComposeFile } from "../installed/deployment.ts";
 import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
 import { checkEntryPoints } from "../installed/library.ts";
@@ -82,6 +83,9 @@ test.describe("a project that has installed the npm package", () => {
       alone.write("tsconfig.json", '{ "compilerOptions": { "types": ["node"] } }');
       await checkEntryPoints(alone, listCoreEntryPoints(alone));
     });
+
+    test("whose sagas and machines can be exported with declarations, at 60 steps too", () =>
+      checkDeclarations(alone));
 
     test("which migrates a database and runs a saga without sagascope", () =>
       checkApplications(alone, databaseUrl, [{ project: CORE, worker: CORE, format: "m" }]));

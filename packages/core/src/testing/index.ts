@@ -85,7 +85,6 @@ export { makeTestCertificate } from "./fixtures/test-certificate.ts";
 export type { TestDatabase, TestServer } from "./fixtures/test-database.ts";
 export { createTestDatabase } from "./fixtures/test-database.ts";
 export { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "./fixtures/test-engine.ts";
-export { sharedKafka } from "./fixtures/test-kafka.ts";
 export { type Till, tillProject } from "./fixtures/till-project.ts";
 export {
   createFakeBroker,
