@@ -132,7 +132,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
           const startAt = starts.isAtEnd(from) ? await skipExisting(from) : undefined;
           const protocol = options.groupProtocol ?? "classic";
           const member = nodes.addTo(consumerSettings(client, { group, leaseMs, protocol }));
-          const own = { topic, settings: member, timeoutMs, startAt };
+          const own = { topic, settings: member, timeoutMs, startAt, nodes };
           const session = await openConsumer(await load(), own, events);
           starts.noteStarted(from);
           return session;

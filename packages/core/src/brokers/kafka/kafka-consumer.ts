@@ -16,7 +16,8 @@ import type {
 } from "./kafka-client.ts";
 import { CODES, hasCode, NAME } from "./kafka-errors.ts";
 import { watchLogin } from "./kafka-login.ts";
-import { ask, call } from "./kafka-producer.ts";
+import type { KafkaNodes } from "./kafka-nodes.ts";
+import { ask, call, connect } from "./kafka-producer.ts";
 
 /** How long a closing consumer waits for a revocation to follow an assignment that it rejected. */
 const REVOCATION_WAIT_MS = 1_000;
@@ -57,6 +58,8 @@ export interface ConsumerOptions {
   readonly timeoutMs: number;
   /** Where the partitions of the first assignment start; by default at the group's offsets. */
   readonly startAt?: ReadonlyMap<number, number>;
+  /** The cache to add the cluster's nodes to. */
+  readonly nodes?: KafkaNodes;
 }
 
 /** A consumer group member that reads one topic. It reconnects automatically. */
@@ -98,7 +101,7 @@ function whileOpen(act: () => unknown): boolean {
 /** Join a group; rejects if no server answers in time. */
 export async function openConsumer(
   { KafkaConsumer }: KafkaPackage,
-  { topic, settings, timeoutMs, startAt }: ConsumerOptions,
+  { topic, settings, timeoutMs, startAt, nodes }: ConsumerOptions,
   events: ConsumerEvents,
 ): Promise<ConsumerSession> {
   const toPartition = (partition: number): KafkaPartition => ({ topic, partition });
@@ -156,9 +159,8 @@ export async function openConsumer(
   });
   consumer.on("event.error", events.onTrouble);
   consumer.on("partition.eof", ({ partition, offset }) => events.onEnd(partition, offset));
-  await login.explain(() =>
-    call((done) => consumer.connect({ timeout: timeoutMs, allTopics: false }, done)),
-  );
+  const metadata = await login.explain(() => connect(consumer, timeoutMs));
+  nodes?.note(metadata);
   consumer.setDefaultConsumeTimeout(0); // a blocking wait would occupy one libuv pool thread per consumer
   consumer.subscribe([topic]);
 

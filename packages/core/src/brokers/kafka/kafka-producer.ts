@@ -81,11 +81,7 @@ export async function openProducer(
     ).then(noted);
   const refreshTopic = async (topic: string) =>
     partitionsIn(await askMetadata({ topic, allTopics: false }), topic) > 0;
-  await login.explain(() =>
-    ask<KafkaMetadata>((answer) =>
-      producer.connect({ timeout: timeoutMs, allTopics: false }, answer as () => void),
-    ).then(noted),
-  );
+  noted(await login.explain(() => connect(producer, timeoutMs)));
   producer.setPollInBackground(true);
 
   return {
@@ -161,6 +157,14 @@ const EMPTY = Buffer.alloc(1).subarray(0, 0);
 
 function sent<Part>(part: Part): Part | Buffer {
   return Buffer.isBuffer(part) && part.length === 0 ? EMPTY : part;
+}
+
+/** Connect a client. @returns the cluster's metadata, without its topics */
+export function connect(
+  client: Pick<KafkaProducer, "connect">,
+  timeout: number,
+): Promise<KafkaMetadata> {
+  return ask((answer) => client.connect({ timeout, allTopics: false }, answer as () => void));
 }
 
 function disconnect(producer: KafkaProducer, timeoutMs: number): Promise<void> {

@@ -153,6 +153,18 @@ describe.skipIf(isKafkaMissing())(`publishing to Kafka${KAFKA_SKIP}`, () => {
     expect((await takeOne(broker, topic)).envelope.subject).toBe("order-1");
   });
 
+  it("also outlives the URL's host if it has only consumed", async () => {
+    const [kafka, first, second] = [await sharedKafka(), newTopic(), newTopic()];
+    for (const topic of [first, second])
+      await open(kafka.url, { partitions: 1 }).publish(topic, envelopeOf(topic, 0));
+    const forwarder = await startFaultProxy({ host: "127.0.0.1", port: kafka.ports.open });
+    const broker = open(`kafka://127.0.0.1:${forwarder.port}`, { createsTopics: false });
+    await takeOne(broker, first);
+    await forwarder.close();
+
+    expect((await takeOne(broker, second)).envelope.subject).toBe(second);
+  });
+
   it("partitions keys as the Java client does, and spreads records without a key", async () => {
     const [kafka, topic] = [await sharedKafka(), newTopic()];
     await kafka.createTopic(topic, 7);
