@@ -114,8 +114,11 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
       try {
         await use(send);
       } catch (error) {
+        const { cause } = error as Error;
+        // The producer had stopped before this record, such as while the account had no Write ACL, and is now replaced.
+        if (hasCode(cause, CODES.fatal)) return use(send);
         // librdkafka does not split a refused batch, whose other records, or total size, may be the cause.
-        if (!isBatchRefusal((error as Error).cause)) throw error;
+        if (!isBatchRefusal(cause)) throw error;
         await unbatched.use(send);
       }
     },
