@@ -54,9 +54,9 @@ export function createDueFloor(
   { heldSecondsMin = HELD_SECONDS_MIN, auditMs = AUDIT_MS } = {},
 ): DueFloor {
   const earliest = `
-    SELECT least($3::timestamptz, (
-      SELECT due_at FROM sagascope.${table} WHERE ${POLLED[table]} AND due_at >= $2::timestamptz
-      ORDER BY due_at LIMIT 1))::text AS at`;
+    SELECT coalesce((
+      SELECT due_at FROM sagascope.${table} WHERE ${POLLED[table]} AND due_at >= $2::timestamptz AND due_at < $3::timestamptz
+      ORDER BY due_at LIMIT 1), $3::timestamptz)::text AS at`;
   let floor = NO_FLOOR;
   let awaited: Writers | undefined;
   let auditedAtMs = performance.now();

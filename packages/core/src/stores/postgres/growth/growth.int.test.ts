@@ -45,6 +45,7 @@ beforeAll(async () => {
   await report.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT FROM pg_class");
   for (const table of ["timer", "effect"] as const) {
     await run(INSERT[table]("'over-' || n", ago(600), FINISHED));
+    await run(INSERT[table]("'cancelled-' || n", ago(-600), FINISHED));
     await run(`DELETE FROM sagascope.${table}`);
   }
   await run("SELECT pg_stat_force_next_flush()::text");
@@ -76,13 +77,13 @@ describe.each(["timer", "effect"] as const)("polls of %s behind an old snapshot"
     };
     const before = await read();
     await POLL[table](floor);
+    await floor.refresh();
     return (await read()) - before;
   }
 
   it("skip the rows of finished work", async () => {
     const floor = floorOf();
     expect(await entriesRead(floor)).toBeGreaterThanOrEqual(FINISHED);
-    await floor.refresh();
     expect(await entriesRead(floor)).toBeLessThan(10);
   });
 
