@@ -63,6 +63,17 @@ describe("sagascope verify", () => {
     expect(stdout).toMatch(/not established: that 'stopping' is free of cannot_finish:expired$/);
   });
 
+  it("asks for a review of the failing findings of a machine that is not a saga, and still exits with 1", async () => {
+    const { code, stdout } = await verify("--fail-on", "warning");
+
+    expect(code).toBe(1);
+    expect(stdout).toContain("[silent] 'charge' has no compensation");
+    expect(stdout.match(/^review: '\w+' is not a saga/gm)).toEqual([
+      "review: 'stopping' is not a saga",
+    ]);
+    expect((await verify("stopping")).stdout).not.toContain("review:");
+  });
+
   it("prints the progress of a long search to stderr", async () => {
     let nowMs = 0;
     const now = vi.spyOn(performance, "now").mockImplementation(() => (nowMs += 1_000));

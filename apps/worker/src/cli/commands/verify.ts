@@ -1,3 +1,4 @@
+import type { Project } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
 import type { Finding, MachineVerification, Severity } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
@@ -20,7 +21,7 @@ const LEGEND: Readonly<Record<Severity, string>> = {
 
 export const verify = defineCommand({
   summary:
-    "Explore every failure path of the project's machines, without a database or a service call. Exits with 1 if a finding is silent or a search was bounded.",
+    "Explore every failure path of the project's machines, without a database or a service call. It is a gate for sagas, and a review aid for other machines. Exits with 1 if a finding is silent or a search was bounded.",
   usage:
     "[MACHINE...] [--project FILE] [--fail-on SEVERITY] [--all] [--paths] [--states-max N] [--allow-bounded]",
   arguments: "any",
@@ -74,6 +75,10 @@ export const verify = defineCommand({
       findings: one.findings.filter(({ severity }) => listsAll || severity !== "dead_letter"),
     }));
     const blocks = listed.map((one) => verificationLines(one, hasDetails));
+    const toReview = await withoutSagas(
+      project,
+      machines.filter(({ findings }) => findings.some(fails)),
+    );
     output.result(
       {
         project: project.name,
@@ -84,6 +89,7 @@ export const verify = defineCommand({
       [
         ...blocks.map((lines) => lines.join("\n")),
         ...legendOf(listed),
+        ...toReview.map(reviewText),
         summaryOf(machines, listsAll),
         ...machines.flatMap(undecidedLines),
       ].join(blocks.every((lines) => lines.length === 1) ? "\n" : "\n\n"),
@@ -118,6 +124,22 @@ function progressPrinter(output: Output): {
 
 function boundedText({ machine }: MachineVerification): string {
   return `the search of '${machine}' was bounded and may have missed findings`;
+}
+
+async function withoutSagas(
+  project: Project,
+  results: readonly MachineVerification[],
+): Promise<readonly MachineVerification[]> {
+  const { parseChart } = await import("@sagascope/core");
+  const { sagaModelOf } = await import("@sagascope/core/internal/sagas");
+  const sagas = project.machines
+    .map(({ chart }) => parseChart(chart))
+    .filter((chart) => sagaModelOf(chart) !== undefined);
+  return results.filter(({ machine }) => !sagas.some(({ id }) => id === machine));
+}
+
+function reviewText({ machine }: MachineVerification): string {
+  return `review: '${machine}' is not a saga, so a finding may depend on facts outside its chart; check each path against your services and clients`;
 }
 
 function undecidedLines({ machine, findings }: MachineVerification): readonly string[] {
