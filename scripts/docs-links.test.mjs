@@ -26,10 +26,12 @@ it("Markdown pages shipped in the npm package link only to files in the package"
   expect(dead).toEqual([]);
 });
 
-it("docs/README.md lists every page under docs/", () => {
+it("docs/README.md lists every page under docs/, except those that only keep a released URL", () => {
   const listed = ["README.md", ...linksIn(read("docs/README.md"))].map((link) => `docs/${link}`);
   expect(PAGES).toContain("docs/tutorial.md");
-  expect(PAGES.filter((page) => page.startsWith("docs/") && !listed.includes(page))).toEqual([]);
+  const hasMoved = (page) => /^# .+\n\nThis page has moved to \[.+\n$/.test(read(page));
+  const pages = PAGES.filter((page) => page.startsWith("docs/") && !hasMoved(page));
+  expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
 });
 
 it("the link check detects missing files and anchors, and ignores code and external links", () => {

@@ -23,7 +23,7 @@ const GUIDANCE = {
   idempotency_mismatch:
     "The first event was processed, and this one was not. If you need both, have the producer send this one with a new id, or a new key if you set `dedupKey`. Then resolve the dead letter.",
   causation_depth:
-    "Machines are probably answering each other's events in a cycle. [Trace the conversation](../how-to/read-a-conversation.md) and break the cycle, then resolve the dead letter.",
+    "Machines are probably answering each other's events in a cycle. [Trace the conversation](../how-to/find-instances.md#trace-a-conversation) and break the cycle, then resolve the dead letter.",
   missing_machine:
     "This release creates no dead letters with this reason. If you have one, deploy a project that has the machine, then replay.",
   imported:
@@ -35,11 +35,12 @@ const GUIDANCE = {
   unused_event:
     "After a [rewind](../how-to/manage-instances.md#rewind), you can replay the event instead.",
   unknown_outcome:
-    "If the call took effect and the step has a compensation, replay to undo it. If the step ran a [child saga](../how-to/child-sagas.md), settle the child first. See [unknown outcomes](../how-to/handle-saga-failures.md#unknown-outcomes).",
+    "If the call took effect and the step has a compensation, replay to undo it. When you resolve it, give an [answer](ledger.md#answers), so that the saga can be restarted. See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
   unstorable_result: "See [how to skip a call](../how-to/manage-instances.md#skip).",
-  dead_letter_state: "See [how to resume an instance](../how-to/manage-instances.md#resume).",
+  dead_letter_state:
+    "See [how to resume an instance](../how-to/manage-instances.md#resume), or [how to repair a failed compensation](../how-to/repair-a-saga.md#failed).",
   paused:
-    "If the step took effect although it failed, [skip the call](../how-to/manage-instances.md#skip) and supply its result. At or after a pivot, cancelling may not compensate: see [the point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return).",
+    "If the step took effect although it failed, [skip the call](../how-to/manage-instances.md#skip) and supply its result. At or after a pivot, cancelling may not compensate. See [how to repair a paused saga](../how-to/repair-a-saga.md#stuck).",
 };
 
 /** The ways in which the source declares a code: in an error class, on a plain error, as a fallback, and in the client API. */

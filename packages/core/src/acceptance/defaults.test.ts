@@ -26,21 +26,17 @@ import {
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 
-const PAGE = new URL("../../../../docs/reference/defaults.md", import.meta.url);
+const read = (page: string) =>
+  readFileSync(new URL(`../../../../docs/reference/${page}`, import.meta.url), "utf8");
+const SETTINGS = read("settings.md");
 
-/** The sections of docs/reference/defaults.md, each a table of `Setting | Sagascope | xstate-statemachine`. */
-const sections: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
-  readFileSync(PAGE, "utf8")
-    .split("\n## ")
-    .slice(1)
-    .map((section) => [
-      section.slice(0, section.indexOf("\n")),
-      new Map(
-        [...section.matchAll(/^\| (?!Setting|---)(.+?) \| (.+?) \| .+ \|$/gm)].map(
-          ([, setting = "", here = ""]) => [setting, here],
-        ),
-      ),
-    ]),
+/** The table of `Setting | Default` that ends docs/reference/settings.md. */
+const documented: ReadonlyMap<string, string> = new Map(
+  [
+    ...SETTINGS.slice(SETTINGS.indexOf("\n## Defaults in code")).matchAll(
+      /^\| (?!Setting)(.+?) \| (.+?) \|$/gm,
+    ),
+  ].map(([, setting = "", value = ""]) => [setting, value]),
 );
 
 const written = (value: number | string) =>
@@ -74,92 +70,76 @@ const ofError = toErrorRecord(new Error("x".repeat(5_000)), {
 });
 const servers = Object.values(systemDocumentOf(project).servers as Record<string, object>);
 
-/** The code's actual defaults, keyed by the setting's description on the defaults page. */
-const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, number | string>>]>> =
-  {
-    "CFG-01": [
-      "Handling events",
-      {
-        "`attemptsMax` of a machine or relay: attempts before a dead letter": DEFAULT_ATTEMPTS_MAX,
-        "maximum backoff after the first attempt": backoffMs(1, () => 1),
-        "cap of the exponential backoff": backoffMs(100, () => 1),
-        "`concurrency` of `createOnceRunner`: concurrent service calls": DEFAULT_CONCURRENCY,
-        "`deliveriesMax` of `createOnceRunner`: events per run": DEFAULT_DELIVERIES_MAX,
-        "`SAGASCOPE_CALLS_MAX` of a worker: concurrent service calls": DEFAULT_EFFECT_CONCURRENCY,
-        "`SAGASCOPE_HELD_MAX`: buffered events": DEFAULT_LIMITS.heldMax,
-        "`SAGASCOPE_BATCH_MAX`: transitions in one transaction": DEFAULT_LIMITS.batchMax,
-        "`SAGASCOPE_BATCHES_MAX`: concurrent batches of transitions": DEFAULT_LIMITS.batchesMax,
-        "`SAGASCOPE_STOP_MS`: shutdown grace period": DEFAULT_STOP_MS,
-        "`onUnknown` of a topic": project.topics[0]?.onUnknown ?? "",
-        "`SAGASCOPE_SWEEP_MS`: fallback polling interval": DEFAULT_LIMITS.sweepMs,
-        "`causationDepthMax` of a project": DEFAULT_CAUSATION_DEPTH_MAX,
-        "`timeoutMs` of a service": effectPolicyOf({}, true).timeoutMs,
-        "margin that a saga step's call gets beyond the step's own `timeoutMs`":
-          (patient.timeouts?.A ?? 0) - 1,
-        "`timeoutMs` of a relay": DEFAULT_RELAY_TIMEOUT_MS,
-      },
-    ],
-    "CFG-03": [
-      "Envelopes and the inbox",
-      {
-        "`maxBytes` of an envelope": DEFAULT_MAX_BYTES,
-        "depth of `data`": MAX_DATA_DEPTH,
-        "characters of an attribute": MAX_ATTRIBUTE_CHARACTERS,
-        "`receiptTtlMs` of a machine: deduplication window": DEFAULT_RECEIPT_TTL_MS,
-        "characters of a deduplication key": longestKey(),
-      },
-    ],
-    "CFG-04": [
-      "Dead letters",
-      {
-        "recent errors kept per dead letter": LETTER_ERRORS_MAX,
-        "characters of an error's message": ofError.message.length,
-        "rows that `dlq list` shows": 1_000, // hard-coded here; the CLI command's own test checks it
-        "`letterRetention` of a project": project.letterRetention === undefined ? "forever" : "",
-      },
-    ],
-    "CFG-05": [
-      "Sagas and choreography",
-      {
-        "`maxAttempts` of a RetryPolicy": retry.maxAttempts,
-        "`baseMs`": retry.baseMs,
-        "`factor`": retry.factor,
-        "`maxMs`": retry.maxMs,
-        "`jitter`": retry.jitter,
-        "a machine's output `topic`": machine === undefined ? "" : outboundTopicOf(machine),
-        "`maxRounds` of `runUntilQuiet`": DEFAULT_ROUNDS_MAX,
-        "protocol of an AsyncAPI document without servers": servers
-          .map((server) => (server as { readonly protocol: string }).protocol)
-          .join(),
-      },
-    ],
-  };
+/** The code's actual defaults, keyed by the setting's description on the page. */
+const CODE: Readonly<Record<string, Readonly<Record<string, number | string>>>> = {
+  "CFG-01": {
+    "`attemptsMax` of a machine or relay: attempts before a dead letter": DEFAULT_ATTEMPTS_MAX,
+    "maximum backoff after an event's first attempt": backoffMs(1, () => 1),
+    "cap of that exponential backoff": backoffMs(100, () => 1),
+    "`concurrency` of `createOnceRunner`: concurrent service calls": DEFAULT_CONCURRENCY,
+    "`deliveriesMax` of `createOnceRunner`: events per round": DEFAULT_DELIVERIES_MAX,
+    "`onUnknown` of a topic": project.topics[0]?.onUnknown ?? "",
+    "`causationDepthMax` of a project": DEFAULT_CAUSATION_DEPTH_MAX,
+    "`timeoutMs` of a service": effectPolicyOf({}, true).timeoutMs,
+    "margin that a saga step's call gets beyond the step's own `timeoutMs`":
+      (patient.timeouts?.A ?? 0) - 1,
+    "`timeoutMs` of a relay": DEFAULT_RELAY_TIMEOUT_MS,
+  },
+  "CFG-03": {
+    "`maxBytes` of an envelope": DEFAULT_MAX_BYTES,
+    "`receiptTtlMs` of a machine: deduplication window": DEFAULT_RECEIPT_TTL_MS,
+  },
+  "CFG-04": {
+    "`letterRetention` of a project": project.letterRetention === undefined ? "forever" : "",
+  },
+  "CFG-05": {
+    "`maxAttempts` of a `RetryPolicy`": retry.maxAttempts,
+    "`baseMs` of a `RetryPolicy`": retry.baseMs,
+    "`factor` of a `RetryPolicy`": retry.factor,
+    "`maxMs` of a `RetryPolicy`": retry.maxMs,
+    "`jitter` of a `RetryPolicy`": retry.jitter,
+    "a machine's output `topic`": machine === undefined ? "" : outboundTopicOf(machine),
+    "`maxRounds` of `runUntilQuiet`": DEFAULT_ROUNDS_MAX,
+    "protocol of an AsyncAPI document without servers": servers
+      .map((server) => (server as { readonly protocol: string }).protocol)
+      .join(),
+  },
+};
 
-describe("docs/reference/defaults.md", () => {
-  it.each(Object.entries(CODE))(
-    "lists the same default values as the code [%s]",
-    (_id, [section, values]) => {
-      const code = Object.entries(values).map(([setting, value]) => [setting, written(value)]);
-      expect(Object.fromEntries(sections.get(section) ?? [])).toEqual(Object.fromEntries(code));
-    },
-  );
+describe("the defaults in docs/reference/settings.md", () => {
+  it.each(Object.entries(CODE))("are the same as in the code [%s]", (_id, values) => {
+    const settings = Object.keys(values);
+    expect(settings.map((setting) => [setting, documented.get(setting)])).toEqual(
+      Object.entries(values).map(([setting, value]) => [setting, written(value)]),
+    );
+  });
 
-  it("contains only sections whose values are checked against the code", () => {
-    expect([...sections.keys()]).toEqual(Object.values(CODE).map(([section]) => section));
+  it("are all checked against the code", () => {
+    expect(new Set(documented.keys())).toEqual(new Set(Object.values(CODE).flatMap(Object.keys)));
   });
 });
 
+it("docs/reference/limits.md lists the same limits of envelopes and dead letters as the code [CFG-03] [CFG-04]", () => {
+  const page = read("limits.md");
+  for (const text of [
+    `with \`data\` nested up to ${MAX_DATA_DEPTH} levels`,
+    `| Attribute value, except extensions | ${written(MAX_ATTRIBUTE_CHARACTERS)} characters`,
+    `| Deduplication key | ${written(longestKey())} characters`,
+    `| the last ${LETTER_ERRORS_MAX}, each with ${written(ofError.message.length)} characters`,
+  ])
+    expect(page).toContain(text);
+});
+
 it("docs/reference/settings.md lists the same default worker limits as the code [CFG-01]", () => {
-  const page = readFileSync(new URL("settings.md", PAGE), "utf8");
-  const documented = (name: string) =>
-    page.match(new RegExp(`^\\| \`${name}\` \\| \`(\\d+)\` `, "m"))?.[1];
+  const defaultOf = (name: string) =>
+    SETTINGS.match(new RegExp(`^\\| \`${name}\` \\| \`(\\d+)\` `, "m"))?.[1];
   expect({
-    callsMax: documented("SAGASCOPE_CALLS_MAX"),
-    heldMax: documented("SAGASCOPE_HELD_MAX"),
-    batchMax: documented("SAGASCOPE_BATCH_MAX"),
-    batchesMax: documented("SAGASCOPE_BATCHES_MAX"),
-    sweepMs: documented("SAGASCOPE_SWEEP_MS"),
-    stopMs: documented("SAGASCOPE_STOP_MS"),
+    callsMax: defaultOf("SAGASCOPE_CALLS_MAX"),
+    heldMax: defaultOf("SAGASCOPE_HELD_MAX"),
+    batchMax: defaultOf("SAGASCOPE_BATCH_MAX"),
+    batchesMax: defaultOf("SAGASCOPE_BATCHES_MAX"),
+    sweepMs: defaultOf("SAGASCOPE_SWEEP_MS"),
+    stopMs: defaultOf("SAGASCOPE_STOP_MS"),
   }).toEqual({
     callsMax: String(DEFAULT_EFFECT_CONCURRENCY),
     heldMax: String(DEFAULT_LIMITS.heldMax),
