@@ -1,26 +1,17 @@
 import { AsyncResource } from "node:async_hooks";
 import type { Logger } from "../kernel/logger.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
-import { laneOf, type Work } from "../planner/work/work.ts";
+import type { Work } from "../planner/work/work.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import type { TakeStart } from "../ports/hand-over.ts";
-import type { DeliveryRecord, EffectRecord } from "../ports/records.ts";
-import type { ShardFence, StepCommit } from "../ports/step-commit.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import type { ShardFence } from "../ports/step-commit.ts";
 import type { RelayDefinition } from "../projects/project.ts";
-import { runBatch } from "./batches/batch.ts";
-import { type BatchResult, callResultHook, createHeldWorkLog } from "./batches/batch-result.ts";
+import { createBatchScheduler } from "./batch-scheduler.ts";
+import type { BatchResult } from "./batches/batch-result.ts";
 import { createInstanceCache } from "./batches/instance-cache.ts";
-import { createLaneRuns, type Followers } from "./batches/lane-runs.ts";
-import {
-  dropsLaneBuffer,
-  isRelayOutage,
-  type ResultSettling,
-  settleResult,
-  shedRelayBacklog,
-} from "./batches/settle-result.ts";
-import { type BatchWork, type CommandWork, sortWork } from "./batches/sort-work.ts";
-import { traceResults } from "./batches/trace-work.ts";
-import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
+import type { BatchWork, CommandWork } from "./batches/sort-work.ts";
+import type { DispatcherLimits } from "./dispatcher-limits.ts";
 import { type DispatcherProgress, describeWait } from "./dispatcher-progress.ts";
 import type { EffectCalls } from "./effect-calls.ts";
 import { createSuspectScheduler } from "./failures/suspect-scheduler.ts";
@@ -29,13 +20,12 @@ import { createHandedStarts } from "./handed-starts.ts";
 import { createDeliveryClaim } from "./lanes/delivery-claim.ts";
 import { createLaneReader } from "./lanes/lane-reader.ts";
 import { createLanes } from "./lanes/lanes.ts";
+import { createReadScheduler } from "./lanes/read-scheduler.ts";
 import { createRedeliveryWatch } from "./lanes/redelivery-watch.ts";
 import { shardChangeOf } from "./lanes/shard-change.ts";
 import { createRelayOffers } from "./relays/relay-offers.ts";
 import { createConditions, createOutage, createWakeTimer, oncePerTurn } from "./wake-ups.ts";
-
-/** Delay before held work is retried. */
-const HOLD_MS = 500;
+import { createWorkRunner } from "./work-runner.ts";
 
 export interface DispatcherDependencies {
   readonly env: PlanEnvironment;
@@ -76,40 +66,27 @@ export interface Dispatcher {
   progress(): DispatcherProgress;
 }
 
+/** Connects the parts: `reads` fills the lanes, `batches` takes their due work, and `runner` commits and settles it. */
 export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
-  const { store, limits, logger, env, prepareCharts } = deps;
+  const { store, limits, logger } = deps;
+  const nowMs = () => performance.now();
   const lanes = createLanes();
   const cache = createInstanceCache();
-  const redeliveries = createRedeliveryWatch(() => performance.now());
+  const redeliveries = createRedeliveryWatch(nowMs);
   const claim = createDeliveryClaim(store);
-  const ready: BatchWork[] = []; // relay results, whose lanes are already marked busy
+  const conditions = createConditions();
+  const relayResults: BatchWork[] = []; // their lanes are already marked busy
   let shards: readonly ShardFence[] = [];
   let effects: EffectCalls | undefined;
-  let batches = 0;
-  let settledCount = 0;
-  let isReadRequested = false;
-  let backgroundTasks = 0; // relay claims and commands in flight
-  let stopped = true;
+  let isStopped = true;
   let isClosed = false;
-  let sweepTimer: NodeJS.Timeout | undefined;
-  const conditions = createConditions();
 
-  const nowMs = () => performance.now();
-  const logHeld = createHeldWorkLog(logger, nowMs);
-  const batchDeps = { env, store, prepareCharts, cache, redeliveries };
-  const runs = createLaneRuns({ ...batchDeps, following: lanes.following, nowMs });
-  const isQuiet = () => batches + backgroundTasks + offers.inFlight() + ready.length === 0;
+  const isQuiet = (): boolean =>
+    batches.inFlight() + runner.backgroundTasks() + offers.inFlight() + relayResults.length === 0;
 
   const pumpNow = (): void => {
     if (isClosed) return;
-    if (!suspects.isAlone() && outage.isOver()) {
-      if (suspectIsNext()) commitRelayResults();
-      else {
-        startBatches();
-        if (isQuiet()) suspects.noteNormalTurn();
-        suspectIsNext();
-      }
-    }
+    if (!suspects.isAlone() && outage.isOver()) batches.startDue();
     scheduleDue();
     conditions.check();
   };
@@ -117,14 +94,32 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   /** Run `pumpNow` in the next event-loop turn, so that all work arriving in this turn is batched together. */
   const pump = oncePerTurn(pumpNow);
 
+  const scheduleDue = (): void => {
+    const next = lanes.nextDueMs(nowMs());
+    if (next !== undefined) wakeTimer.wakeIn(Math.max(0, next - nowMs()));
+  };
+
+  const readAndPump = (): void => {
+    reads.read(true);
+    pump();
+  };
+
+  const wakeTimer = createWakeTimer(nowMs, readAndPump);
+  const outage = createOutage(readAndPump);
+
+  const failed = (message: string, error: unknown): void => {
+    outage.begin();
+    logger.warn(message, { error });
+  };
+
   const starts = createHandedStarts({
     lanes,
     cache,
     redeliveries,
     findFence(subject) {
       // A start must not overtake the backlog of other subjects, or that backlog might never be processed.
-      const isBehind = dueCount() >= limits.batchMax;
-      if (stopped || isBehind || suspects.isAlone() || !outage.isOver()) return undefined;
+      const isBehind = batches.dueCount() >= limits.batchMax;
+      if (isStopped || isBehind || suspects.isAlone() || !outage.isOver()) return undefined;
       const own = deps.predictShard?.(subject);
       return shards.find(({ shard }) => shard === own);
     },
@@ -132,134 +127,19 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     onAdded: AsyncResource.bind(pump),
   });
 
-  const dueCount = (): number => lanes.dueLaneCount(nowMs()) + starts.waitingCount();
-
-  const startBatches = (): void => {
-    while (batches === 0 || (batches < limits.batchesMax && isWorthOneMore())) {
-      const works: Work[] = ready.splice(0, RELAY_RESULTS_MAX);
-      const only = stopped ? "results" : undefined;
-      const size = nextBatchSize(limits, dueCount(), batches);
-      works.push(...lanes.takeReady(size - works.length, nowMs(), only));
-      works.push(...starts.take(size - works.length));
-      if (works.length === 0) break;
-      suspects.noteNormalTurn();
-      startBatch(works);
-    }
-  };
-
-  /** A suspect waits until nothing is in flight, and a relay's delivery is in flight until its result is committed. */
-  const commitRelayResults = (): void => {
-    if (batches === 0 && ready.length > 0 && !suspects.isAlone())
-      startBatch(ready.splice(0, RELAY_RESULTS_MAX));
-  };
-
-  const startBatch = (works: readonly Work[]): void => {
-    batches += 1;
-    void run(works).finally(endBatch);
-  };
-
-  const endBatch = (): void => {
-    batches -= 1;
-    if (isReadRequested || lanes.refillable(nowMs()).length > 0 || reader.needsRefill())
-      read(false);
-    pumpNow();
-  };
-
-  const isWorthOneMore = () => ready.length + dueCount() >= limits.besideMin;
-
-  const suspectIsNext = (): boolean => !stopped && suspects.isNext();
-
-  const run = async (works: readonly Work[]): Promise<void> => {
-    const { commands, toOffer, batch } = sortWork(works);
-    for (const work of commands) void runInBackground(() => command(work));
-    if (toOffer.length > 0) void runInBackground(() => relay(toOffer));
-    if (batch.length === 0) return;
-    const followers = runs.find(batch, limits.batchMax - batch.length);
-    const ids = batch
-      .concat(followers?.works ?? [])
-      .filter((work) => work.kind === "delivery")
-      .filter(({ delivery }) => delivery.unstored === undefined)
-      .map(({ delivery }) => delivery.id);
-    try {
-      await commitBatch(batch, () => claim.begin(ids), followers);
-    } catch (error) {
-      failed("a batch could not be committed", error);
-      for (const work of batch) if (!starts.fail(work, error)) retryLater(work);
-    } finally {
-      claim.end(ids);
-    }
-  };
-
-  const commitBatch = async (
-    batch: readonly BatchWork[],
-    hold: () => Promise<void>,
-    followers?: Followers,
-  ) => {
-    const outcome = await runBatch(batchDeps, batch, hold, followers);
-    traceResults(outcome.results);
-    const settling = { lanes, effects, nowMs: nowMs(), holdMs: HOLD_MS };
-    const isBufferCrowded = lanes.heldDeliveries() > limits.heldMax / 2;
-    for (const result of outcome.results)
-      settle(settling, isBufferCrowded ? shedRelayBacklog(result) : result);
-    effects?.start(outcome.effects);
-    if (outcome.hasDeliveries) poke();
-  };
-
-  const commitAlone = async (one: BatchWork): Promise<void> => {
-    batches += 1;
-    await commitBatch([one], async () => undefined).finally(endBatch);
-  };
-
-  /** An uncommitted relay result is requeued unchanged. Other work returns to its lane. */
-  const retryLater = (work: BatchWork): void => {
-    if (work.kind === "relay-result") ready.push(work);
-    else lanes.putBack(work, nowMs() + HOLD_MS);
-  };
-
-  const settle = (settling: ResultSettling, result: BatchResult): void => {
-    if (starts.settle(result)) return;
-    const { work } = result;
-    settledCount += 1;
-    callResultHook(deps.onResult, logger, result);
-    if (result.kind === "held" && !isRelayOutage(result)) logHeld(work, result.why);
-    settleResult(settling, result);
-    // The lane's remaining deliveries are reread in order, so a read in flight is stale.
-    if (dropsLaneBuffer(result)) reader.discard();
-    if (result.kind === "committed") wakeForTimers(result.plan.commit);
-  };
-
-  const wakeForTimers = (commit: StepCommit | undefined): void => {
-    for (const timer of commit?.timers ?? []) wakeTimer.wakeIn(timer.delayMs);
-  };
-
-  const runInBackground = async (task: () => Promise<void>): Promise<void> => {
-    backgroundTasks += 1;
-    await task();
-    backgroundTasks -= 1;
-    pump();
-  };
-
-  /** Deliveries are sent once their claim is stored. Each result is committed with whichever batch is next. */
-  const relay = async (deliveries: readonly DeliveryRecord[]): Promise<void> => {
-    try {
-      await offers.offer(deliveries);
-    } catch (error) {
-      failed("a relay could not start", error);
-      for (const delivery of deliveries) {
-        lanes.putBack({ kind: "delivery", delivery }, nowMs() + HOLD_MS);
-      }
-    }
-  };
-
   const offers = createRelayOffers({
     relays: deps.relays,
     logger,
     claim,
     onResult: (result) => {
-      ready.push(result);
+      relayResults.push(result);
       pump();
     },
   });
+
+  const commitAlone = async (work: BatchWork): Promise<void> => {
+    await batches.track(() => runner.commitAlone(work));
+  };
 
   const suspects = createSuspectScheduler({
     lanes,
@@ -269,36 +149,10 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     tryAlone: (suspect) => tryAlone({ store, claim, offers, logger, handle: commitAlone }, suspect),
     onFailure: (work, error) => {
       failed(`a ${work.kind} could not be retried in isolation`, error);
-      lanes.putBack(work, nowMs() + HOLD_MS);
+      runner.putBack(work);
     },
     onEnd: pump,
   });
-
-  const command = async (work: CommandWork): Promise<void> => {
-    try {
-      effects?.start(await deps.runCommand(work));
-    } catch (error) {
-      logger.error("an operator's command failed", { lane: laneOf(work), error });
-    }
-    settledCount += 1;
-    cache.drop(work.lane);
-    lanes.finish(work);
-    readAfterCommands();
-  };
-
-  const readAfterCommands = oncePerTurn(() => read(true));
-
-  const readAndPump = (): void => {
-    read(true);
-    pump();
-  };
-
-  const outage = createOutage(readAndPump);
-
-  const failed = (message: string, error: unknown): void => {
-    outage.begin();
-    logger.warn(message, { error });
-  };
 
   const reader = createLaneReader({
     store,
@@ -311,26 +165,49 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     onOutage: (error) => failed("deliveries could not be read", error),
   });
 
-  /**
-   * Request a read. While a transaction is in flight, the read is deferred until it ends, since new work could not
-   * start before then anyway.
-   */
-  const poke = (): void => {
-    if (batches > 0) isReadRequested = true;
-    else read(false);
-  };
+  const reads = createReadScheduler({
+    reader,
+    lanes,
+    sweepMs: limits.sweepMs,
+    nowMs,
+    canRead: () => !isStopped && outage.isOver(),
+    hasBatchInFlight: () => batches.inFlight() > 0,
+  });
 
-  const read = (sweep: boolean): void => {
-    isReadRequested = false;
-    if (!stopped && outage.isOver()) reader.read(sweep);
-  };
+  const runner = createWorkRunner({
+    ...deps,
+    lanes,
+    cache,
+    redeliveries,
+    claim,
+    starts,
+    offers,
+    relayResults,
+    wakeTimer,
+    nowMs,
+    effects: () => effects,
+    onOutage: failed,
+    onNewDeliveries: reads.poke,
+    onBufferDropped: () => reader.discard(),
+    onCommandEnd: oncePerTurn(() => reads.read(true)),
+    onBackgroundEnd: pump,
+  });
 
-  const wakeTimer = createWakeTimer(nowMs, readAndPump);
-
-  const scheduleDue = (): void => {
-    const next = lanes.nextDueMs(nowMs());
-    if (next !== undefined) wakeTimer.wakeIn(Math.max(0, next - nowMs()));
-  };
+  const batches = createBatchScheduler({
+    lanes,
+    starts,
+    suspects,
+    relayResults,
+    limits,
+    nowMs,
+    isStopped: () => isStopped,
+    isQuiet,
+    run: runner.run,
+    onBatchEnd() {
+      reads.readAfterBatch();
+      pumpNow();
+    },
+  });
 
   return {
     setShards(next) {
@@ -343,7 +220,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       pump(); // a suspect that other work was waiting for may have been dropped
     },
     idleAmong: (candidates) => candidates.filter((shard) => !lanes.isBusyIn(shard)),
-    poke,
+    poke: reads.poke,
     wake: pump,
     takeStart: starts.add,
     add(work) {
@@ -351,17 +228,16 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       pump();
     },
     heldEffectIds: () => lanes.heldEffectIds(),
-    start(runner) {
-      effects = runner;
-      stopped = false;
-      sweepTimer = setInterval(() => read(true), limits.sweepMs);
-      read(true);
+    start(calls) {
+      effects = calls;
+      isStopped = false;
+      reads.startSweeps();
     },
     drain() {
-      stopped = true;
+      isStopped = true;
       reader.stop();
       starts.declineWaiting();
-      clearInterval(sweepTimer);
+      reads.stopSweeps();
       return conditions.until(() => isQuiet() && !suspects.isAlone());
     },
     settled: () => conditions.until(() => isQuiet() && lanes.heldEffectIds().length === 0),
@@ -370,11 +246,16 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     },
     counts: () => ({ held: lanes.heldDeliveries(), busy: lanes.busyLanes() }),
     progress() {
-      const due = ready.length + lanes.dueLaneCount(nowMs());
+      const due = relayResults.length + lanes.dueLaneCount(nowMs());
       const isIsolating = suspects.isAlone() || suspects.isResting() || offers.inFlight() > 0;
       return {
-        settledCount,
-        waitsFor: describeWait({ due, batches, backgroundTasks, isIsolating }),
+        settledCount: runner.settledCount(),
+        waitsFor: describeWait({
+          due,
+          batches: batches.inFlight(),
+          backgroundTasks: runner.backgroundTasks(),
+          isIsolating,
+        }),
       };
     },
   };
