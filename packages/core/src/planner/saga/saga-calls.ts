@@ -11,7 +11,7 @@ import {
   stepCallsOf,
 } from "../../ports/saga-snapshot.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
-import type { CallStep } from "../../sagas/saga-model.ts";
+import type { CallStep, SagaModel } from "../../sagas/saga-model.ts";
 import { attemptField } from "../../sagas/saga-names.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
@@ -114,6 +114,34 @@ export function trackCalls(
 ): TrackedCalls {
   const { saga } = runtime;
   if (saga === undefined) return { snapshot: step.snapshot, abandoned: [] };
+  const calls = callsAfterStep(runtime, saga, instance, step, facts);
+  const abandoned: UnknownOutcome[] = [];
+  for (const declared of saga.calls.values()) {
+    const doubt = findDoubt(declared, instance, step, facts);
+    if (doubt === undefined) continue;
+    const { own, why, revision } = doubt;
+    const isLatestCall =
+      own !== undefined && firstRevisionOf(calls.get(declared.name)) === revision;
+    if (isLatestCall) {
+      calls.set(declared.name, withDoubtWhileOpen(own, why, declared, step));
+      if (isKept(declared, step) || declared.compensation?.isOnFailure) continue;
+    }
+    abandoned.push(unknownOutcomeOf(runtime, declared, instance, doubt, facts));
+  }
+  if (calls.size === 0) return { snapshot: step.snapshot, abandoned };
+  const stepCalls = Object.fromEntries(calls);
+  // `Object.assign`, because Node 20 builds a new hidden class each time that a field is added after a spread.
+  return { snapshot: Object.assign({}, step.snapshot, { stepCalls }), abandoned };
+}
+
+/** The recorded calls, with a new record for each call that the step starts under a new key. */
+function callsAfterStep(
+  runtime: MachineRuntime,
+  saga: SagaModel,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+  facts: CallFacts,
+): Map<string, StepCall> {
   // Start from the previous snapshot's calls. The step's snapshot has its own `stepCalls` only if an operator restored
   // it.
   const calls = new Map(
@@ -126,30 +154,57 @@ export function trackCalls(
     const reused = declared.kind === "call" ? reusedKeysOf(facts.run, ref)?.[0] : undefined;
     calls.set(ref, newStepCall(facts, calls.get(ref), reused));
   }
+  return calls;
+}
 
-  const abandoned: UnknownOutcome[] = [];
-  for (const declared of saga.calls.values()) {
-    const { name, src, kind, isReadOnly, compensation } = declared;
-    const own = findStepCall(instance?.snapshot, name);
-    const why = newDoubt(name, step, facts) ?? own?.unconfirmed;
-    // The call of a `forEach` has no effect of its own, and its items report theirs.
-    if (why === undefined || isReadOnly || kind === "forEach") continue;
-    const revision = firstRevisionOf(own) ?? instance?.revision ?? facts.revision;
-    if (own !== undefined && firstRevisionOf(calls.get(name)) === revision) {
-      const { unconfirmed: _earlier, ...settled } = own;
-      const isOpen = isKept(declared, step) && !hasResult(step.snapshot, name);
-      calls.set(name, isOpen ? { ...settled, unconfirmed: why } : settled);
-      if (isKept(declared, step) || compensation?.isOnFailure) continue;
-    }
-    const running = facts.unconfirmed?.ref === name ? facts.unconfirmed.attempts : 1;
-    const attempts = instance ? attemptsOf(runtime, declared, instance, running) : running;
-    const call = { ref: name, src, revision, attempts, causeEventId: facts.causeEventId };
-    abandoned.push({ call, evidence: { kind: "unconfirmed", why } });
-  }
-  if (calls.size === 0) return { snapshot: step.snapshot, abandoned };
-  const stepCalls = Object.fromEntries(calls);
-  // `Object.assign`, because Node 20 builds a new hidden class each time that a field is added after a spread.
-  return { snapshot: Object.assign({}, step.snapshot, { stepCalls }), abandoned };
+/** A call that may have taken effect without a result. */
+interface Doubt {
+  /** The call's record before the step. */
+  readonly own: StepCall | undefined;
+  readonly why: string;
+  /** The revision at which the call began. */
+  readonly revision: number;
+}
+
+/** The doubt about a step's call, whether it is new or was recorded earlier. */
+function findDoubt(
+  { name, kind, isReadOnly }: CallStep,
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+  facts: CallFacts,
+): Doubt | undefined {
+  const own = findStepCall(instance?.snapshot, name);
+  const why = newDoubt(name, step, facts) ?? own?.unconfirmed;
+  // The call of a `forEach` has no effect of its own, and its items report theirs.
+  if (why === undefined || isReadOnly || kind === "forEach") return undefined;
+  const revision = firstRevisionOf(own) ?? instance?.revision ?? facts.revision;
+  return { own, why, revision };
+}
+
+/** A call's record, which carries the doubt only while the saga is still trying to get the result. */
+function withDoubtWhileOpen(
+  own: StepCall,
+  why: string,
+  declared: CallStep,
+  step: StepResult,
+): StepCall {
+  const { unconfirmed: _earlier, ...settled } = own;
+  const isOpen = isKept(declared, step) && !hasResult(step.snapshot, declared.name);
+  return isOpen ? { ...settled, unconfirmed: why } : settled;
+}
+
+function unknownOutcomeOf(
+  runtime: MachineRuntime,
+  declared: CallStep,
+  instance: InstanceRecord | undefined,
+  { why, revision }: Doubt,
+  facts: CallFacts,
+): UnknownOutcome {
+  const { name, src } = declared;
+  const running = facts.unconfirmed?.ref === name ? facts.unconfirmed.attempts : 1;
+  const attempts = instance ? attemptsOf(runtime, declared, instance, running) : running;
+  const call = { ref: name, src, revision, attempts, causeEventId: facts.causeEventId };
+  return { call, evidence: { kind: "unconfirmed", why } };
 }
 
 /**
