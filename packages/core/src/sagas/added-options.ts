@@ -2,7 +2,72 @@ import type { Chart } from "../charts/chart.ts";
 import { indexStates } from "../charts/state-index.ts";
 import type { ChartRequest } from "./chart-requests.ts";
 import { omittedEventsOf } from "./omitted-events.ts";
-import { findStep, type ModelStep, sagaModelOf } from "./saga-model.ts";
+import { findStep, type ModelCompensation, type ModelStep, sagaModelOf } from "./saga-model.ts";
+import type { OptionWith } from "./step-options.ts";
+
+/** A step or compensation in the current chart, and in the stored chart if that has it. */
+interface Versions<Part> {
+  readonly stored: Chart;
+  readonly before: Part | undefined;
+  readonly chart: Chart;
+  readonly now: Part;
+}
+
+/** Names what the stored chart lacks of an option. Returns a falsy value if it lacks nothing. */
+type Rule<Part> = (versions: Versions<Part>) => string | readonly string[] | false | undefined;
+
+type Checked = OptionWith<"isCheckedWhenAdded">;
+type OfCompensation = Extract<Checked, `compensate${string}`>;
+
+const COMPENSATION_RULES: Readonly<Record<OfCompensation | "retry", Rule<ModelCompensation>>> = {
+  compensate: ({ before }) => before === undefined && "'compensate'",
+  compensateOnFailure: ({ before, now }) =>
+    now.isOnFailure && !before?.isOnFailure && "'compensateOnFailure'",
+  retry: ({ stored, before, chart, now }) =>
+    now.request &&
+    before?.request &&
+    isResent(chart, now.request) &&
+    !isResent(stored, before.request) &&
+    "'retry' in the compensation",
+};
+
+const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelStep>>> = {
+  readOnly: ({ before, now }) => now.isReadOnly && !before?.isReadOnly && "'readOnly'",
+  when: ({ before, now }) => now.choiceState && !before?.choiceState && "'when'",
+  retry({ before, now }) {
+    // The engine retries a call that can pause by the policy of the current code.
+    const hasRetry = before && (isRetried(before) || (before.kind === "call" && before.canPause));
+    return isRetried(now) && !hasRetry && "'retry'";
+  },
+  pivot: ({ before, now }) => now.isPivot && !before?.isPivot && "'pivot'",
+  onTimeout({ before, now }) {
+    if (before?.kind !== "wait" || now.kind !== "wait") return undefined;
+    return now.continuesOnTimeout && !before.continuesOnTimeout && "'onTimeout'";
+  },
+  event({ before, now }) {
+    if (before?.kind !== "wait" || now.kind !== "wait" || !now.namesEvent) return undefined;
+    return now.events
+      .filter((one) => !before.events.includes(one))
+      .map((one) => `the event '${one}'`);
+  },
+  pauseOn({ stored, before, chart, now }) {
+    if (before === undefined || (before.kind === "wait" && now.kind === "wait")) return undefined;
+    const isAddedByPivot =
+      (now.isPivot && !before.isPivot) || (now.isAfterPivot && !before.isAfterPivot);
+    if (isAddedByPivot) return undefined;
+    // A call's `pauseOn` applies to its errors at once, but a timer in the stored chart still fails the step.
+    if (before.kind !== "request" || now.kind !== "request")
+      return now.canPause && before.timer && "'pauseOn' for the timeout";
+    const hasChanged =
+      before.canPause !== now.canPause ||
+      pausesOnRefusal(stored, before.request) !== pausesOnRefusal(chart, now.request);
+    return hasChanged && "the change to 'pauseOn'";
+  },
+  tolerate: ({ before, now }) =>
+    before &&
+    JSON.stringify(before.tolerate) !== JSON.stringify(now.tolerate) &&
+    "the change to 'tolerate'",
+};
 
 /**
  * The options that a saga's current chart has and its stored chart lacks. These options are compiled into the
@@ -11,62 +76,27 @@ import { findStep, type ModelStep, sagaModelOf } from "./saga-model.ts";
 export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   const saga = sagaModelOf(stored);
   const { steps = [], compensations = [] } = sagaModelOf(chart) ?? {};
-  const ofCompensations = compensations.flatMap(({ step, isOnFailure, request }) => {
-    const before = saga && findStep(saga, step)?.compensation;
-    return namesOf(step, {
-      "'compensate'": before === undefined,
-      "'compensateOnFailure'": isOnFailure && !before?.isOnFailure,
-      "'retry' in the compensation":
-        request && before?.request && isResent(chart, request) && !isResent(stored, before.request),
-    });
+  const storedStep = (name: string) => saga && findStep(saga, name);
+  const ofCompensations = compensations.flatMap((now) => {
+    const before = storedStep(now.step)?.compensation;
+    return applyRules(COMPENSATION_RULES, now.step, { stored, before, chart, now });
   });
-  const ofSteps = steps.flatMap((step) => {
-    const before = saga && findStep(saga, step.name);
-    // The engine retries a call that can pause by the policy of the current code.
-    const hasRetry = before && (isRetried(before) || (before.kind === "call" && before.canPause));
-    return namesOf(step.name, {
-      "'readOnly'": step.isReadOnly && !before?.isReadOnly,
-      "'when'": step.choiceState && !before?.choiceState,
-      "'retry'": isRetried(step) && !hasRetry,
-      "'pivot'": step.isPivot && !before?.isPivot,
-      ...(before && changedOptions(stored, before, chart, step)),
-    });
-  });
+  const ofSteps = steps.flatMap((now) =>
+    applyRules(STEP_RULES, now.name, { stored, before: storedStep(now.name), chart, now }),
+  );
   const addsEvents =
     saga && omittedEventsOf(stored).length > 0 && omittedEventsOf(chart).length === 0;
   return [...ofCompensations, ...ofSteps, ...(addsEvents ? ["'stepEvents'"] : [])];
 }
 
-/** Options by name; a truthy value means that the stored chart lacks the option. */
-type Lacking = Readonly<Record<string, unknown>>;
-
-function namesOf(step: string, options: Lacking): readonly string[] {
-  return Object.keys(options)
-    .filter((name) => options[name])
+function applyRules<Part>(
+  rules: Readonly<Record<string, Rule<Part>>>,
+  step: string,
+  versions: Versions<Part>,
+): readonly string[] {
+  return Object.values(rules)
+    .flatMap((rule) => rule(versions) || [])
     .map((name) => `${name} of step '${step}'`);
-}
-
-function changedOptions(stored: Chart, before: ModelStep, chart: Chart, step: ModelStep): Lacking {
-  if (before.kind === "wait" && step.kind === "wait") {
-    const added = step.namesEvent ? step.events.filter((one) => !before.events.includes(one)) : [];
-    return {
-      "'onTimeout'": step.continuesOnTimeout && !before.continuesOnTimeout,
-      ...Object.fromEntries(added.map((event) => [`the event '${event}'`, true])),
-    };
-  }
-  const isAddedByPivot =
-    (step.isPivot && !before.isPivot) || (step.isAfterPivot && !before.isAfterPivot);
-  if (before.kind === "request" && step.kind === "request") {
-    const hasChanged =
-      before.canPause !== step.canPause ||
-      pausesOnRefusal(stored, before.request) !== pausesOnRefusal(chart, step.request);
-    return { "the change to 'pauseOn'": hasChanged && !isAddedByPivot };
-  }
-  return {
-    // A call's `pauseOn` applies to its errors at once, but a timer in the stored chart still fails the step.
-    "'pauseOn' for the timeout": step.canPause && before.timer && !isAddedByPivot,
-    "the change to 'tolerate'": JSON.stringify(before.tolerate) !== JSON.stringify(step.tolerate),
-  };
 }
 
 function isRetried(step: ModelStep): boolean {

@@ -1,5 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import { findStep, type ModelStep, sagaModelOf } from "./saga-model.ts";
+import type { OptionWith } from "./step-options.ts";
 
 /** The builder method that declares each kind of step. */
 const METHODS: Readonly<Record<ModelStep["kind"], string>> = {
@@ -8,6 +9,28 @@ const METHODS: Readonly<Record<ModelStep["kind"], string>> = {
   request: "request",
   wait: "waitFor",
   sleep: "sleep",
+};
+
+interface Removal {
+  isRemoved(before: ModelStep, after: ModelStep): boolean | undefined;
+  readonly problem: string;
+}
+
+const REMOVALS: Readonly<Record<OptionWith<"isCheckedWhenRemoved">, Removal>> = {
+  readOnly: {
+    isRemoved: (before, after) => before.isReadOnly && !after.isReadOnly,
+    problem: "is no longer 'readOnly', but its instances would not report its unknown outcomes",
+  },
+  compensateOnFailure: {
+    isRemoved: (before, after) =>
+      before.compensation?.isOnFailure && after.compensation?.isOnFailure === false,
+    problem:
+      "no longer has 'compensateOnFailure', but its instances would call its compensation without a result",
+  },
+  pivot: {
+    isRemoved: (before, after) => before.isPivot && !after.isPivot,
+    problem: "is no longer the pivot, but its instances would not compensate after it",
+  },
 };
 
 /**
@@ -26,12 +49,8 @@ export function findChangedStep(stored: Chart, chart: Chart): string | undefined
 
 function changeOf(before: ModelStep, after: ModelStep): string | undefined {
   if (before.kind !== after.kind) return changeOfKind(before, after);
-  if (before.isReadOnly && !after.isReadOnly)
-    return "is no longer 'readOnly', but its instances would not report its unknown outcomes";
-  if (before.compensation?.isOnFailure && after.compensation?.isOnFailure === false)
-    return "no longer has 'compensateOnFailure', but its instances would call its compensation without a result";
-  if (before.isPivot && !after.isPivot)
-    return "is no longer the pivot, but its instances would not compensate after it";
+  const removal = Object.values(REMOVALS).find(({ isRemoved }) => isRemoved(before, after));
+  if (removal !== undefined) return removal.problem;
   if (before.isAfterPivot && !after.isAfterPivot)
     return "no longer follows the pivot, but its instances would not compensate if it fails";
   return changeOfResult(before, after) ?? changeOfMessages(before, after);

@@ -32,3 +32,5 @@ export {
   isTerminated,
   withoutListeners,
 } from "./saga-state.ts";
+export type { StepFacts } from "./step-facts.ts";
+export type { FactName, OptionWith } from "./step-options.ts";

@@ -1,7 +1,7 @@
 import { childOf } from "../charts/child-mark.ts";
-import { fieldsOf } from "../kernel/unknown-options.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { checkPolicy, checkTimeout, type SagaStepOptions } from "./saga-step.ts";
+import { defaultableOptionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 
 /** The options that a saga sets for all of its service calls. */
@@ -10,12 +10,12 @@ export type StepDefaults = Pick<
   "retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs"
 >;
 
-export const DEFAULTABLE_OPTIONS = fieldsOf<StepDefaults>({
-  retry: true,
-  timeoutMs: true,
-  compensateRetry: true,
-  compensateTimeoutMs: true,
-});
+const OF_INVOKE = defaultableOptionsOf("invoke");
+const OF_COMPENSATE = defaultableOptionsOf("compensate");
+export const DEFAULTABLE_OPTIONS: readonly (keyof StepDefaults)[] = [
+  ...OF_INVOKE,
+  ...OF_COMPENSATE,
+];
 
 /** @throws {InvalidSagaError} if an option is unknown or invalid */
 export function checkDefaults(defaults: StepDefaults): void {
@@ -37,8 +37,8 @@ export function withDefaults<Options extends object>(
     options;
   if (childOf(given.invoke) !== undefined) return options;
   const applied = [
-    ...(given.invoke === undefined ? [] : (["retry", "timeoutMs"] as const)),
-    ...(given.compensate ? (["compensateRetry", "compensateTimeoutMs"] as const) : []),
+    ...(given.invoke === undefined ? [] : OF_INVOKE),
+    ...(given.compensate ? OF_COMPENSATE : []),
   ].filter((option) => given[option] === undefined && defaults[option] !== undefined);
   return { ...options, ...Object.fromEntries(applied.map((option) => [option, defaults[option]])) };
 }

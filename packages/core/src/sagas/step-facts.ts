@@ -1,18 +1,25 @@
 import type { JsonObject } from "../kernel/json.ts";
+import type { FactName } from "./step-options.ts";
 import type { Tolerance } from "./tolerance.ts";
 
-/** The options of a step that its transitions do not show. Stored charts hold them in the state's `meta.sagaStep`. */
-export interface StepFacts {
-  readonly isPivot?: true | undefined;
-  /** Set for the pivot, the calls and requests after it, and a step with `pauseOn`. */
-  readonly canPause?: true | undefined;
-  /** Set if the step has a `retry` but no retry state. */
-  readonly isRetried?: true | undefined;
+/**
+ * The options of a step that its transitions do not show. Stored charts hold them in the state's `meta.sagaStep`.
+ * `canPause` is set for the pivot, the calls and requests after it, and a step with `pauseOn`. `isRetried` is set if the
+ * step has a `retry` but no retry state.
+ */
+export type StepFacts = {
+  readonly [Name in FactName]?:
+    | (Name extends keyof FactValues ? FactValues[Name] : true)
+    | undefined;
+};
+
+/** The facts that are not flags. */
+interface FactValues {
   /** The timeout of an attempt, if no timer in the chart has that delay. */
-  readonly timeoutMs?: number | undefined;
+  readonly timeoutMs: number;
   /** The id of the saga that the step, or each of its items, runs. */
-  readonly child?: string | undefined;
-  readonly tolerate?: Tolerance | undefined;
+  readonly child: string;
+  readonly tolerate: Tolerance;
 }
 
 /** The `meta` of a step's state; empty for a step without any of these options. */
@@ -20,6 +27,6 @@ export function stepMeta(readOnly: true | undefined, facts: StepFacts): JsonObje
   const given = Object.entries(facts).filter(([, value]) => value !== undefined);
   return {
     ...(readOnly && { readOnly }),
-    ...(given.length > 0 && { sagaStep: Object.fromEntries(given) }),
+    ...(given.length > 0 && { sagaStep: Object.fromEntries(given) as JsonObject }),
   };
 }

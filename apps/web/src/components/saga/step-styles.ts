@@ -1,4 +1,4 @@
-import type { ModelStep } from "@sagascope/core/internal/sagas";
+import type { ModelStep, OptionWith } from "@sagascope/core/internal/sagas";
 import { joinOr } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { toleranceText } from "@/lib/step-options.ts";
@@ -111,18 +111,26 @@ export function kindStyle({ kind, child }: ModelStep): Omit<Style, "tone"> {
   return { label: kind === "forEach" ? "Child sagas" : "Child saga", glyph: "machine" };
 }
 
+type Clause = (step: ModelStep, delay: string | undefined) => string | false | undefined;
+
+/** What each option adds to the first sentence of {@link declarationText}, in order. */
+const CLAUSES: Record<OptionWith<"isDescribed">, Clause> = {
+  when: (step) => step.choiceState && "if its condition holds",
+  timeoutMs: (step, delay) =>
+    delay
+      ? step.kind !== "sleep" && `with a timeout of ${delay}`
+      : step.kind === "wait" && step.timer && "with a computed timeout",
+  onTimeout: (step) =>
+    step.kind === "wait" && step.continuesOnTimeout && "after which the saga continues",
+  tolerate: ({ tolerate }) => tolerate && `and tolerates errors in ${toleranceText(tolerate)}`,
+};
+
 /** What the author declared, in words. */
 export function declarationText(step: ModelStep): string {
   const delayMs = step.timeoutMs ?? step.timer?.delayMs;
   const delay = delayMs === undefined ? undefined : formatDuration(delayMs);
-  const parts = [
-    actionText(step, delay),
-    step.choiceState && "if its condition holds",
-    step.kind !== "sleep" && delay && `with a timeout of ${delay}`,
-    step.kind === "wait" && step.timer && !delay && "with a computed timeout",
-    step.kind === "wait" && step.continuesOnTimeout && "after which the saga continues",
-    step.tolerate && `and tolerates errors in ${toleranceText(step.tolerate)}`,
-  ];
+  const clauses = Object.values(CLAUSES).map((clause) => clause(step, delay));
+  const parts = [actionText(step, delay), ...clauses];
   const hasEffect = !step.isReadOnly && step.kind !== "sleep" && step.kind !== "wait";
   const undo = step.compensation ? " Has a compensation." : hasEffect ? " Cannot be undone." : "";
   return `${parts.filter(Boolean).join(", ")}.${undo}${pauseText(step)}`;

@@ -1,5 +1,10 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
-import { guardWords, stepFactsOf } from "@sagascope/core/internal/sagas";
+import {
+  type FactName,
+  guardWords,
+  type StepFacts,
+  stepFactsOf,
+} from "@sagascope/core/internal/sagas";
 import { eventWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { PIVOT_LABEL, toleranceText } from "@/lib/step-options.ts";
@@ -99,17 +104,19 @@ function kindWords(state: GraphState | undefined): string {
   ].join(", ");
 }
 
+const FACT_WORDS: Record<FactName, (facts: StepFacts) => string | 0 | undefined> = {
+  isPivot: ({ isPivot }) => isPivot && PIVOT_LABEL,
+  child: ({ child }) => child && `runs the saga ${child}`,
+  tolerate: ({ tolerate }) => tolerate && `tolerates errors in ${toleranceText(tolerate)}`,
+  canPause: ({ canPause }) => canPause && "can pause",
+  isRetried: ({ isRetried }) => isRetried && "is retried",
+  timeoutMs: ({ timeoutMs }) => timeoutMs && `timeout of ${formatDuration(timeoutMs)}`,
+};
+
 /** The options of a saga's step that its transitions do not show. */
 function optionsOf(state: GraphState): readonly string[] {
-  const { isPivot, child, tolerate, canPause, isRetried, timeoutMs } = stepFactsOf(state);
-  return [
-    isPivot && PIVOT_LABEL,
-    child && `runs the saga ${child}`,
-    tolerate && `tolerates errors in ${toleranceText(tolerate)}`,
-    canPause && "can pause",
-    isRetried && "is retried",
-    timeoutMs && `timeout of ${formatDuration(timeoutMs)}`,
-  ].flatMap((text) => text || []);
+  const facts = stepFactsOf(state);
+  return Object.values(FACT_WORDS).flatMap((words) => words(facts) || []);
 }
 
 function stateChanges(before: GraphState, after: GraphState): readonly string[] {
