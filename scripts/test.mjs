@@ -4,7 +4,7 @@
 //   npm test -- int              any of: unit, int, e2e, sql or rabbitmq (the int tests that depend on that server's version)
 //   npm test -- clients          the adapters' tests with the newest version of each client; part of the soak
 //   … --tier slow                the other files; `npm run test:full` runs both tiers
-//   … --soak                     full-size soak, hostile-input and property tests: `npm run test:soak`
+//   … --soak                     every sweep and random test at full size, with a fresh seed: `npm run test:soak`
 //   … --suffix pg15              add a suffix to the report names: int-quick-pg15.json
 //   … --no-skips                 count a skipped test as a failure; the default when CI is set
 const { requireNode } = await import("./steps/node-version.mjs");
@@ -22,7 +22,11 @@ const { values, positionals } = parseArgs({
     "no-skips": { type: "boolean", default: Boolean(process.env.CI) },
   },
 });
-if (values.soak) process.env.SAGASCOPE_SOAK = "1";
+if (values.soak) {
+  process.env.SAGASCOPE_SOAK = "1";
+  process.env.SAGASCOPE_TEST_SEED ||= String(Date.now());
+  console.log(`seed: SAGASCOPE_TEST_SEED=${process.env.SAGASCOPE_TEST_SEED}`);
+}
 await ensureInstalled();
 ensurePrismaClient();
 

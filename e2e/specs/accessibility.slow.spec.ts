@@ -104,8 +104,27 @@ const PAGES_WITHOUT_SHELL = [
   "/no-such-page",
 ];
 
-/** The axe rules whose result depends on the theme. */
-const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
+const THEMES = ["light", "dark"] as const;
+type Theme = (typeof THEMES)[number];
+
+/** The soak checks every URL in both themes. Other runs check each page's first URL, in alternating themes. */
+const CHECKS = sized<readonly { address: string; themes: readonly Theme[] }[]>(
+  firstAddressOfEachPage().map((address, at) => ({
+    address,
+    themes: [at % 2 === 0 ? "light" : "dark"],
+  })),
+  ADDRESSES.map((address) => ({ address, themes: THEMES })),
+);
+
+function firstAddressOfEachPage(): readonly string[] {
+  const routes = consoleRoutes();
+  return ADDRESSES.filter((address) => {
+    const own = routes.filter((route) => matchesConsoleRoute(address, route));
+    const isFirst = (route: string) =>
+      ADDRESSES.find((one) => matchesConsoleRoute(one, route)) === address;
+    return own.length === 0 || own.some(isFirst);
+  });
+}
 
 const IMPORTED = `asyncapi: 3.0.0
 info: { title: Parcel notes, version: "1" }
@@ -148,8 +167,8 @@ test.describe("accessibility", () => {
     expect(missing, "name an address of each page in this spec").toEqual([]);
   });
 
-  for (const address of ADDRESSES) {
-    test(`${address} has no serious violations in the light or dark theme`, async ({
+  for (const { address, themes } of CHECKS) {
+    test(`${address} has no serious violations in the ${themes.join(" or ")} theme`, async ({
       page,
       shell,
       asyncapi,
@@ -157,7 +176,7 @@ test.describe("accessibility", () => {
       const refused = collectCspViolations(page);
       if (address.includes("/import/")) await importOnce(asyncapi);
       await page.goto(address);
-      await checkBothThemes(page, shell, PAGES_WITHOUT_SHELL.includes(address));
+      await checkThemes(page, shell, themes, PAGES_WITHOUT_SHELL.includes(address));
       expect(refused, "what the page's own policy keeps from it").toEqual([]);
     });
   }
@@ -170,7 +189,7 @@ test.describe("accessibility", () => {
     await letters.open();
     await letters.link(MISTYPED).click();
     await expect(page.getByRole("heading", { level: 1 })).toContainText("no route matches");
-    await checkBothThemes(page, shell, false);
+    await checkThemes(page, shell, THEMES, false);
   });
 
   test("the public pages, which need no sign-in, have no serious violations", async ({
@@ -220,16 +239,17 @@ async function importOnce(asyncapi: AsyncapiPage): Promise<void> {
   await expect(asyncapi.title).toHaveText("Parcel notes");
 }
 
-async function checkBothThemes(page: Page, shell: Shell, isBare: boolean): Promise<void> {
-  await page.emulateMedia({ colorScheme: "light", reducedMotion: "reduce" });
-  if (isBare) await page.reload();
-  else await expect(shell.theme).toHaveAttribute("data-theme", "light");
-  await expect(shell.loading).toHaveCount(0);
-  expect(await seriousViolations(page)).toEqual([]);
-
-  await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
-  if (isBare) await page.reload();
-  else await expect(shell.theme).toHaveAttribute("data-theme", "dark");
-  await expect(shell.loading).toHaveCount(0);
-  expect(await seriousViolations(page, sized(COLOUR_RULES, undefined))).toEqual([]);
+async function checkThemes(
+  page: Page,
+  shell: Shell,
+  themes: readonly Theme[],
+  isBare: boolean,
+): Promise<void> {
+  for (const theme of themes) {
+    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
+    if (isBare) await page.reload();
+    else await expect(shell.theme).toHaveAttribute("data-theme", theme);
+    await expect(shell.loading).toHaveCount(0);
+    expect(await seriousViolations(page), theme).toEqual([]);
+  }
 }

@@ -1,3 +1,4 @@
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { CARD_NUMBER } from "../fixtures/till.ts";
 
@@ -102,9 +103,10 @@ test.describe("a conversation of ten thousand envelopes", () => {
     page,
     conversation,
   }) => {
-    test.slow(); // the test loads nine pages
-    for (const view of ["graph", "sequence", "time"]) {
-      for (const group of ["type", "lane", "none"]) {
+    test.slow(); // the soak loads nine pages; other runs load each view and each grouping once
+    const groups = ["none", "lane", "type"];
+    for (const [at, view] of ["graph", "sequence", "time"].entries()) {
+      for (const group of sized(groups.slice(at, at + 1), groups)) {
         await conversation.open(LARGE, `?view=${view}&group=${group}`);
         await expect(conversation.boxes.first()).toBeVisible();
         await expect(page.getByText(/^10,000 envelopes, 4 services/)).toBeVisible();

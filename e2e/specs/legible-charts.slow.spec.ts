@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 const SUBJECT = "order-4790";
@@ -46,7 +47,7 @@ test("every chart of the example shop is legible and fully visible, and the subj
   world,
   commandLine,
 }) => {
-  test.slow(); // the test opens 14 pages
+  test.slow(); // the test opens up to 14 pages
   await till.startSaga("order-4791");
   await expectLegible(page, "/machines/fulfil?view=statechart");
   await instance.openStatechart("fulfil", "order-4791");
@@ -64,10 +65,14 @@ test("every chart of the example shop is legible and fully visible, and the subj
     await expect(instance.tokens).toHaveAttribute("data-state", "capturing");
     await instance.conversation.click();
     await expect(page.getByRole("region", { name: "Graph" })).toContainText("placed");
-    for (const machine of ["order", "payment", "warehouse"]) {
-      await expectLegible(page, `/subjects/${SUBJECT}?machine=${machine}`);
-      await expectLegible(page, `/instances/${machine}/${SUBJECT}`);
-      await expectLegible(page, `/machines/${machine}`);
+    // The soak opens each chart on each page. Other runs open each chart and each page once.
+    for (const [at, machine] of ["order", "payment", "warehouse"].entries()) {
+      const paths = [
+        `/subjects/${SUBJECT}?machine=${machine}`,
+        `/instances/${machine}/${SUBJECT}`,
+        `/machines/${machine}`,
+      ];
+      for (const path of sized(paths.slice(at, at + 1), paths)) await expectLegible(page, path);
     }
   } finally {
     await world.change({ card: { down: false } });

@@ -99,7 +99,8 @@ async function injectFaults(cluster: OwnKafka, kafka: TestKafka, load: Load): Pr
   await rejoin(0, 1);
   await load.progress("the crash of two nodes");
 
-  for (const node of cluster.nodes.keys()) {
+  const nodes = [...cluster.nodes.keys()];
+  for (const node of sized(nodes.slice(-1), nodes)) {
     await cluster.kill(node, "SIGTERM");
     await rejoin(node);
   }
