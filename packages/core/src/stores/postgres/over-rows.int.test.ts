@@ -13,9 +13,9 @@ afterAll(() => database.drop());
 
 const echo = overRows(
   "echo",
-  { name: "text", n: "int", list: "text[]", body: "json" },
+  { name: "text", n: "int", list: "text[]", body: "json", brief: "json text" },
   (rows) =>
-    `SELECT to_json(ARRAY[to_json(name), to_json(n), to_json(list), to_json(body::text)]) AS row FROM ${rows} r`,
+    `SELECT to_json(ARRAY[to_json(name), to_json(n), to_json(list), to_json(body::text), to_json(brief)]) AS row FROM ${rows} r`,
 );
 
 const unit = fc.constantFrom(...'"\\,{}[] \n\t\u001e\u0001nuä😀', "NULL", "null");
@@ -29,6 +29,7 @@ const row = fc.tuple(
   fc.option(fc.integer()),
   fc.array(text, { maxLength: 3 }),
   json,
+  fc.option(json, { freq: 2 }),
 );
 
 describe("overRows", () => {
@@ -37,7 +38,7 @@ describe("overRows", () => {
     await fc.assert(
       fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 4 }), async (rows) => {
         const statement = echo(
-          rows.map(([name, n, list, body]) => [name, n, toArrayLiteral(list), body]),
+          rows.map(([name, n, list, ...rest]) => [name, n, toArrayLiteral(list), ...rest]),
         );
         const [batched = []] = await sql.batch("echo", [statement]);
         const queried = await sql.query<{ row: unknown }>("echo", statement.text, statement.values);

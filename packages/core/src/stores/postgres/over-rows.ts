@@ -1,7 +1,10 @@
 import type { Element, Statement, StatementValue } from "./statement.ts";
 
-/** A `json` value is passed as JSON text, and a `text[]` value as an array literal. */
-type ColumnType = "text" | "int" | "bigint" | "double precision" | "json" | "text[]";
+/**
+ * A `json` value is passed as JSON text, and a `text[]` value as an array literal. `json text` is a `text` that holds JSON
+ * or is null, so it needs no escaping either.
+ */
+type ColumnType = "text" | "int" | "bigint" | "double precision" | "json" | "json text" | "text[]";
 
 /** One value per column, in column order. */
 export type Row = readonly Element[];
@@ -36,7 +39,9 @@ export function overRows(
     );
     return buildSql(`(SELECT ${list.join(", ")})`);
   };
-  const forOne = textWith((parameter, type) => `${parameter}::${type}`);
+  const forOne = textWith(
+    (parameter, type) => `${parameter}::${type === "json text" ? "text" : type}`,
+  );
   const forMany = textWith(unnested);
   return (rows, ...more) => {
     const only = rows.length === 1 ? rows[0] : undefined;
@@ -47,6 +52,9 @@ export function overRows(
 }
 
 function unnested(parameter: string, type: ColumnType): string {
+  if (type === "json text") {
+    return `unnest(string_to_array(${parameter}::text, chr(${RECORD_SEPARATOR}), ''))`;
+  }
   if (type === "json") {
     return `unnest(string_to_array(${parameter}::text, chr(${RECORD_SEPARATOR})))::json`;
   }
@@ -57,5 +65,6 @@ function unnested(parameter: string, type: ColumnType): string {
 
 function columnOf(rows: readonly Row[], at: number, type: ColumnType): StatementValue {
   const values = rows.map((row) => row[at] ?? null);
-  return type === "json" ? values.join(String.fromCharCode(RECORD_SEPARATOR)) : values;
+  const isJoined = type === "json" || type === "json text";
+  return isJoined ? values.join(String.fromCharCode(RECORD_SEPARATOR)) : values;
 }

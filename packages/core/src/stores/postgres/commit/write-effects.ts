@@ -26,7 +26,7 @@ const insertEffects = overRows(
     cause_event_id: "text",
     cause_depth: "int",
     attempts: "int",
-    brief_call: "text",
+    brief_call: "json text",
     queue: "text",
   },
   (rows) => `

@@ -7,6 +7,8 @@ const BLOCK = 32;
 const STRIDE = 256;
 /** The shortest gap between matches that `anchorsBetween` searches; shorter gaps are left to the rolling hash. */
 const ANCHOR_GAP_MIN = 1_024;
+/** A gap that is this many times as long as all indexed blocks is mostly new text, so searching it would save little. */
+const SEARCH_RATIO_MAX = 8;
 const MULTIPLIER = 31;
 /** Weight of the character that leaves the rolling hash. */
 const OUTGOING = Array.from({ length: BLOCK }).reduce<number>((w) => Math.imul(w, MULTIPLIER), 1);
@@ -125,7 +127,8 @@ function findMatch(
   start: number,
   end: number,
 ): Match | undefined {
-  if (offsets.size === 0 || start + BLOCK > end) return undefined;
+  if (start + BLOCK > end || offsets.size * BLOCK * SEARCH_RATIO_MAX < end - start)
+    return undefined;
   let hash = hashBlock(text, start);
   for (let at = start; at + BLOCK <= end; at += 1) {
     const mayMatch = ((filter[wordOf(hash)] ?? 0) & (1 << hash)) !== 0;
