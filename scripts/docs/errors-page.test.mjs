@@ -35,7 +35,7 @@ const GUIDANCE = {
   unused_event:
     "After a [rewind](../how-to/manage-instances.md#rewind), you can replay the event instead.",
   unknown_outcome:
-    "If the call took effect and the step has a compensation, replay to undo it. When you resolve it, give an [answer](ledger.md#answers), so that the saga can be restarted. See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
+    "If the call took effect and the step has a compensation, replay to undo it. See the [answers](ledger.md#answers), and [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
   unstorable_result: "See [how to skip a call](../how-to/manage-instances.md#skip).",
   dead_letter_state:
     "See [how to resume an instance](../how-to/manage-instances.md#resume), or [how to repair a failed compensation](../how-to/repair-a-saga.md#failed).",

@@ -16,15 +16,16 @@ export function formatPlural(count: number, one: string, many = `${one}s`): stri
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
-const KIB = 1024;
+/** Decimal, as in the CLI. */
+const KILO = 1_000;
 
 /** A size: `312 bytes`, `4.2 kB`, `1.1 MB`. */
 export function formatBytes(bytes: number): string {
-  if (bytes < KIB) return formatPlural(bytes, "byte");
-  const kb = bytes / KIB;
-  if (kb < KIB) return `${trim(kb)} kB`;
-  const mb = kb / KIB;
-  return mb < KIB ? `${trim(mb)} MB` : `${trim(mb / KIB)} GB`;
+  if (bytes < KILO) return formatPlural(bytes, "byte");
+  const kb = bytes / KILO;
+  if (kb < KILO) return `${trim(kb)} kB`;
+  const mb = kb / KILO;
+  return mb < KILO ? `${trim(mb)} MB` : `${trim(mb / KILO)} GB`;
 }
 
 function trim(value: number): string {

@@ -80,7 +80,7 @@ describe("formatting of numbers and ids", () => {
     expect(formatBytes(312)).toBe("312 bytes");
     expect([0, 0.421, 3.14, 148.4].map(formatRate)).toEqual(["0", "0.42", "3.1", "148"]);
     expect([0, 0.006, 0.12, 1].map(formatPercent)).toEqual(["0 %", "0.6 %", "12 %", "100 %"]);
-    expect(formatBytes(4_300)).toBe("4.2 kB");
+    expect(formatBytes(4_300)).toBe("4.3 kB");
   });
 
   it("elides the middle of an id only if the id is long", () => {

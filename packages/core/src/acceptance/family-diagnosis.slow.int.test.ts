@@ -173,10 +173,15 @@ describe("a grandchild's failed refund", () => {
           : actionOf(await diagnosisAt(subject, "failed"), "resume").request,
       );
     expect(advised).toMatchObject({ target: { machineId: "customs" } });
-    expect(await resume()).toMatchObject({ status: "failed", error: "customs gateway is down" });
+    const stepsIn = (result: typeof again) => result?.paths?.flat().map(({ step }) => step) ?? [];
+    const again = await resume();
+    expect(again).toMatchObject({ status: "failed", error: "customs gateway is down" });
+    expect(stepsIn(again).at(-1)).toBe("duties");
 
     shop.errors.set("undo hold", new NonRetryableError("hold is locked")).delete("undo duties");
-    expect(await resume()).toMatchObject({ status: "failed", error: "hold is locked" });
+    const later = await resume();
+    expect(later).toMatchObject({ status: "failed", error: "hold is locked" });
+    expect(stepsIn(later)).toEqual(["hold"]);
 
     shop.errors.clear();
     expect(await resume()).toEqual({ status: "succeeded" });

@@ -54,6 +54,12 @@ describe("an unknown option gets a warning with the nearest name", () => {
   it.each<[string, MachineDefinition, object?]>([
     ["compensate", saga({}, { compensation: invoke })],
     ["timeoutMs", saga({}, { timeout: 5 })],
+    [
+      "timeoutMs",
+      sagaBuilder("order")
+        .waitFor("answer", { event: "YES", ...{ timeout: 5 } })
+        .machine(),
+    ],
     ["readOnly", saga({}, { readonly: true })],
     ["maxAttempts", saga({}, { retry: new RetryPolicy({ attempts: 3 } as object) })],
     ["defaults.retry", saga({ retry: new RetryPolicy() })],

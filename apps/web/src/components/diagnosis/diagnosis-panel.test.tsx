@@ -101,8 +101,27 @@ it("follows a repair's work, and offers the choices again only once it has faile
   expect(
     (await screen.findByText("Did not succeed: undoing pay[1].")).parentElement?.textContent,
   ).toContain("disputed");
+  screen.getByText(/may have undone the step despite this error/);
   await screen.findByLabelText("Yes, keep it");
   screen.getByRole("heading", { name: "Still to repair: pay[1]" });
+});
+
+it.each([
+  [{ step: "voucher" }, "Stopped at another step after undoing pay[1].", "Undoing voucher failed"],
+  [{ step: "pay", item: 2 }, "Stopped at another step after undoing pay[1].", "Undoing pay[2]"],
+  [{ step: "pay", item: 1 }, "Did not succeed: undoing pay[1].", ""],
+  [{ step: "pay" }, "Did not succeed: undoing pay[1].", ""],
+])("reports a failure at %o as that step's", async (place, title, text) => {
+  const paths = [[{ ...AT, ...place, isCompensation: true }]];
+  const failed = () => answer(false, { status: "failed", error: "disputed", paths });
+  renderPanel(["resolve", "replay"], {
+    "deadLetters.replay": failed,
+    "deadLetters.command": failed,
+  });
+  await confirm("Yes, undo it", "Run the compensation");
+  const note = (await screen.findByText(title)).parentElement?.textContent;
+  expect(note).toContain(text);
+  expect(note).toContain("disputed");
 });
 
 it("withdraws the dry run of a paused pivot when its result changes, and runs it again", async () => {

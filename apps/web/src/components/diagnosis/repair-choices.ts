@@ -18,6 +18,8 @@ export interface Choice {
   readonly effect: string;
   /** What it is, with its step and item, to follow "Succeeded:". */
   readonly action: string;
+  /** Whether it calls a compensation, which can take effect although it fails. */
+  readonly isUndo?: boolean | undefined;
   readonly confirmation: Confirmation;
   readonly order: Order;
   readonly permission: "operate" | "replay" | "resolve";
@@ -26,7 +28,7 @@ export interface Choice {
   readonly needsResult: boolean;
 }
 
-type Words = Pick<Choice, "label" | "effect" | "action" | "confirmation">;
+type Words = Pick<Choice, "label" | "effect" | "action" | "isUndo" | "confirmation">;
 
 const FINDINGS = {
   kept: "stays in effect",
@@ -152,6 +154,7 @@ function wordsOf(
             label: onlyIf ? "Yes, undo it" : "Retry the compensation",
             effect: `run ${undo}`,
             action: `undoing ${step}`,
+            isUndo: true,
             confirmation: button("Run the compensation", "replay"),
           }
         : {
@@ -199,6 +202,7 @@ function wordsOf(
         label,
         effect: `retry ${what}`,
         action: `retrying ${what}`,
+        isUndo: isCompensation,
         confirmation: button("Resume 1 instance", "replay"),
       };
     }

@@ -9,12 +9,11 @@ import { CheckItem } from "@/ui/check-item.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { RadioGroup } from "@/ui/radio-group.tsx";
-import type { Verdict } from "@/ui/verdict-banner.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { readJson } from "../command/action-form.ts";
-import { CommandPanel, CommandResult } from "../command/command-panel.tsx";
+import { CommandPanel } from "../command/command-panel.tsx";
 import type { Order } from "../command/order.ts";
-import { checksOf, type Report } from "../command/report-format.ts";
+import { checksOf } from "../command/report-format.ts";
 import { ReportView } from "../command/report-view.tsx";
 import { RunView } from "../command/run-view.tsx";
 import { type OperatorCommand, useOperatorCommand } from "../command/use-operator-command.ts";
@@ -23,6 +22,7 @@ import { MissingPermission } from "../missing-permission.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
 import { stepName } from "./cause-words.ts";
 import { asksForFinding, type Choice, choicesOf, targetOf, withResult } from "./repair-choices.ts";
+import { RepairOutcome } from "./repair-outcome.tsx";
 import type { Repair } from "./use-repair.ts";
 
 /** Every dry run is recorded, so a typed result gets its own only after this long without a keystroke. */
@@ -38,18 +38,14 @@ interface RepairFormProps extends Pick<Diagnosis, "inEffect"> {
 
 /** How the last repair ended, and the choices for a cause with the dry run and reason of the selected one. */
 export function RepairForm({ cause, repair, ...props }: RepairFormProps) {
-  const { run, isBusy, action } = repair;
+  const { run, isBusy } = repair;
   const me = useMe().data;
   const [outcomeProps, focusOutcome] = useFocusFallback<HTMLDivElement>();
   const all = cause && !isBusy && me ? choicesOf(cause, props.inEffect) : [];
   const [first, ...others] = all.filter(({ permission }) => me?.permissions.includes(permission));
   return (
     <div {...outcomeProps} className="grid grid-cols-1 gap-2 wrap-anywhere drawer:[&_textarea]:h-9">
-      <CommandResult
-        command={{ real: run, verdictOf: outcomeVerdict }}
-        action={action}
-        resolvedTitle={`Recorded: ${action}.`}
-      />
+      <RepairOutcome repair={repair} />
       {all.length > 0 && first === undefined && (
         <MissingPermission roleName={me?.role} action="repair sagas" className="mt-1" />
       )}
@@ -64,23 +60,14 @@ export function RepairForm({ cause, repair, ...props }: RepairFormProps) {
           key={`${cause.root} ${JSON.stringify(first.order)}`}
           cause={cause}
           choices={[first, ...others]}
-          submit={(request, named) => {
+          submit={(request, intent) => {
             focusOutcome();
-            repair.submit(request, named);
+            repair.submit(request, intent);
           }}
         />
       )}
     </div>
   );
-}
-
-function outcomeVerdict(report: Report): Verdict {
-  const verdict = instanceVerdict(report);
-  if (report.outcome === "dead_lettered") return { ...verdict, title: "Did not succeed" };
-  if (verdict.tone === "green") return { ...verdict, title: "Succeeded", detail: "" };
-  return verdict.tone === "teal"
-    ? { ...verdict, title: "In progress", detail: "The outcome appears here." }
-    : verdict;
 }
 
 function Choices(
@@ -102,11 +89,15 @@ function Choices(
     if (!needsResult) return order;
     return json.kind === "json" ? withResult(order, json.value) : json.why;
   };
+  const asked = targetOf(cause, inEffect);
+  const { machineId, subject } = "machineId" in asked ? asked : cause.at;
+  const place = { machineId, subject, step: asked.step, item: asked.item };
+  const { action, isUndo } = chosen ?? first;
   const command = useOperatorCommand(chosen ? orderOf(chosen) : "Choose an answer.", {
     verdictOf: instanceVerdict,
     chart: useSagaChart(cause.at),
     staleHint: "Waiting for the dry run.",
-    submit: (request) => submit(request, (chosen ?? first).action),
+    submit: (request) => submit(request, { action, place, isUndo }),
   });
   const dryRun = (): void => predicted && command.dryRun(orderOf(predicted));
   useOnceFor(predicted?.value, dryRun);
@@ -125,7 +116,6 @@ function Choices(
         ]
       : [],
   );
-  const asked = targetOf(cause, inEffect);
   const isQuestion = asksForFinding(cause);
   return (
     <>

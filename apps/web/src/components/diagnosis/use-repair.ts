@@ -1,18 +1,24 @@
+import type { PathLevel } from "@sagascope/core/internal";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 import { hasSettled } from "@/trpc/use-command-status.ts";
 import type { OrderRequest } from "../command/order.ts";
 import { useRun } from "../command/use-run.ts";
+import type { Choice } from "./repair-choices.ts";
 
 /** The latest repair on a page. It outlives the cause that it was for, so that the page can show how it ended. */
 export interface Repair {
   readonly run: ReturnType<typeof useRun>;
   /** Whether its work is running, or the diagnosis is still that from before its end. */
   readonly isBusy: boolean;
-  /** See `Choice.action`. */
-  readonly action: string | undefined;
-  readonly submit: (request: OrderRequest, action: string) => void;
+  readonly intent: RepairIntent | undefined;
+  readonly submit: (request: OrderRequest, intent: RepairIntent) => void;
+}
+
+/** What a repair was for. */
+export interface RepairIntent extends Pick<Choice, "action" | "isUndo"> {
+  readonly place: PathLevel;
 }
 
 export function useRepair(): Repair {
@@ -20,7 +26,7 @@ export function useRepair(): Repair {
   const queryClient = useQueryClient();
   const { subjects } = useTRPC();
   const settledId = run.answer && hasSettled(run.answer) ? run.answer.commandId : undefined;
-  const [action, setAction] = useState<string>();
+  const [intent, setIntent] = useState<RepairIntent>();
   const [diagnosedId, setDiagnosedId] = useState<string>();
   useEffect(() => {
     if (settledId === undefined) return;
@@ -30,9 +36,9 @@ export function useRepair(): Repair {
   }, [settledId, queryClient, subjects]);
   return {
     run,
-    action,
-    submit: (request, named) => {
-      setAction(named);
+    intent,
+    submit: (request, chosen) => {
+      setIntent(chosen);
       run.submit(request);
     },
     isBusy: run.isRunning || (run.answer !== undefined && run.answer.commandId !== diagnosedId),

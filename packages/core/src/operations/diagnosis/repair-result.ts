@@ -1,7 +1,7 @@
 import type { DisplayStatus } from "../../kernel/display-status.ts";
 import { MANUAL_RESOLUTIONS } from "../../ports/ledger-entry.ts";
 import type { CommandReport } from "../instances/instance-report.ts";
-import type { Position } from "./place.ts";
+import type { PathLevel, Position } from "./place.ts";
 
 /** `running` until the work that an operator's command started has ended, in the whole family. */
 export type RepairStatus = "running" | "succeeded" | "failed";
@@ -13,6 +13,8 @@ export interface RepairResult {
   readonly error?: string | undefined;
   /** Why it failed, or what it waits for, as text. */
   readonly detail?: string | undefined;
+  /** If the work that followed the command failed: the path to each problem, starting with that of `error`. */
+  readonly paths?: readonly (readonly PathLevel[])[] | undefined;
 }
 
 /** What a command has started, according to its report. */

@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
 import { DatabaseCard } from "./database-card.tsx";
 
-const MB = 1_024 ** 2;
+const MB = 1_000_000;
 
 describe("the database card", () => {
   it.each([
@@ -10,7 +10,7 @@ describe("the database card", () => {
     [-2 * MB, "−2.0 MB per day"],
     [null, "shown once workers have run for a day"],
   ])("shows the size, and a daily growth of %s", (bytesPerDay, text) => {
-    const html = renderToStaticMarkup(<DatabaseCard size={{ bytes: 5_120 * MB, bytesPerDay }} />);
+    const html = renderToStaticMarkup(<DatabaseCard size={{ bytes: 5_000 * MB, bytesPerDay }} />);
     expect(html).toContain("5.0 GB");
     expect(html).toContain(text);
   });

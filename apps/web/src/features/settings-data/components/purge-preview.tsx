@@ -43,6 +43,8 @@ export function PurgePreview() {
             hint="days"
             className="w-28"
             inputMode="numeric"
+            pattern="0*[1-9][0-9]*"
+            title="A whole number of days, at least 1"
             placeholder="forever"
             value={days[what]}
             onChange={(event) => setDays({ ...days, [what]: event.target.value })}

@@ -3,7 +3,8 @@ import { PARTITIONED, type Partitioned } from "./needed.ts";
 
 const LIST = `
   SELECT p.name, p.starts_at AS "startsAt", p.ends_at AS "endsAt",
-         greatest(0, c.reltuples)::bigint AS rows, pg_total_relation_size(c.oid) AS bytes
+         (CASE WHEN c.reltuples < 0 THEN pg_stat_get_live_tuples(c.oid) ELSE c.reltuples END)::bigint AS rows,
+         pg_total_relation_size(c.oid) AS bytes
   FROM sagascope.partitions_of($1) p
   JOIN pg_class c ON c.oid = to_regclass('sagascope.' || quote_ident(p.name))
   WHERE p.ends_at <= $2 ORDER BY p.ends_at`;

@@ -44,7 +44,7 @@ export async function readRepairResult(
     const error = report.error?.message ?? (await readLetter(sql, command))?.error;
     if (report.refusals.length > 0) return { status: "failed", detail: report.refusals.join("; ") };
     const found = await explain(sql, instance);
-    return { ...found, status: "failed", error: error ?? found.error };
+    return { status: "failed", error: error ?? found.error, detail: found.detail };
   }
   if ("delivery" in report && report.delivery !== undefined) return undefined;
   if (report.outcome === "requested") return judgeReply(await readLetter(sql, command));
@@ -53,15 +53,16 @@ export async function readRepairResult(
     if (outcome === undefined) return { status: "running" };
     if (outcome === "ignored" || isSuccess(command, { status, outcome }))
       return { status: "succeeded" };
-    return { status: "failed", ...(await explain(sql, instance)) };
+    const { error, detail } = await explain(sql, instance);
+    return { status: "failed", error, detail };
   }
   const [judged] = await judgeRepairs(sql, [id]);
   if (judged === undefined || judged.status === "succeeded") return { status: "succeeded" };
   if (judged.detail !== undefined) return { status: judged.status, detail: judged.detail };
-  const { error, detail } = await explain(sql, judged.root);
+  const found = await explain(sql, judged.root);
   return judged.status === "failed"
-    ? { status: "failed", error, detail }
-    : { status: "running", detail };
+    ? { status: "failed", ...found }
+    : { status: "running", detail: found.detail };
 }
 
 async function readLetter(
@@ -85,14 +86,12 @@ async function readLetter(
   };
 }
 
-async function explain(
-  sql: Sql,
-  at: Position | undefined,
-): Promise<Pick<RepairResult, "error" | "detail">> {
+async function explain(sql: Sql, at: Position | undefined): Promise<Omit<RepairResult, "status">> {
   if (at === undefined) return {};
   const { instances } = await diagnoseSubject(sql, at.subject, { isPartial: true });
   const { diagnosis } = instances.find(({ machineId }) => machineId === at.machineId) ?? {};
   const problem = diagnosis?.causes[0]?.problem;
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;
-  return { error: ofReplay ?? problem?.error, detail: diagnosis?.summary };
+  const paths = diagnosis?.causes.map(({ path }) => path);
+  return { error: ofReplay ?? problem?.error, detail: diagnosis?.summary, paths };
 }
