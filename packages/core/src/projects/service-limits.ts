@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { isPromise } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
-import { InvalidProjectError, LimitKeyError } from "./errors.ts";
+import { InvalidProjectError } from "./errors.ts";
+import { LimitKeyError } from "./limit-key-error.ts";
 import { machineIdOf } from "./machine-names.ts";
 import { hasLimits, versionsOf } from "./machine-versions.ts";
 import type { CallRate, KeyLimits, MachineDefinition, ServicePolicy } from "./project.ts";

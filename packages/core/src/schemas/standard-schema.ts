@@ -1,7 +1,7 @@
 import { SagascopeError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
 const ISSUES_MAX = 5;
@@ -63,7 +63,7 @@ export function parseWith(
   refuse: Refuse,
 ): JsonValue {
   // A schema may change the value that it is given.
-  const outcome = schema["~standard"].validate(structuredClone(data));
+  const outcome = schema["~standard"].validate(data && cloneJson(data));
   if (isPromise(outcome)) {
     outcome.catch(() => undefined); // An unhandled rejection would crash the process.
     throw new AsyncSchemaError(root);

@@ -2,7 +2,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import { isNonRetryable } from "../../kernel/retry-errors.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
-import { LimitKeyError } from "../../projects/errors.ts";
+import { LimitKeyError } from "../../projects/limit-key-error.ts";
 import { pausesOnAnyError } from "../../sagas/error-policies.ts";
 import { ChildStartError, ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
