@@ -38,7 +38,8 @@ function holdEmptyAssignments(hold: (deliver: () => void) => void): KafkaPackage
 describe.skipIf(isKafkaMissing())(`a Kafka consumer${KAFKA_SKIP}`, () => {
   it("finishes closing even if a rebalance assigns it no partitions while it is closing", async () => {
     const { url, createTopic } = await sharedKafka();
-    await createTopic(TOPIC);
+    // Members are ordered by random ids. With one partition, one run in a hundred would need a hundred members to move it.
+    await createTopic(TOPIC, 4);
     const held: (() => void)[] = [];
     const client = holdEmptyAssignments((deliver) =>
       held.length > 0 ? deliver() : held.push(deliver),
