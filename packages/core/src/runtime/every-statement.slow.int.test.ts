@@ -16,6 +16,8 @@ import type { SubjectStory } from "../testing/fixtures/subject-story.ts";
  */
 const STORY_TIMEOUT_MS = 600_000;
 
+const TRIES_MAX = 10;
+
 const WRITES = writesOfEngineStores();
 const failedWrites = new Set<string>();
 const pointsOf = faultPointChooser();
@@ -25,6 +27,8 @@ const pointsOf = faultPointChooser();
  */
 const tried = new Set<string>();
 const isNew = ({ fault, text }: FaultPoint) => !tried.has(fault + text) && tried.add(fault + text);
+const isMissed = ({ operation }: { readonly operation: string }) =>
+  WRITES.includes(operation) && !failedWrites.has(operation);
 let scene: FaultScene;
 beforeAll(async () => {
   scene = await openFaultScene();
@@ -57,20 +61,11 @@ describe.each(Object.entries(FAULT_STORIES))(
         const points = pointsOf(undisturbed.sent);
         expect(points).not.toEqual([]);
         const sample = new Set([...points.filter(isNew), ...points.slice(-1)]);
-        // Whether every write of this story has been failed at least once. The sample alone can miss a write, because the
-        // n-th statement is not the same in every run.
-        const isCovered = () =>
-          undisturbed.sent.every(
-            ({ operation }) => failedWrites.has(operation) || !WRITES.includes(operation),
-          );
-        for (const point of new Set([...sample, ...points])) {
-          if (!IS_SOAK && !sample.has(point) && isCovered()) break;
-          const { n, fault, text } = point;
+        let runs = 0;
+        const inject = async ({ n, fault, text }: FaultPoint) => {
           const what = `${fault}: ${n}. ${text}`;
-          const told = await scene.tell(`${subjectPrefix}.${fault.slice(0, 1)}.${n}`, story, {
-            n,
-            fault,
-          });
+          runs += 1;
+          const told = await scene.tell(`${subjectPrefix}.${runs}`, story, { n, fault });
           expect(told.failed, what).toBeDefined();
           failedWrites.add(told.failed?.operation ?? "");
           expect(withoutSecondArrivals(told.stored), what).toEqual(
@@ -79,6 +74,13 @@ describe.each(Object.entries(FAULT_STORIES))(
           expect(withoutOffers(told), what).toEqual(withoutOffers(undisturbed));
           // A relay guarantees only at-least-once delivery, so it may send an event again.
           expect(offersOf(told), what).toBeGreaterThanOrEqual(offersOf(undisturbed));
+        };
+        for (const point of new Set([...sample, ...(IS_SOAK ? points : [])])) await inject(point);
+        // The n-th statement is not the same in every run, so a write can be missed. Aim at it again, from a new run.
+        for (let tries = 0; tries < TRIES_MAX && undisturbed.sent.some(isMissed); tries += 1) {
+          const { sent } = await scene.tell(`${subjectPrefix}.again.${tries}`, story);
+          for (const [at, statement] of sent.entries())
+            if (isMissed(statement)) await inject({ ...statement, n: at + 1, fault: "refused" });
         }
       },
       STORY_TIMEOUT_MS,
