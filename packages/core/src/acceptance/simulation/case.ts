@@ -132,6 +132,13 @@ export function isSaga({ order }: Report): boolean {
   return !order.saga.isXState;
 }
 
+/** Whether a saga has failed because a descendant's compensation has, which has the family's only dead letter. */
+export function hasFailedBelow({ status, children }: Report): boolean {
+  const hasLetter = (child: Report): boolean =>
+    child.letters.some(({ reason }) => reason === "dead_letter_state") || hasFailedBelow(child);
+  return status === "failed" && children.some(hasLetter);
+}
+
 /** Whether a running saga has a running child. The dead letter that blocks both is then the child's. */
 export function awaitsChild({ state, children }: Report): boolean {
   return state?.status === "active" && children.some((child) => child.state?.status === "active");

@@ -4,6 +4,7 @@ import {
   awaitsChild,
   type Case,
   caseOf,
+  hasFailedBelow,
   isDismissed,
   isHiddenByError,
   isSaga,
@@ -109,6 +110,7 @@ function* everyEffectIsAccountedFor(one: Case): Iterable<string> {
   const { entries, result, context, letters } = one;
   const isBlocked =
     awaitsChild(one) ||
+    hasFailedBelow(one) ||
     letters.some(({ reason }) =>
       ["unstorable_result", "dead_letter_state", "paused"].includes(reason),
     );
