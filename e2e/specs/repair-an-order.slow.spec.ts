@@ -122,9 +122,14 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
 
   await page.getByRole("link", { name: "Open order" }).click();
   await expect(diagnosis()).toBeVisible();
+  setFaults({ "undo payment": "refused" });
+  await confirm("Resume 1 instance");
+  await expect(form()).toContainText(
+    /Stopped at another step after retrying the compensation of prepayImportDutiesAndTaxes.\s*Undoing captureCustomerPayment failed: the bank refused/,
+  );
   setFaults({});
   await confirm("Resume 1 instance");
-  await expect(form()).toContainText("Succeeded: retrying the compensation of prepayImport");
+  await expect(form()).toContainText("Succeeded: retrying the compensation of captureCustomer");
   await expect(diagnosis()).toContainText("No step is still in effect.");
   expect(books("refund-1")).toEqual([]);
 });
