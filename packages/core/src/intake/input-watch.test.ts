@@ -41,6 +41,17 @@ it("watchInput keeps reporting a broker input as failing after an empty read if 
   });
 });
 
+it("watchInput reports no depth from before a read failure, but keeps one that was counted since", async () => {
+  const { watch, probeAfter } = scene();
+  watch.worked(0);
+  expect(await probeAfter(0)).toMatchObject({ state: "reading", depth: 0 });
+  watch.failed(new Error("connection closed"));
+  expect(watch.report()).toMatchObject({ state: "failing", depth: undefined });
+  await probeAfter(1_000, { messages: 7 });
+  watch.failed(new Error("connection closed"));
+  expect(watch.report()).toMatchObject({ state: "failing", depth: 7 });
+});
+
 it("watchInput reports a broker input as failing, with a masked error, while its queue can be inspected but not read", async () => {
   const { watch, probeAfter } = scene();
   expect(await probeAfter(0)).toMatchObject({ state: "unknown", readAgoMs: undefined });

@@ -141,7 +141,11 @@ export function watchInput(options: InputWatchOptions): InputWatch {
         recover("probe");
       }
     },
-    failed: (error) => fail("read", error),
+    failed(error) {
+      // The last count predates the failure, so the depth is unknown until the next probe.
+      if (problems.read === undefined) depth = undefined;
+      fail("read", error);
+    },
     stoodBy() {
       recover("read");
       isStandby = true;
