@@ -70,7 +70,7 @@ export async function simulateBothForms(
     const sagas = orders
       .filter(({ saga }) => !saga.isXState)
       .map((order) => ({ ...order, saga: formOf(order.saga) }));
-    const stack = await startStack(seed, sagas, await openBackend(), TICK_MS / 2);
+    const stack = await startStack(seed, sagas, await openBackend(), { avoidsTies: true });
     for (let tick = 0; tick <= BUSY_TICKS; tick += 1) await stack.playTick();
     const paused = (await stack.rest()).filter(isPausedAtChild).map(({ order }) => order);
     const repaired = await settle(stack, advisedOperator);
@@ -114,15 +114,17 @@ function isPausedAtChild(root: Report): boolean {
 }
 
 /**
- * @param pollMs - how often the workers run. Timeouts fall on half ticks. With a longer interval, an answer can arrive
- *   after a step's deadline but before its timer fires, so the step succeeds where a `forEach` item would time out.
+ * @param options.avoidsTies - whether the workers finish what is due before anything else happens. Either side of a tie
+ *   may win, and the winner can differ between a step and a child. So the workers also run on half ticks, where
+ *   timeouts fall, and they store the answers that have arrived before a customer cancels.
  */
 async function startStack(
   seed: number,
   orders: readonly Order[],
   backend: Backend,
-  pollMs = TICK_MS,
+  { avoidsTies = false }: { readonly avoidsTies?: boolean } = {},
 ): Promise<Stack> {
+  const pollMs = avoidsTies ? TICK_MS / 2 : TICK_MS;
   const world = createWorld({ seed, orders }, backend);
   const workers: Worker[] = [];
   const runWorkers = async (): Promise<boolean> => {
@@ -143,8 +145,10 @@ async function startStack(
     },
     async playTick() {
       if (world.tickNow() > TICKS_MAX) throw new Error(`still busy after ${TICKS_MAX} ticks`);
+      const hasMessage = ({ messages }: Order) =>
+        messages.some(({ tick }) => tick === world.tickNow());
+      let wasBusy = avoidsTies && orders.some(hasMessage) && (await runWorkers());
       for (const order of orders) await playCustomer(world, order, world.tickNow());
-      let wasBusy = false;
       for (let elapsedMs = 0; elapsedMs < TICK_MS; elapsedMs += pollMs) {
         wasBusy = (await runWorkers()) || wasBusy;
         await backend.advance(pollMs);
