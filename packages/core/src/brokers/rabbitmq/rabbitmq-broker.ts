@@ -41,7 +41,7 @@ const TIMEOUT_MS = 5_000;
 
 /**
  * A broker on RabbitMQ: one quorum queue per shard, with a single active consumer. Publishing waits for the broker's
- * confirm, and fails if there is no such queue.
+ * confirm. It first creates the topic's queues, unless `createsTopics` is false, and fails if the queue is missing.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */

@@ -49,16 +49,17 @@ export function messageOf({
 }
 
 /**
- * Read a broker's message as an envelope, in structured or binary mode (see `readMessage`). Headers that look
+ * Read a broker's message as an envelope, in the structured or binary mode of CloudEvents. Headers that look
  * credential-bearing are dropped.
  *
  * @throws {EnvelopeTooLargeError} if the payload is larger than `maxBytes`, before anything is read
  * @throws {EnvelopeCorruptError} naming the first invalid attribute
  */
 export function envelopeOfMessage(
-  { headers, payload }: Pick<Message, "headers" | "payload">,
+  message: Pick<Message, "headers" | "payload">,
   options: DecodeOptions = {},
 ): Envelope {
+  const { headers, payload } = message;
   return readMessage({ headers, payload }, options).envelope;
 }
 

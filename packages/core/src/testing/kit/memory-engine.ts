@@ -81,7 +81,8 @@ export interface MemoryInstance extends InstanceRecord {
 /**
  * An in-memory engine for unit tests, which runs only when the test asks it to. It plans, commits and calls services
  * with the same code as a worker. The differences: the stores and the clock are replaced, work runs in sequential
- * passes instead of the worker's concurrent loop, and retry backoff has no jitter.
+ * passes instead of the worker's concurrent loop, and retries wait their maximum delay. A saga step's `retry` keeps
+ * its jitter.
  */
 export interface MemoryEngine {
   /** The project that the engine runs. */
