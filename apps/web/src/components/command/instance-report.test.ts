@@ -72,9 +72,19 @@ describe("factLines", () => {
     );
     expect(lines.map(({ name, value }) => [name, value])).toEqual([
       ["Would call", "chargeCard"],
-      ["Would end", "reserveStock, after 5 s"],
+      ["Would end", "reserveStock, the 5 s timer"],
       ["Would resolve", "1 dead letter"],
     ]);
+  });
+
+  it.each([
+    ["after.4000", "a timer that fires after 4 s"],
+    ["after.coolDown", "a timer that fires after 4 s (coolDown)"],
+    ["after.command_payTimeout", "a timer that fires after 4 s (reply timeout)"],
+  ])("says that the action starts the timer %s", (label, value) => {
+    const timers = [{ label, delayMs: 4_000 }];
+    expect(factLines(report({ timers }))[0]).toMatchObject({ name: "Would start", value });
+    expect(factLines(report({ timers, dryRun: false }))[0]?.name).toBe("Started");
   });
 });
 

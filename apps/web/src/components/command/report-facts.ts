@@ -1,4 +1,4 @@
-import { eventWords } from "@/lib/event-words.ts";
+import { delayWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { actionsOf, type Report, runsCompensation } from "./report-format.ts";
@@ -49,15 +49,15 @@ export function factLines(report: Report): readonly FactLine[] {
     ).map((line) => ({ ...line, note: callNote(report) })),
     ...list(would("end", "Ended"), [
       ...ended.calls.map(({ src }) => src),
-      ...ended.timers.map(({ label }) => eventWords(label)),
+      ...ended.timers.map(({ label }) => timerName(label)),
     ]),
     ...list(would("keep", "Kept"), [
       ...kept.calls.map(({ src }) => src),
-      ...kept.timers.map(({ label }) => eventWords(label)),
+      ...kept.timers.map(({ label }) => timerName(label)),
     ]),
     ...list(
-      would("wait", "Waits"),
-      timers.map(({ label, delayMs }) => timerLabel(label, delayMs)),
+      would("start", "Started"),
+      timers.map(({ label, delayMs }) => startedTimerText(label, delayMs)),
       false,
     ),
     ...list(
@@ -76,8 +76,17 @@ function callNote(report: Report): string | undefined {
   return runsCompensation(report) ? "to compensate the step" : "under the same idempotency key";
 }
 
-/** A timer's label. The duration is appended if the chart refers to the delay by name. */
-function timerLabel(label: string, delayMs: number): string {
-  const words = eventWords(label);
-  return /^after\.\d+$/.test(label) ? words : `${words} (${formatDuration(delayMs)})`;
+/** The name of a timer's delay; undefined if the chart gives it in milliseconds. */
+function delayNameOf(label: string): string | undefined {
+  return /^after\.\d+$/.test(label) ? undefined : delayWords(label.replace(/^after\./, ""));
+}
+
+/** `the 5 s timer`, or `the coolDown timer`. */
+function timerName(label: string): string {
+  return `the ${delayNameOf(label) ?? formatDuration(Number(label.slice("after.".length)))} timer`;
+}
+
+function startedTimerText(label: string, delayMs: number): string {
+  const name = delayNameOf(label);
+  return `a timer that fires after ${formatDuration(delayMs)}${name ? ` (${name})` : ""}`;
 }
