@@ -1,4 +1,4 @@
-import { screen, within } from "@testing-library/react";
+import { fireEvent, screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { type ReadPage, testReadStates, testRefusedRead } from "@/trpc/testing/read-states.tsx";
@@ -62,6 +62,23 @@ describe("RetentionPage", () => {
       [day(30), day(37)].map((at) => at.toISOString()),
     ]);
     expect(screen.queryByText("Weeks")).toBeNull();
+  });
+
+  it("says in a purge preview what needs the rows that are kept", async () => {
+    const keptFor = { "open dead letters": 2, "running instances": 1_300 };
+    renderWithMockServer(read.page, {
+      "session.me": () => ({ role: "admin", permissions: ["view", "administer"] }),
+      "settings.retention": () => RETENTION,
+      "settings.previewPurge": () => ({
+        purged: [
+          { what: "events", kind: "rows", name: "event_old", rows: 5, kept: 1_302, keptFor },
+        ],
+      }),
+    });
+    fireEvent.click(await screen.findByRole("button", { name: "Preview purge" }));
+    await screen.findByText(
+      "5 rows, 2 kept for open dead letters, 1,300 kept for running instances",
+    );
   });
 
   testReadStates(read);
