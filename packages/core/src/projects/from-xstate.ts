@@ -5,8 +5,10 @@ import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { actorLogicOf } from "../instances/actors/actor-services.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { type AnyClass, KnownClasses } from "../kernel/stored-class.ts";
+import { fieldsOf } from "../kernel/unknown-options.ts";
 import type { TypedMachine, XStateMachine, XStateTypes } from "./machine-types.ts";
 import type { MachineDefinition } from "./project.ts";
+import { MACHINE_SETTINGS } from "./unknown-settings.ts";
 
 /** The usual machine settings, plus those that cannot be read from a machine object. */
 export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic" | "previous"> {
@@ -25,25 +27,15 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
   readonly logger?: (...values: unknown[]) => void;
 }
 
-const OPTIONS = Object.keys({
-  id: true,
-  emits: true,
-  classes: true,
-  previous: true,
-  compatibleWith: true,
-  logger: true,
-  topic: true,
-  services: true,
-  dedupKey: true,
-  receiptTtlMs: true,
-  attemptsMax: true,
-  redactKeys: true,
-  redaction: true,
-  includeSnapshot: true,
-  searchable: true,
-  document: true,
-  verify: true,
-} satisfies Record<keyof XStateOptions, true>);
+const OPTIONS = [
+  ...fieldsOf<Omit<XStateOptions, keyof MachineDefinition>>({
+    id: true,
+    emits: true,
+    classes: true,
+    logger: true,
+  }),
+  ...MACHINE_SETTINGS,
+];
 
 /**
  * Make an XState 5 machine durable without modifying it. Its chart is derived for diagrams, dry runs and AsyncAPI.

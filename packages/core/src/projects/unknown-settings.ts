@@ -25,9 +25,8 @@ const OF_PROJECT = fieldsOf<ProjectDefinition>({
   cause: true,
 });
 
-const OF_MACHINE = fieldsOf<MachineDefinition>({
-  chart: true,
-  logic: true,
+/** The settings of a machine, besides its chart and logic. */
+export const MACHINE_SETTINGS = fieldsOf<Omit<MachineDefinition, "chart" | "logic">>({
   previous: true,
   compatibleWith: true,
   topic: true,
@@ -42,6 +41,8 @@ const OF_MACHINE = fieldsOf<MachineDefinition>({
   document: true,
   verify: true,
 });
+
+const OF_MACHINE = ["chart", "logic", ...MACHINE_SETTINGS];
 
 const OF_SERVICE = fieldsOf<ServicePolicy>({
   timeoutMs: true,
