@@ -47,6 +47,7 @@ export { serviceDone, serviceFailed, timerFired } from "./instances/machine-even
 export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
+export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
 export { findBrokenRow } from "./operations/audit/audit-chain.ts";

@@ -41,7 +41,7 @@ export interface RunOnceOptions extends WorkerOptions {
  * @throws {SagascopeError} if the options, the project or the database cannot be used; nothing is left open
  */
 export async function startWorker(project: Project, options: WorkerOptions): Promise<Worker> {
-  const launch = readWorkerOptions(project, options);
+  const launch = readWorkerOptions("startWorker", project, options);
   const stopping = new AbortController();
   const { databaseUrl, directDatabaseUrl } = launch.env;
   const handOver: HandOver = { databaseUrl, directDatabaseUrl, listeners: new Set() };
@@ -71,7 +71,7 @@ export async function startWorker(project: Project, options: WorkerOptions): Pro
  * @throws {SagascopeError} if the options, the project or the database cannot be used
  */
 export async function runOnce(project: Project, options: RunOnceOptions): Promise<DueWorkResult> {
-  const launch = readWorkerOptions(project, options);
+  const launch = readWorkerOptions("runOnce", project, options);
   const { timeLimitMs = TIME_LIMIT_MAX_MS } = options;
   if (typeof timeLimitMs !== "number" || !(timeLimitMs >= 0)) {
     throw new InvalidConfigError(

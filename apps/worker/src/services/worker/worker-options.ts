@@ -1,6 +1,7 @@
 import { env as processEnv } from "node:process";
 import { jsonLogger, type Logger, type Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
+import { describeUnknownOptions, fieldsOf } from "@sagascope/core/internal";
 import { parseEnv } from "../../env.ts";
 import { isPostgresUrl } from "../../postgres-url.ts";
 import { compileProject } from "./compile-project.ts";
@@ -32,8 +33,24 @@ export interface WorkerOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
-/** @throws {SagascopeError} naming the argument, variable or chart that cannot be used */
+const OPTIONS = fieldsOf<WorkerOptions>({
+  databaseUrl: true,
+  directDatabaseUrl: true,
+  sealKeys: true,
+  migrate: true,
+  logger: true,
+  env: true,
+});
+
+const OPTIONS_OF = { startWorker: OPTIONS, runOnce: [...OPTIONS, "timeLimitMs"] };
+
+/**
+ * Check the options, and log a warning for each unknown one.
+ *
+ * @throws {SagascopeError} naming the argument, variable or chart that cannot be used
+ */
 export function readWorkerOptions(
+  caller: keyof typeof OPTIONS_OF,
   project: Project,
   options: WorkerOptions | undefined,
 ): Omit<WorkerLaunch, "signal"> {
@@ -52,9 +69,13 @@ export function readWorkerOptions(
   const settings = parseEnv(Object.fromEntries(variables));
   compileProject(project);
   const level = settings.debug ? "debug" : "info";
+  const log = logger ?? jsonLogger(readProcessFacts().writeLine, { level });
+  for (const problem of describeUnknownOptions(`${caller}()`, options ?? {}, OPTIONS_OF[caller])) {
+    log.warn("the worker may be misconfigured", { problem });
+  }
   return {
     project,
-    logger: logger ?? jsonLogger(readProcessFacts().writeLine, { level }),
+    logger: log,
     env: {
       ...settings,
       databaseUrl,
