@@ -32,7 +32,7 @@ function actionWords(action: InstanceAction, needsResult = false): readonly stri
     case "skip":
       return needsResult ? [...call, "--output", "JSON"] : call;
     case "send":
-      return [shellWord(action.event), "--payload", "JSON"];
+      return [shellWord(action.event), ...(needsResult ? ["--payload", "JSON"] : [])];
     case "compensate":
       return [
         ...(action.abandonPivot ? ["--abandon-pivot"] : []),

@@ -50,7 +50,7 @@ export function choicesOf(
   return (
     cause.actions
       .filter((action) => asked === undefined || letterOf(action) === asked)
-      .filter(({ kind }) => kind !== "restart" && kind !== "retry")
+      .filter(({ kind }) => kind !== "restart" && kind !== "retry" && kind !== "send")
       .flatMap((action) => (action.answers ?? [undefined]).map((answer) => ({ action, answer })))
       // "No" comes after every "Yes".
       .sort(

@@ -1,3 +1,4 @@
+import { isReservedEventName } from "../../envelope/event-names.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import type { InstanceRequest, LetterRequest } from "../commands/command-request.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";
@@ -16,6 +17,7 @@ export interface SuggestedAction {
     | "replay"
     | "resolve"
     | "skip"
+    | "send"
     | "send-reply"
     | "abandon-pivot"
     | "compensate"
@@ -83,9 +85,30 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
       return problem.retries.some(({ nextAt, isExhausted }) => nextAt && !isExhausted)
         ? [onInstance("retry", at, { kind: "retry" })]
         : [];
+    case "awaits-event":
+      return sendActions(at, problem);
+    case "awaits-timer":
+      return sendEach(at, problem.events);
     default:
       return [];
   }
+}
+
+/** An event that a service or a hidden machine publishes is not the operator's to send. */
+function sendActions(
+  at: Explanation["at"],
+  { event, clientEvent, producer }: ProblemOf<"awaits-event">,
+): readonly SuggestedAction[] {
+  const name = producer === "unrouted" ? event : clientEvent;
+  if (!at.isStarted || producer === "external") return [];
+  if (name === undefined) return producer === "hidden" ? [] : sendEach(at, at.awaitedEvents ?? []);
+  return sendEach(at, at.awaitedEvents ?? [name]);
+}
+
+function sendEach(at: Position, events: readonly string[]): readonly SuggestedAction[] {
+  return events
+    .filter((event) => !event.endsWith("*") && !isReservedEventName(event))
+    .map((event) => onInstance("send", at, { kind: "send", event }));
 }
 
 function stoppedActions(

@@ -435,3 +435,65 @@ describe("the diagnosis of a saga", () => {
     },
   );
 });
+
+describe("a wait for a client's event", () => {
+  const waitingSaga = (timers: readonly string[] = []) => {
+    const builder = sagaBuilder("order").waitFor("approval", {
+      event: ["APPROVE", "WAIVE"],
+      rejectEvent: "REJECT",
+      timeoutMs: 60_000,
+    });
+    return at("order", "steps.approval", { chart: parseChart(builder.build()), timers });
+  };
+  const routesOf = (machineId: string, ...events: string[]) =>
+    events.map((event) => ({
+      machineId,
+      event,
+      type: `xsm.${machineId}.${event}`,
+      topic: "commands",
+      isKeyed: false,
+    }));
+  const sends = (machineId: string, ...events: string[]) =>
+    events.map((event) => ({
+      kind: "send",
+      request: {
+        kind: "instance",
+        target: { machineId, subject: SUBJECT },
+        action: { kind: "send", event },
+      },
+    }));
+
+  it("names a saga's events as they were declared, and suggests sending each", () => {
+    const routes = routesOf("order", "APPROVE", "WAIVE", "REJECT");
+    expect(diagnosed([waitingSaga(["after.60000"])], { routes }).diagnosis).toMatchObject({
+      status: "waiting",
+      summary: "order is waiting for APPROVE or WAIVE. A client or an operator must send it.",
+      causes: [
+        {
+          problem: { event: "xsm.order.APPROVE", clientEvent: "APPROVE" },
+          actions: sends("order", "APPROVE", "WAIVE"),
+        },
+      ],
+    });
+  });
+
+  it.each([[[]], [["after.60000"]]])("suggests events without a route (timers: %j)", (timers) => {
+    const { diagnosis } = diagnosed([waitingSaga(timers)], { routes: [] });
+    expect(diagnosis?.causes[0]?.actions).toEqual(sends("order", "APPROVE", "WAIVE"));
+  });
+
+  it("does the same for a machine that is not a saga", () => {
+    const routes = routesOf("payment", "pay");
+    expect(diagnosed([at("payment", "idle")], { routes }).diagnosis).toMatchObject({
+      summary: "payment is waiting for pay. A client or an operator must send it.",
+      causes: [{ actions: sends("payment", "pay") }],
+    });
+  });
+
+  it("does not suggest sending an event that an external service publishes", () => {
+    const routes = routesOf("payment", "pay");
+    const observers = [{ name: "checkout", topic: "commands", types: ["xsm.payment.pay"] }];
+    const { diagnosis } = diagnosed([at("payment", "idle")], { routes, observers });
+    expect(diagnosis?.causes[0]?.actions).toEqual([]);
+  });
+});

@@ -108,7 +108,7 @@ function problemSentences(cause: Worded): readonly string[] {
         `${name} is ${whereText(at)}, and the cause is unknown: it has no call or timer, and no event that it waits for can still arrive.`,
       ];
     case "awaits-event":
-      return [waitsFor(name, at, problem.event), producerSentence(problem)];
+      return [waitsFor(name, at, awaitedText(at, problem)), producerSentence(problem)];
     case "awaits-timer":
       return [`${name} is waiting ${timerText(at, problem)}.`];
   }
@@ -153,6 +153,11 @@ function waitsFor(name: string, { isStarted }: Situation, event: string): string
   return `${name} ${isStarted ? "is" : "has not started: it is"} waiting for ${event}.`;
 }
 
+/** The events that an instance waits for, by their declared names instead of generated types. */
+function awaitedText(at: Situation, { event, clientEvent }: ProblemOf<"awaits-event">): string {
+  return clientEvent === undefined ? event : (at.awaitedEvents ?? [clientEvent]).join(" or ");
+}
+
 function timerText(
   at: Situation,
   { step, timer, events, deadline }: ProblemOf<"awaits-timer">,
@@ -161,10 +166,12 @@ function timerText(
   return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${deadline ? `, until ${deadline}` : ""}`;
 }
 
-function producerSentence({ producer, services }: ProblemOf<"awaits-event">): string {
+function producerSentence({ producer, services, clientEvent }: ProblemOf<"awaits-event">): string {
   if (producer === "unrouted") return "No route delivers it, so only an operator can send it.";
   if (producer === "missed")
     return "That event was recorded but caused no transition: it may have arrived too early, failed a guard, or been resolved without a replay.";
+  if (clientEvent !== undefined && producer !== "external")
+    return "A client or an operator must send it.";
   const from = {
     external: `It comes from the external service ${services.join(" or ")}`,
     hidden: "No machine that your role can see publishes it",

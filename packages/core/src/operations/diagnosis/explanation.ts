@@ -172,7 +172,10 @@ export type Problem = ProblemBase &
       }
     | {
         readonly kind: "awaits-event";
+        /** The envelope's type, or the chart's event if no route delivers it. */
         readonly event: string;
+        /** The name by which a client sends the event, if `event` is the type that was generated from it. */
+        readonly clientEvent?: string | undefined;
         /** `missed`: it was recorded, but caused no transition. `hidden`: the role may not see its producer. */
         readonly producer: "external" | "none" | "hidden" | "unrouted" | "missed";
         readonly services: readonly string[];

@@ -109,9 +109,10 @@ function examineRoute(
   route: RouteFacts,
 ): Examined {
   const event = route.type;
+  const clientEvent = event === `xsm.${route.machineId}.${route.event}` ? route.event : undefined;
   if (wasMissed(facts, visit, route))
     return {
-      causes: [causeOf(visit, at, "unknown", awaitsEvent(at, event, "missed"))],
+      causes: [causeOf(visit, at, "unknown", { ...awaitsEvent(at, event, "missed"), clientEvent })],
       producers: [],
     };
   const links: readonly Link[] = [...visit.links, { kind: "awaits-event", at, event }];
@@ -126,7 +127,7 @@ function examineRoute(
   if (producers.length > 0 && services.length === 0) return { causes: [], producers };
   const unseen = facts.isPartial ? "hidden" : "none";
   const problem = awaitsEvent(at, event, services.length > 0 ? "external" : unseen, services);
-  return { causes: [causeOf(visit, at, "waiting", problem)], producers };
+  return { causes: [causeOf(visit, at, "waiting", { ...problem, clientEvent })], producers };
 }
 
 function awaitsEvent(
@@ -134,7 +135,7 @@ function awaitsEvent(
   event: string,
   producer: ProblemOf<"awaits-event">["producer"],
   services: readonly string[] = [],
-): Problem {
+): ProblemOf<"awaits-event"> {
   return { kind: "awaits-event", step: steps?.[0], event, producer, services };
 }
 
