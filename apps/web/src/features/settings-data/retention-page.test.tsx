@@ -77,7 +77,7 @@ describe("RetentionPage", () => {
     });
     fireEvent.click(await screen.findByRole("button", { name: "Preview purge" }));
     await screen.findByText(
-      "5 rows, 2 kept for open dead letters, 1,300 kept for running instances",
+      "5 rows would be deleted, 2 kept for open dead letters, 1,300 kept for running instances",
     );
   });
 

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { formatCount } from "@/lib/format-number.ts";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -69,7 +69,7 @@ export function PurgePreview() {
                 {heldBy
                   ? `kept: in use by ${heldBy}`
                   : [
-                      `${formatCount(rows)} rows${kind === "partition" ? " and the partition" : ""}`,
+                      `${formatPlural(rows, "row")}${kind === "partition" ? " and the partition" : ""} would be deleted`,
                       ...Object.entries(keptFor).map(
                         ([reason, kept]) => `${formatCount(kept)} kept for ${reason}`,
                       ),
