@@ -14,7 +14,7 @@ export interface NewEnvelope {
   readonly type: string;
   /** What the event is about, such as an order id. By default, it selects the instance. */
   readonly subject?: string;
-  /** Any JSON-serializable value (see `toJsonValue`). It is copied. */
+  /** Any JSON-serializable value. It is copied. */
   readonly data?: unknown;
   /** The event's source; `xsm` by default. */
   readonly source?: string;
