@@ -20,6 +20,7 @@ describe("intakes of a project", () => {
   it("must write to one of the project's topics, and must not consume the same broker topic twice", () => {
     expect(() => projectOf([{ broker, from: "nowhere" }])).toThrow(/intakes\[0\].topic 'nowhere'/);
     expect(() => projectOf([{ broker, from: "a b" }])).toThrow(/intakes\[0\].from/);
+    expect(() => projectOf([{ broker } as never])).toThrow(/intakes\[0\].from is required/);
     const twice = [
       { broker, from: "x", topic: "in" },
       { broker, from: "x", topic: "events" },

@@ -20,6 +20,8 @@ export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<s
   for (const [index, intake] of intakes.entries()) {
     const { broker, from } = intake;
     const field = `intakes[${index}]`;
+    if (from === undefined || from === null)
+      throw new InvalidProjectError(`${field}.from`, "is required: name a topic or an address");
     if (typeof from === "object") requireAddress(field, project, { ...intake, from });
     else requireName(`${field}.from`, from);
     const topic = intakeTopic(intake);
