@@ -28,18 +28,24 @@ export const outlivesPurge = (before: string): string => `NOT EXISTS (
     SELECT * FROM sagascope.instance r WHERE r.machine_id = k.machine_id AND r.subject = k.subject LIMIT 1) root
   WHERE ${isExpiredRoot("root", before)})`;
 
-/**
- * Examines the next $2 finished instances, and any that finished at the same time as the last. Instances can change
- * concurrently, so they are locked and the condition is rechecked on the locked row.
- */
-const REMOVE_INSTANCES = `
-  WITH batch AS MATERIALIZED (
+/** The next $2 finished instances. A batch also includes any that finished at the same time as the last. */
+const BATCH = `batch AS MATERIALIZED (
     SELECT count(*)::int AS examined, max(finished_at) AS place FROM (
       SELECT finished_at FROM sagascope.instance WHERE finished_at > $3::timestamptz AND finished_at < $1
       ORDER BY finished_at LIMIT $2) next
-  ), old AS MATERIALIZED (
-    SELECT e.machine_id, e.subject FROM sagascope.instance e
-    WHERE e.finished_at > $3::timestamptz AND e.finished_at <= (SELECT place FROM batch) AND ${INSTANCE_IS_EXPIRED}
+  )`;
+const EXPIRED_IN_BATCH = `sagascope.instance e
+    WHERE e.finished_at > $3::timestamptz AND e.finished_at <= (SELECT place FROM batch) AND ${INSTANCE_IS_EXPIRED}`;
+
+const COUNT_INSTANCES = `
+  WITH ${BATCH}
+  SELECT (SELECT coalesce(sum(1 + (SELECT count(*) FROM (${descendantsOf("e")}) child)), 0)::int FROM ${EXPIRED_IN_BATCH}) AS count,
+         place::text, examined FROM batch`;
+
+/** Instances can change concurrently, so they are locked and the condition is rechecked on the locked row. */
+const REMOVE_INSTANCES = `
+  WITH ${BATCH}, old AS MATERIALIZED (
+    SELECT e.machine_id, e.subject FROM ${EXPIRED_IN_BATCH}
     FOR UPDATE SKIP LOCKED
   ), family AS MATERIALIZED (
     SELECT machine_id, subject FROM old
@@ -55,7 +61,7 @@ export const INSTANCE_PURGE: RowPurge = {
   what: "instances",
   table: "instance",
   isExpired: INSTANCE_IS_EXPIRED,
-  dependents: `(SELECT count(*) FROM (${descendantsOf("e")}) child)`,
+  count: COUNT_INSTANCES,
   remove: REMOVE_INSTANCES,
   firstPlace: "-infinity",
 };

@@ -9,13 +9,13 @@ export interface RowPurge {
   readonly table: string;
   /** The condition that a row `e` has expired. */
   readonly isExpired: string;
-  /** An expression for the number of other rows that are deleted together with a row `e`. */
-  readonly dependents?: string;
   /**
    * Deletes at most $2 rows, starting at position $3. Returns the `count` and the last `place`. A statement that
    * limits the rows it reads, and not those it deletes, also returns how many it `examined`.
    */
   readonly remove: string;
+  /** Like `remove`, but deletes nothing. Without it, a preview counts all expired rows in one statement. */
+  readonly count?: string;
   /** A position that precedes all rows. */
   readonly firstPlace: string;
 }

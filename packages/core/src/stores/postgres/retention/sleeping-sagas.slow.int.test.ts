@@ -1,5 +1,5 @@
 import type pg from "pg";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Purged } from "../../../ports/retention.ts";
 import { SAGA_STATES } from "../../../sagas/saga-names.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
@@ -147,6 +147,24 @@ describe("retention with more sleeping sagas than it can move", () => {
       expect.objectContaining({ name: "history_old40", rows: 2, keptFor: { "failed sagas": 1 } }),
     );
     expect(byName(await purge(sql(), policy))).toEqual(byName(preview));
+  });
+
+  it("previews instances in batches, so that no statement's time grows with their number", async () => {
+    await pool.query(`
+      INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,
+        correlation_id, finished_at)
+      SELECT 'order', 'over-' || n, 'shop', (SELECT id FROM sagascope.machine_version), 1, 'done', 'completed', '{a}', '{}',
+        'c', ${day(40)} + n / 3 * interval '1 s'
+      FROM generate_series(1, 4500) n`);
+    const policy = { instances: 30 * DAY_MS };
+    const watched = sql();
+    const query = vi.spyOn(watched, "query");
+
+    const preview = await previewPurge(watched, policy);
+
+    expect(query.mock.calls.filter(([name]) => name === "count expired rows")).toHaveLength(3);
+    expect(preview).toMatchObject([{ name: "instance", rows: 4_500 }]);
+    expect(await purge(sql(), policy)).toEqual(preview);
   });
 
   it("tells an operator of every partition that a lock kept it from", async () => {

@@ -94,25 +94,29 @@ async function readPages(
 
 /** Reads a table in the order of an index. */
 function byIndex(purge: RowPurge): Sweep {
-  const { what, table, firstPlace, isExpired, dependents = "0" } = purge;
-  return {
-    what,
-    table,
-    firstPlace,
-    async remove(sql, before, from) {
+  const { what, table, firstPlace, isExpired } = purge;
+  const batchOf =
+    (operation: string, statement: string) =>
+    async (sql: Sql, before: Date, from: string): Promise<Batch> => {
       const [row] = await sql.query<{ count: number; place: string | null; examined?: number }>(
-        `purge ${table}`,
-        purge.remove,
+        operation,
+        statement,
         [before, BATCH_ROWS, from],
       );
       const { count = 0, examined = count, place = null } = row ?? {};
       const next = examined < BATCH_ROWS ? undefined : (place ?? from);
       return { deleted: count, passed: examined - count, keptFor: {}, next };
-    },
-    async count(sql, before) {
-      const [row] = await sql.query<{ count: number | null }>(
+    };
+  return {
+    what,
+    table,
+    firstPlace,
+    remove: batchOf(`purge ${table}`, purge.remove),
+    async count(sql, before, from) {
+      if (purge.count) return batchOf("count expired rows", purge.count)(sql, before, from);
+      const [row] = await sql.query<{ count: number }>(
         "count expired rows",
-        `SELECT sum(1 + ${dependents})::int AS count FROM sagascope.${table} e WHERE ${isExpired}`,
+        `SELECT count(*)::int AS count FROM sagascope.${table} e WHERE ${isExpired}`,
         [before],
       );
       return { deleted: row?.count ?? 0, passed: 0, keptFor: {}, next: undefined };
