@@ -22,3 +22,13 @@ it.each(["", "00ff80", "efbbbf7b7d", "eda080", "e282ac"])(
     expect(unpackMessage(packMessage(origin, message))).toEqual({ origin, message });
   },
 );
+
+it.each([-0, 0, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY])(
+  "packMessage and unpackMessage preserve %d in a float and a double header",
+  (value) => {
+    const rawHeaders = ["float", "double"].map((type) => [type, { "!": type, value }] as const);
+    const message = { body: Buffer.alloc(0), headers: {}, rawHeaders, properties: {} };
+    const packed = packMessage({ broker: "rabbitmq", from: "orders" }, message);
+    expect(unpackMessage(packed).message.rawHeaders).toEqual(rawHeaders);
+  },
+);

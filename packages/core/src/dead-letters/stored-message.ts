@@ -93,7 +93,8 @@ function unpackEntries(entries: StoredEntries): RawMessage["rawHeaders"] {
 }
 
 function packValue(value: HeaderValue): StoredValue {
-  if (typeof value === "number") return { number: String(value) };
+  // `String` drops the sign of a negative zero.
+  if (typeof value === "number") return { number: Object.is(value, -0) ? "-0" : String(value) };
   if (typeof value === "bigint") return { bigint: String(value) };
   if (typeof value !== "object" || value === null) return value;
   if (isBytes(value)) return packBytes(value);

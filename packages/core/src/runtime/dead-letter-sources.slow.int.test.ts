@@ -230,6 +230,7 @@ describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
       ticks: { "!": "int64", value: 638_712_864_000_000_001n },
       small: { "!": "int32", value: 1 },
       ratio: { "!": "double", value: 2 },
+      zeros: ["float", "double"].map((type) => ({ "!": type, value: -0 })),
       at: { "!": "timestamp", value: 1_700_000_000n },
       bytes: Buffer.from([0, 255]),
       nested: { list: [true, null, "a\0b"] },
