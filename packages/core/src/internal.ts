@@ -47,6 +47,7 @@ export { serviceDone, serviceFailed, timerFired } from "./instances/machine-even
 export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
+export { isJsonObject } from "./kernel/json.ts";
 export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
@@ -135,7 +136,7 @@ export { requestsOf } from "./sagas/chart-requests.ts";
 export { parseRequestId } from "./sagas/request-id.ts";
 export { nextOccurrences, SKIP_REASONS } from "./schedules/schedule-state.ts";
 export { compileSchema } from "./schemas/compile-schema.ts";
-export { partOf } from "./schemas/resolve-schema.ts";
+export { partOf, resolved } from "./schemas/resolve-schema.ts";
 export { PAUSED_DUE_AT } from "./stores/paused-due-at.ts";
 export {
   checkApiToken,

@@ -190,6 +190,32 @@ describe("sagascope asyncapi diff", () => {
     expect((await run("diff", "one.yaml", "one.yaml")).stdout).toBe("no difference");
   });
 
+  it("shows each changed path of a binding with both values, and the changed part of a long value", async () => {
+    const same = "x".repeat(70);
+    for (const [name, days, more] of [
+      ["short", 1, {}],
+      ["long", 7, { replicas: 3 }],
+    ] as const)
+      file(`${name}.json`, {
+        asyncapi: "3.0.0",
+        info: { title: "t", version: "1", description: `${same} ${name} ${same}` },
+        channels: {
+          orders: {
+            address: "orders",
+            bindings: {
+              kafka: { topic: same, topicConfiguration: { $ref: "#/x-topic" }, ...more },
+            },
+          },
+        },
+        "x-topic": { "retention.ms": days * 86_400_000 },
+      });
+    const { stdout } = await run("diff", "short.json", "long.json");
+    expect(stdout).toContain(
+      "topic orders has different broker bindings (kafka.topicConfiguration.retention.ms: 86400000 → 604800000; kafka.replicas: absent → 3)",
+    );
+    expect(stdout).toMatch(/\(…x{19} short x{19}… → …x{19} long x{19}…\)/);
+  });
+
   it("exits with 1 on breaking changes, unless --fail-on allows them", async () => {
     const found = await run("diff", "one.yaml", "three.yaml");
     expect(found).toMatchObject({

@@ -6,7 +6,6 @@ import { defineCommand, type Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";
 import { choice, text } from "../options.ts";
-import { shortened } from "../table-text.ts";
 
 const NAMED = ["machine", "system", "service"] as const;
 const FAIL_ON = ["breaking", "unclear", "never"] as const;
@@ -30,12 +29,14 @@ export const asyncapiDiff = defineCommand({
   options: OPTIONS,
   run: async (invocation) => {
     const { compareDocuments, countChanges } = await import("@sagascope/core/internal");
+    const { changedValuesText } = await import("../changed-values-text.ts");
     const { options, output } = invocation;
     const failOn = options["fail-on"] ?? "breaking";
     const [before, after] = await documentsOf(invocation);
     const changes = compareDocuments(before, after);
     const counts = countChanges(changes);
-    output.result({ ...counts, changes }, changesText(changes));
+    const valuesText = (change: DocumentChange) => changedValuesText(change, { before, after });
+    output.result({ ...counts, changes }, changesText(changes, valuesText));
     const bad =
       failOn === "never" ? 0 : counts.breaking + (failOn === "unclear" ? counts.unclear : 0);
     if (bad > 0) throw new CommandFailedError(`${plural(bad, "change")} may break other services`);
@@ -83,17 +84,16 @@ const MARKS: Readonly<Record<ChangeClass, string>> = {
   compatible: "compatible",
 };
 
-function changesText(changes: readonly DocumentChange[]): string {
+function changesText(
+  changes: readonly DocumentChange[],
+  valuesText: (change: DocumentChange) => string,
+): string {
   if (changes.length === 0) return "no difference";
   return changes
-    .map(({ class: found, about, path, what, before, after }) => {
+    .map((change) => {
+      const { class: found, about, path, what } = change;
       const where = [about, path].filter((part) => part !== "").join(" ");
-      return `${MARKS[found]}  ${where === "" ? "document" : where} ${what}${valuesText(before, after)}`;
+      return `${MARKS[found]}  ${where === "" ? "document" : where} ${what}${valuesText(change)}`;
     })
     .join("\n");
-}
-
-function valuesText(before: unknown, after: unknown): string {
-  if (before === undefined || after === undefined) return "";
-  return ` (${shortened(JSON.stringify(before))} → ${shortened(JSON.stringify(after))})`;
 }
