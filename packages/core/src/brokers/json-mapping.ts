@@ -3,6 +3,7 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError, InvalidJsonError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
+import { isError } from "../kernel/realm.ts";
 import type { DecodeMessage, EncodeMessage } from "./broker.ts";
 import {
   bodyJson,
@@ -47,6 +48,9 @@ export interface JsonForm {
 }
 
 const JSON_FORM = Symbol.for("sagascope.jsonForm");
+const FIND_SUBJECT = Symbol.for("sagascope.findSubject");
+
+type FindSubject = (message: RawMessage) => string | undefined;
 
 /** The message format of a codec; undefined for a function that the application wrote itself. */
 export function jsonFormOf(codec: DecodeMessage<"skip"> | EncodeMessage): JsonForm | undefined {
@@ -85,10 +89,13 @@ function fieldWords(field: MessageField): string {
 export function decodeJson(mapping: JsonMapping): DecodeMessage {
   checkMapping(mapping);
   const { subjectPrefix = "", source = "/external" } = mapping;
-  const decode: DecodeMessage = (message) => {
+  const findSubject: FindSubject = (message) => {
+    const subject = readField(mapping.subjectFrom, message, bodyJson(dataOf(message)));
+    return subject && `${subjectPrefix}${subject}`;
+  };
+  const read: DecodeMessage = (message) => {
     if (message.properties.isTombstone === true) return undefined;
-    const isFieldsOnly = message.body.byteLength === 0 && Object.keys(message.headers).length > 0;
-    const body = isFieldsOnly ? Buffer.from(JSON.stringify(message.headers)) : message.body;
+    const body = dataOf(message);
     const json = bodyJson(body);
     if (json === undefined) throw new InvalidJsonError("syntax", "the body is not JSON");
     const find = (name: (typeof FIELDS)[number]) => readField(mapping[name], message, json);
@@ -104,9 +111,50 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
     });
     return readEnvelope(`${attributes.slice(0, -1)},"data":${bodyText(body)}}`);
   };
+  const decode: DecodeMessage = (message) => {
+    try {
+      return read(message);
+    } catch (error) {
+      // The error carries the mapping through a `decode` of the application that calls this one.
+      if (isError(error)) Reflect.defineProperty(error, FIND_SUBJECT, { value: findSubject });
+      throw error;
+    }
+  };
+  Reflect.defineProperty(decode, FIND_SUBJECT, { value: findSubject });
   const { typeFrom: type, subjectFrom: subject, idFrom: id, correlationIdFrom } = mapping;
   const fields = { type, subject, id, correlationid: correlationIdFrom };
   return withForm(decode, fields, type === undefined ? mapping.type : undefined);
+}
+
+function dataOf({ body, headers }: RawMessage): Uint8Array {
+  const isFieldsOnly = body.byteLength === 0 && Object.keys(headers).length > 0;
+  return isFieldsOnly ? Buffer.from(JSON.stringify(headers)) : body;
+}
+
+/**
+ * The subject of an undecodable message, if `decode` is or calls {@link decodeJson} and its `subjectFrom` can be read.
+ * Never throws.
+ *
+ * @param maxBytes - a larger message is never passed to `decode`
+ */
+export function findUndecodableSubject(
+  message: RawMessage,
+  decode: DecodeMessage<"skip"> | undefined,
+  maxBytes = Number.POSITIVE_INFINITY,
+): string | undefined {
+  const finderOf = (holder: unknown) =>
+    (holder as { readonly [FIND_SUBJECT]?: FindSubject } | undefined)?.[FIND_SUBJECT];
+  let find = finderOf(decode);
+  try {
+    if (find === undefined && message.body.byteLength <= maxBytes) decode?.(message);
+  } catch (error) {
+    find = finderOf(error);
+  }
+  try {
+    return find?.(message);
+  } catch {
+    return undefined; // a `subjectFrom` function may need the body that could not be parsed
+  }
 }
 
 /**

@@ -11,15 +11,10 @@ import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
 import { configuredFailure, fieldsOf, type MessageFields } from "./configured-failure.ts";
 import { cutStack } from "./cut-stack.ts";
 import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
-import { maskedMessageView, storable } from "./message-view.ts";
+import { maskedMessageView, NAME_CHARACTERS_MAX, storable } from "./message-view.ts";
 import { digest, importWorkKey, markedWorkKey } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
-/**
- * The maximum length of a name such as the subject or event type. At up to three bytes per character, a name fits in an
- * index entry.
- */
-const NAME_CHARACTERS_MAX = 500;
 const STACK_CHARACTERS_MAX = 4_000;
 const ATTEMPTS_MAX = 1_000_000_000;
 

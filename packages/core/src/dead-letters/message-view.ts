@@ -13,6 +13,11 @@ import type { LetterCapture, Redacted } from "./capture.ts";
 const SHOWN_BYTES_MAX = 256 * 1_024;
 const SHOWN_DEPTH_MAX = 32;
 const MASK = "***";
+/**
+ * The maximum length of a name such as the subject or event type. At up to three bytes per character, a name fits in an
+ * index entry.
+ */
+export const NAME_CHARACTERS_MAX = 500;
 
 /**
  * A broker message in readable form, unmasked. Compressed or prefixed JSON is unwrapped. Other binary data appears as `{ base64 }`.
@@ -40,20 +45,26 @@ export function messageView(message: RawMessage): MessageView {
  * object or array is masked entirely.
  */
 export function maskedMessageView(message: RawMessage, capture: LetterCapture): Redacted {
-  const { headers, properties } = messageView({ ...message, body: new Uint8Array() });
+  const headers = tableView(message.rawHeaders);
   const content = unwrapBody(message.body, SHOWN_BYTES_MAX).content;
   const json = content.byteLength > SHOWN_BYTES_MAX ? undefined : structuredBody(content);
   const body = json === undefined ? { value: MASK, paths: [""] } : capture.redact(json, undefined);
   const parts = {
     body: message.body.byteLength === 0 ? { value: "", paths: [] } : body,
     headers: maskedHeaders(headers, body.paths.length > 0 ? json : undefined, capture),
-    properties: capture.redact(properties, undefined),
+    properties: maskedProperties(message, capture),
   };
   const entries = Object.entries(parts);
   return storable({
     value: Object.fromEntries(entries.map(([name, { value }]) => [name, value])),
     paths: entries.flatMap(([name, { paths }]) => paths.map((path) => `/${name}${path}`)),
   });
+}
+
+/** A message's properties with their secrets masked, safe to store. */
+export function maskedProperties(message: RawMessage, capture: LetterCapture): Redacted {
+  const { properties } = messageView({ ...message, body: new Uint8Array(), rawHeaders: [] });
+  return storable(capture.redact(properties, undefined));
 }
 
 /**

@@ -3,6 +3,7 @@ import { newId } from "../kernel/ids.ts";
 import { buildLetter } from "./build-letter.ts";
 import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
 import type { NewDeadLetter } from "./letter.ts";
+import { maskedProperties, NAME_CHARACTERS_MAX, storable } from "./message-view.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
 /** Received input that cannot be stored as an envelope. */
@@ -12,6 +13,7 @@ export interface UnreadableFacts {
   /** A description of where the input came from, for display. */
   readonly source: string;
   readonly error: unknown;
+  readonly subject?: string;
   /** Related data, whose secrets are masked if the error quotes them. */
   readonly known?: unknown;
   readonly bytes: number;
@@ -40,7 +42,7 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
       workKey: `message:${id}`,
       source: "envelope",
       reason: "corrupt",
-      subject: "",
+      subject: storable(facts.subject?.slice(0, NAME_CHARACTERS_MAX) ?? ""),
       topic,
       eventType: "",
       attempts: 1,
@@ -52,10 +54,10 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
 }
 
 /**
- * Placeholders for a message's parts. Redaction rules cannot be applied to an unknown format, so the parts stay fully
- * masked until they are unsealed.
+ * Placeholders for a message's content. Redaction rules cannot be applied to an unknown format, so it stays fully masked
+ * until it is unsealed. The broker defines the properties, so the rules do apply to them.
  */
-const MASKED = { body: "***", rawHeaders: "***", properties: "***" };
+const MASKED = { body: "***", rawHeaders: "***" };
 
 /** The dead letter with the whole message sealed in it; undefined if there is no seal key. */
 export function withSealedMessage(
@@ -66,11 +68,20 @@ export function withSealedMessage(
 ): NewDeadLetter | undefined {
   const kept = capture.seal(packMessage(origin, message), letter.id);
   if (kept === undefined) return undefined;
+  const properties = maskedProperties(message, capture);
   return {
     ...letter,
     source: "intake",
-    envelope: { ...origin, bytes: message.body.byteLength, ...MASKED },
-    redactedPaths: Object.keys(MASKED).map((name) => `/${name}`),
+    envelope: {
+      ...origin,
+      bytes: message.body.byteLength,
+      ...MASKED,
+      properties: properties.value,
+    },
+    redactedPaths: [
+      ...Object.keys(MASKED).map((name) => `/${name}`),
+      ...properties.paths.map((path) => `/properties${path}`),
+    ],
     sealed: kept.sealed,
     sealKeyId: kept.keyId,
   };

@@ -212,6 +212,7 @@ describe("a broker intake", () => {
     await eventually("the others", async () => stored.length === 2 && letters.length === 1);
     expect(letters[0]).toMatchObject({
       reason: "corrupt",
+      subject: "bad",
       topic: "events",
       project: "shop",
       sealKeyId: "k1",

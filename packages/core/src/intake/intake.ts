@@ -1,4 +1,5 @@
 import type { Broker, BrokerDelivery, BrokerSubscription } from "../brokers/broker.ts";
+import { findUndecodableSubject } from "../brokers/json-mapping.ts";
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { IntakeSubscribeOptions, IntakeSubscription } from "../brokers/subscription.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
@@ -109,7 +110,11 @@ export function createIntake(options: IntakeOptions): Intake {
    *
    * @throws if a dead letter with the whole message could not be committed; the message is then not acknowledged
    */
-  const deadLetter = async (error: unknown, raw: RawMessage | undefined): Promise<void> => {
+  const deadLetter = async (
+    error: unknown,
+    raw: RawMessage | undefined,
+    subject?: string,
+  ): Promise<void> => {
     const { project, capture, clock } = options;
     if (raw === undefined)
       throw new InvalidConfigError("broker", "must pass the raw message to onUndecodable");
@@ -117,6 +122,7 @@ export function createIntake(options: IntakeOptions): Intake {
       project,
       topic,
       error,
+      subject: subject ?? findUndecodableSubject(raw, intake.decode, broker.maxBytes),
       source: intakeName(intake),
       at: clock.now(),
       bytes: raw.body.byteLength,
@@ -150,7 +156,8 @@ export function createIntake(options: IntakeOptions): Intake {
       const [only] = batch;
       if (isInfrastructureError(error) || only === undefined) throw error;
       if (batch.length > 1) return false;
-      await deadLetter(error, only.raw?.() ?? rawMessageOf({ body: only.body, headers: {} }));
+      const raw = only.raw?.() ?? rawMessageOf({ body: only.body, headers: {} });
+      await deadLetter(error, raw, only.envelope.subject ?? "");
     }
     return true;
   };

@@ -1,7 +1,13 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { DecodeMessage } from "../brokers/broker.ts";
 import { largeEnvelope } from "../brokers/contract/contract-bench.ts";
-import { createMemoryBrokerServer, memoryBroker } from "../brokers/memory/memory-broker.ts";
+import { createBroker } from "../brokers/create-broker.ts";
+import { decodeJson } from "../brokers/json-mapping.ts";
+import {
+  createMemoryBrokerServer,
+  memoryBroker,
+  memoryDriver,
+} from "../brokers/memory/memory-broker.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
@@ -93,7 +99,6 @@ it("an undecodable broker message is dead-lettered with its original encrypted, 
   ).toEqual([
     { path: "/body", value: { utf8: "order-1" } },
     { path: "/rawHeaders", value: [["id", "m-1"]] },
-    { path: "/properties", value: [] },
   ]);
   for (const id of ids)
     expect((await replay(id, false)).refusals).toEqual([
@@ -128,4 +133,49 @@ it("an undecodable broker message is dead-lettered with its original encrypted, 
   expect((await replay(rejected, true)).refusals).toEqual([
     expect.stringContaining("rejected ***"),
   ]);
+});
+
+it("an undecodable record's dead letter has the mapped subject, and shows its properties except secrets", async () => {
+  const database = await createTestDatabase();
+  onTestFinished(() => database.drop());
+  const server = createMemoryBrokerServer();
+  const driver = memoryDriver(server);
+  const details = () => ({
+    rawHeaders: [],
+    properties: { key: Buffer.from("7"), offset: 3, token: "hunter22" },
+  });
+  const broker = createBroker({
+    ...driver,
+    open: (topic, inflow) =>
+      driver.open(topic, {
+        ...inflow,
+        push: (arrivals) => inflow.push(arrivals.map((one) => Object.assign(one, { details }))),
+      }),
+  });
+  const decode = decodeJson({ type: "t", subjectFrom: { property: "key" }, subjectPrefix: "o-" });
+  const engine = await startTestEngine(
+    database,
+    defineProject({
+      name: "shop",
+      topics: ["in", "events"],
+      machines: [],
+      routes: [],
+      intakes: [{ broker, from: "legacy", topic: "in", decode }],
+    }),
+  );
+  onTestFinished(() => engine.stop(0));
+  server.put("legacy", "", Buffer.from("<order/>"));
+  const letter = await eventually(
+    "its dead letter",
+    async () => (await database.pool.query("SELECT * FROM sagascope.dead_letter")).rows[0],
+  );
+  expect(letter).toMatchObject({
+    subject: "o-7",
+    envelope: { body: "***", properties: { key: "7", offset: 3, token: "***" } },
+  });
+  const request = { id: letter.id, actor: "test", reason: "inspect" };
+  expect(await unsealLetter(fromPgPool(database.pool), TEST_SEAL_KEYS, request)).toContainEqual({
+    path: "/properties/token",
+    value: "hunter22",
+  });
 });

@@ -23,6 +23,9 @@ describe("letterMachineLabel", () => {
     expect(
       letterMachineLabel({ ...letter, reason: "corrupt", consumer: "shop", subject: "" }),
     ).toBe("none");
+    expect(
+      letterMachineLabel({ ...letter, reason: "corrupt", consumer: "shop", source: "intake" }),
+    ).toBe("none");
     expect(letterMachineLabel({ ...letter, reason: "corrupt", consumer: "shop" })).toBe("shop");
     expect(letterMachineLabel({ ...letter, reason: "corrupt", consumer: "payment" })).toBe(
       "payment",

@@ -34,11 +34,11 @@ export function letterMachineLabel(letter: {
   readonly project: string;
   readonly consumer: string;
   readonly subject?: string;
+  readonly source?: string;
 }): string {
-  const { reason, project, consumer } = letter;
-  return (reason === "unknown_event" || letter.subject === "") && consumer === project
-    ? "none"
-    : consumer;
+  const { reason, project, consumer, subject, source } = letter;
+  const isUnrouted = reason === "unknown_event" || subject === "" || source === "intake";
+  return isUnrouted && consumer === project ? "none" : consumer;
 }
 
 /** The last error's exact message, or else the cause's title. */

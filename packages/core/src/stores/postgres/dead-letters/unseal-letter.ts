@@ -67,7 +67,9 @@ export async function unsealLetter(
   });
   if (opened.kind === "closed") throw refused(opened.why);
   return fields.map((path) => {
-    const value = valueAt(opened.envelope, path);
+    const value =
+      valueAt(path.startsWith("/properties/") ? opened.view : undefined, path) ??
+      valueAt(opened.envelope, path);
     return value === undefined ? { path } : { path, value: value as JsonValue };
   });
 }
@@ -76,6 +78,8 @@ type Opened =
   | {
       readonly kind: "opened";
       readonly envelope: unknown;
+      /** A broker message as it is displayed. Its properties are found by name, whereas the sealed form lists them. */
+      readonly view: unknown;
       readonly keyId: string;
       readonly redactedPaths: readonly string[];
     }
@@ -88,12 +92,11 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
   if (keys === undefined) return { kind: "closed", why: "no seal keys are configured" };
   try {
     const bytes = unseal(keys, row.sealed, id);
-    const envelope =
-      row.source === "external"
-        ? messageView(unpackMessage(bytes).message)
-        : parseOrText(bytes.toString("utf8"));
+    const isMessage = row.source === "external" || row.source === "intake";
+    const view = isMessage ? messageView(unpackMessage(bytes).message) : undefined;
+    const envelope = row.source === "external" ? view : parseOrText(bytes.toString("utf8"));
     const { keyId, redactedPaths } = row;
-    return { kind: "opened", envelope, keyId: keyId ?? "", redactedPaths };
+    return { kind: "opened", envelope, view, keyId: keyId ?? "", redactedPaths };
   } catch (error) {
     return { kind: "closed", why: errorMessage(error) };
   }
