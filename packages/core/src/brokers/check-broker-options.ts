@@ -10,15 +10,16 @@ export function checkWhole(setting: string, value: number, least: number, most: 
 }
 
 /**
+ * @param system - the broker's product name, since a project may have several settings named `url`
  * @throws {InvalidConfigError} unless the URL has one of the schemes; the error does not quote the URL, since it may
  *   hold a password
  */
-export function checkUrl(setting: string, url: string, schemes: readonly string[]): void {
+export function checkUrl(system: string, url: string, schemes: readonly string[]): void {
   const protocol = URL.canParse(url) ? new URL(url).protocol.slice(0, -1) : "";
   if (schemes.includes(protocol)) return;
   throw new InvalidConfigError(
-    setting,
-    `must be a URL with ${schemes.map((s) => `${s}://`).join(" or ")}`,
+    "url",
+    `of ${system} must be a URL with ${schemes.map((s) => `${s}://`).join(" or ")}`,
   );
 }
 

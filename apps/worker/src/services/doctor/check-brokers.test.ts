@@ -199,6 +199,21 @@ describe("checkBrokers", () => {
     if (name !== "ERR_MODULE_NOT_FOUND") expect(findings[0]?.found).toContain(name);
   });
 
+  it("names the broker whose URL has a wrong scheme, without quoting the URL", async () => {
+    const file = projectFile(project(0).replace("redis://", "http://"));
+    expect(await checkBrokers(file, LIMITS)).toMatchObject([
+      { what: "project", found: "url of Redis must be a URL with redis:// or rediss://" },
+    ]);
+  });
+
+  it("does not repeat 'project' before the problem of an invalid project", async () => {
+    const file = projectFile(`import { defineProject } from ${JSON.stringify(core)};
+      export default defineProject({ name: "" });`);
+    expect(await checkBrokers(file, LIMITS)).toMatchObject([
+      { what: "project", found: expect.stringMatching(/^name /) },
+    ]);
+  });
+
   it("names a password that is not percent-encoded, without quoting it", async () => {
     const code = project(0).replaceAll("redisStreamsBroker", "kafkaBroker");
     const file = projectFile(code.replace(/redis:\/\/[^@]*/, `kafka://me:${PASSWORD}/`));

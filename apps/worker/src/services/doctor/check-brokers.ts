@@ -167,7 +167,11 @@ async function loadProjectOrFinding(
       : project;
   } catch (error) {
     if (codeOf(error) === "INVALID_PROJECT" || isInvalidSetting(error))
-      return problem("project", messageOf(error), "correct the project's settings");
+      return problem(
+        "project",
+        messageOf(error).replace(/^project: /, ""),
+        "correct the project's settings",
+      );
     // An error from project code may contain secrets, so report only its code or class.
     return problem(
       "project",

@@ -31,7 +31,7 @@ export interface BullMqDeadLetterOptions {
  */
 export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterAdapter {
   const { url, queue, prefix = "bull", timeoutMs = 5_000 } = options;
-  checkUrl("url", url, ["redis", "rediss"]);
+  checkUrl("BullMQ", url, ["redis", "rediss"]);
   return () => {
     const { send, close } = redisCommands({ url, timeoutMs });
     const keys: QueueKeys = { send, queue, key: (name) => `${prefix}:${queue}:${name}` };

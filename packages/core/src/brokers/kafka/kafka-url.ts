@@ -24,7 +24,7 @@ export function isKafkaUrl(text: string): boolean {
 
 /** @throws {InvalidConfigError} if the URL is invalid; the error does not quote it, since it may hold a password */
 export function parseKafkaUrl(text: string): KafkaUrl {
-  if (!isKafkaUrl(text)) checkUrl("url", text, ["kafka", "kafkas"]);
+  if (!isKafkaUrl(text)) checkUrl("Kafka", text, ["kafka", "kafkas"]);
   const [, before = text, list = "", after = ""] = AROUND_HOSTS.exec(text) ?? [];
   // After an unescaped `/`, `?` or `#` in a password, the credentials look like a host, and the real host follows.
   if (after.includes("@") && !/^\/?\?[^@]*=/.test(after))

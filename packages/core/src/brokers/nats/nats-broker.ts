@@ -62,7 +62,7 @@ const TIMEOUT_MS = 5_000;
  */
 export function natsBroker(options: NatsOptions): Broker {
   const { shards = SHARDS, leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS } = options;
-  checkUrl("url", options.url, ["nats", "tls"]);
+  checkUrl("NATS", options.url, ["nats", "tls"]);
   domainOf(options);
   checkWhole("shards", shards, 1, 1_024);
   if (options.prefetch !== undefined) checkWhole("prefetch", options.prefetch, 1, 1_000);

@@ -47,7 +47,7 @@ const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
  */
 export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapter {
   const { stream, timeoutMs = 5_000 } = options;
-  checkUrl("url", options.url, ["nats", "tls"]);
+  checkUrl("NATS", options.url, ["nats", "tls"]);
   domainOf(options);
   return (consumer) => {
     const nats = jetStreamConnection({ ...options, timeoutMs });

@@ -47,7 +47,7 @@ const TIMEOUT_MS = 5_000;
  */
 export function rabbitMqBroker(options: RabbitMqOptions): Broker {
   const { shards = SHARDS, prefetch = 1, timeoutMs = TIMEOUT_MS } = options;
-  checkUrl("url", options.url, ["amqp", "amqps"]);
+  checkUrl("RabbitMQ", options.url, ["amqp", "amqps"]);
   checkWhole("shards", shards, 1, 1_024);
   checkWhole("prefetch", prefetch, 1, 1_000);
   checkWhole("timeoutMs", timeoutMs, 100, 600_000);

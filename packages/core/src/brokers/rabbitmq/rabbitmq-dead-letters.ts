@@ -34,7 +34,7 @@ export interface RabbitMqDeadLetterOptions
  */
 export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLetterAdapter {
   const { url, queue, timeoutMs = 5_000 } = options;
-  checkUrl("url", url, ["amqp", "amqps"]);
+  checkUrl("RabbitMQ", url, ["amqp", "amqps"]);
   const user = decodeURIComponent(new URL(url).username) || "guest";
   return (consumer, settings) => {
     const copy = settings?.copy === undefined ? undefined : rabbitCopy(consumer, settings.copy);

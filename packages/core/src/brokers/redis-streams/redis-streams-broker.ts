@@ -128,7 +128,7 @@ function checkOptions({ url, client, shards = SHARDS, leaseMs = LEASE_MS }: Redi
   if ((url === undefined) === (client === undefined)) {
     throw new InvalidConfigError("url", "or client is required, but not both");
   }
-  if (url !== undefined) checkUrl("url", url, ["redis", "rediss"]);
+  if (url !== undefined) checkUrl("Redis", url, ["redis", "rediss"]);
   checkWhole("shards", shards, 1, 1_024);
   checkWhole("leaseMs", leaseMs, 100, 3_600_000);
 }
