@@ -228,6 +228,17 @@ describe("a running relay", () => {
     expect(() => relaySettingsOf(settings)).toThrow(setting);
   });
 
+  it.each([
+    [{}, 0],
+    [{ leaseMs: 31_000 }, 0],
+    [{ leaseMs: 29_000 }, 1],
+    [{ publishTimeoutMs: 5_001 }, 1],
+  ])("warns of its lease only if %j is worse than the defaults [LEA-13]", (settings, warnings) => {
+    const { lines, relay } = relayBench();
+    relay(settings);
+    expect(lines).toHaveLength(warnings);
+  });
+
   it("warns when its settings allow a batch to take longer than the lease [LEA-13] [OPS-03]", () => {
     const { config_warns: warns, config_defaults: fine } = readGolden<{
       readonly config_warns: Readonly<Record<string, number>>;

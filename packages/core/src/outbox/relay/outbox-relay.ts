@@ -12,7 +12,12 @@ import { watchStorage } from "../work/watch-storage.ts";
 import type { RelayRound } from "./relay-hooks.ts";
 import { createHookCaller, type RelayHooks } from "./relay-hooks.ts";
 import { createRelayRounds, type PublishMessage } from "./relay-round.ts";
-import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-settings.ts";
+import {
+  RELAY_DEFAULTS,
+  type RelaySettings,
+  relaySettingsOf,
+  worstCaseRoundMs,
+} from "./relay-settings.ts";
 
 /** Forwards messages from an outbox table to a broker or function. Several relays may share one table. */
 export interface OutboxRelay {
@@ -192,7 +197,10 @@ async function listen(
 function warnOfLongRounds(settings: RelaySettings, logger: Logger): void {
   const worstMs = worstCaseRoundMs(settings);
   const { leaseMs } = settings;
-  if (worstMs <= leaseMs) return;
+  // The defaults exceed their own lease slightly, which its renewal covers.
+  const isWithinDefaults =
+    worstMs <= worstCaseRoundMs(RELAY_DEFAULTS) && leaseMs >= RELAY_DEFAULTS.leaseMs;
+  if (worstMs <= leaseMs || isWithinDefaults) return;
   logger.warn("a round may take longer than a lease, and then depends on its renewal", {
     worstMs,
     leaseMs,
