@@ -6,7 +6,7 @@ import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
 import { createHookCaller, type RelayHooks } from "../relay/relay-hooks.ts";
 import { createAdaptivePoll } from "../work/adaptive-poll.ts";
 import { createLeaseWatch } from "../work/lease-watch.ts";
-import type { Outcome } from "../work/outcome.ts";
+import { failureFields, type Outcome } from "../work/outcome.ts";
 import { createPause } from "../work/pause.ts";
 import type { RunSerially } from "../work/run-serially.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
@@ -252,6 +252,6 @@ function logFailure(outcome: Outcome, logger: Logger): void {
     logger.info("a message failed", { id, topic, attempts: attempts + 1, error: outcome.error });
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
-    logger.error("stopped retrying a message", { id, topic, attempts, error: outcome.error });
+    logger.error("stopped retrying a message", { id, topic, attempts, ...failureFields(outcome) });
   }
 }

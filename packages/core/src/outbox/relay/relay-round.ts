@@ -8,7 +8,7 @@ import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
 import { inParallel } from "../work/in-parallel.ts";
 import { createLeaseWatch } from "../work/lease-watch.ts";
-import type { Outcome } from "../work/outcome.ts";
+import { failureFields, type Outcome } from "../work/outcome.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
 import { type ClaimPlan, planClaim } from "../work/suspects.ts";
 import { type MessageRunContext, toRuns, type Verdict, workRun } from "../work/work-run.ts";
@@ -222,7 +222,7 @@ function logFailure(outcome: Outcome, logger: Logger): void {
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
     const fate = outcome.kind === "dead" ? "dead-lettered" : "dropped";
-    logger.error(`a message was ${fate}`, { ...facts, error: outcome.error });
+    logger.error(`a message was ${fate}`, { ...facts, ...failureFields(outcome) });
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Message } from "../../envelope/messages/message.ts";
+import type { LogFields } from "../../kernel/logger.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 
 /** The outcome of one claimed message. */
@@ -38,4 +39,17 @@ export interface DeadLetteredOutcome {
   readonly error: unknown;
   readonly counts: boolean;
   readonly isResolved: boolean;
+}
+
+/**
+ * The log fields that say why a message is not retried. They repeat a row's defect, because a logger that serializes
+ * with `JSON.stringify` drops an error's message.
+ */
+export function failureFields(outcome: Extract<Outcome, { kind: "dead" | "dropped" }>): LogFields {
+  const { row, error } = outcome;
+  return {
+    ...(outcome.kind === "dead" && { reason: outcome.reason }),
+    ...(row.defect !== undefined && { defect: row.defect }),
+    error,
+  };
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { envelopeOf, numberOf, takeOne } from "../../../../brokers/contract/contract-bench.ts";
 import { encodeEnvelope } from "../../../../envelope/encode-envelope.ts";
-import { silentLogger } from "../../../../kernel/logger.ts";
+import { type Logger, silentLogger } from "../../../../kernel/logger.ts";
 import { outboxBroker } from "../../../../outbox/outbox-broker.ts";
 import { createOutboxQueue } from "../../../../outbox/queue/outbox-queue.ts";
 import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
@@ -133,6 +133,26 @@ describe("an outbox table", () => {
       { reason: "corrupt", error: expect.stringContaining("JSON") },
       { reason: "corrupt", error: expect.stringContaining("its topic is NULL") },
     ]);
+  });
+
+  it("logs why a row is unreadable, also for a logger that drops an error's message", async () => {
+    const { add, storage } = await looseTable();
+    const lines: unknown[] = [];
+    const logger: Logger = {
+      ...silentLogger,
+      error: (_, fields) => void lines.push(JSON.parse(JSON.stringify(fields))),
+    };
+    const queue = createOutboxQueue({ storage, logger });
+    queue.subscribe(["t"], () => undefined);
+    for (const consumer of [
+      createOutboxRelay({ storage, logger, publish: () => undefined }),
+      queue,
+    ]) {
+      await add("a", "payload = NULL");
+      await consumer.drain();
+    }
+    const line = { reason: "corrupt", defect: "its payload is NULL" };
+    expect(lines).toMatchObject([line, line]);
   });
 
   it("blocks only a bad row's key under the block policy", async () => {
