@@ -19,7 +19,7 @@ export function lettersText(letters: readonly LetterSummary[]): string {
     [
       "ID",
       "REASON",
-      "MACHINE",
+      consumerHeading(letters),
       "SUBJECT",
       "EVENT",
       "ATTEMPTS",
@@ -40,6 +40,13 @@ export function lettersText(letters: readonly LetterSummary[]): string {
     ]),
     "no dead letters",
   );
+}
+
+/** An imported dead letter has a source instead of a machine. */
+function consumerHeading(letters: readonly LetterSummary[]): string {
+  const imported = letters.filter(({ source }) => source === "external").length;
+  if (imported === 0) return "MACHINE";
+  return imported === letters.length ? "SOURCE" : "MACHINE OR SOURCE";
 }
 
 /** @param cause - the diagnosis of the dead letter, if it is open and belongs to a machine */

@@ -1,0 +1,27 @@
+import type { LetterSummary } from "@sagascope/core/postgres";
+import { expect, it } from "vitest";
+import { lettersText } from "./letter-text.ts";
+
+const letter = (source: string, consumer: string, machineId: string | null) =>
+  ({
+    id: "1",
+    reason: "corrupt",
+    source,
+    consumer,
+    machineId,
+    subject: "order-1",
+    eventType: "paid",
+    attempts: 1,
+    capturedAt: null,
+    resolvedAt: null,
+  }) as unknown as LetterSummary;
+const OWN = letter("envelope", "order", "order");
+const IMPORTED = letter("external", "billing", null);
+
+it.each([
+  ["MACHINE", [OWN]],
+  ["SOURCE", [IMPORTED]],
+  ["MACHINE OR SOURCE", [OWN, IMPORTED]],
+])("lettersText titles the column %s by the dead letters that it lists", (heading, letters) => {
+  expect(lettersText(letters)).toMatch(new RegExp(`^ID +REASON +${heading} +SUBJECT`));
+});
