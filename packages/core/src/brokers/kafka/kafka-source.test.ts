@@ -86,6 +86,21 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
 const until = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
 describe("a Kafka message source", () => {
+  it("keeps a partition paused that has had its turn, while a slow consumer reads another", async () => {
+    const now = vi.spyOn(performance, "now").mockReturnValue(0);
+    const { source, consumers, pushed, settle } = setup((out) => 1 - out);
+    await until(() => expect(consumers).toHaveLength(1));
+    consumers[0]?.events.onAssigned([0, 1]);
+    consumers[0]?.next.push(messageAt(0));
+    await until(() => expect(pushed).toHaveLength(1));
+    now.mockReturnValue(2_000);
+    await until(() => expect(consumers[0]?.log).toEqual(["pause 0,1"]));
+    await settle(pushed[0]);
+    await until(() => expect(consumers[0]?.log).toEqual(["pause 0,1", "resume 1"]));
+    now.mockRestore();
+    await source.close();
+  });
+
   it("commits offsets only up to the first message that is still being processed [BRK-30]", async () => {
     const { source, consumers, pushed, committed, settle } = setup();
     await until(() => expect(consumers).toHaveLength(1));

@@ -12,6 +12,7 @@ import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
 import { CODES, classifyKafkaError, hasCode, isTransient, NAME } from "./kafka-errors.ts";
 import { createKafkaPartitions } from "./kafka-partitions.ts";
 import { createOffsetCommits } from "./offset-commits.ts";
+import { createPartitionTurns } from "./partition-turns.ts";
 import { planPauses } from "./plan-pauses.ts";
 import { createPollTimer } from "./poll-timer.ts";
 
@@ -80,6 +81,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   const answered = new Set<number>();
   const quietMs = Math.max(QUIET_MS, 2 * parts.timeoutMs);
   const health = createFetchHealth(inflow, { quietMs, wasRefused: parts.wasRefused });
+  const turns = createPartitionTurns();
   const timer = createPollTimer(inflow, signal);
   const checkExpiry = createExpiryCheck(
     inflow,
@@ -138,6 +140,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       if (own !== current) return;
       partitions.assign(given);
       resumeAssigned(given);
+      turns.restarted(given);
       if (given.length > 0 || membership !== "standby") membership = "assigned";
       health.stirred();
     },
@@ -203,9 +206,13 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   const push = (messages: readonly KafkaMessage[]): void => {
     const arrivals = partitions.receive(messages);
     arrived += arrivals.length;
+    turns.read(messages);
     if (arrivals.length > 0) inflow.push(arrivals);
     if (overflow.length > 0) return;
-    for (const [partition, end] of ends) partitions.reached(partition, end);
+    for (const [partition, end] of ends) {
+      partitions.reached(partition, end);
+      turns.reachedEnd(partition);
+    }
     ends.clear();
   };
 
@@ -266,11 +273,19 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     fullSinceMs ??= performance.now();
     const isLong = performance.now() - fullSinceMs >= PAUSE_AFTER_FULL_MS;
     shouldPauseAll ||= !isFetching || isLong || overflow.length >= OVERFLOW_MAX;
+    turns.full(shouldPauseAll);
   };
 
   const applyBackpressure = (consumer: ConsumerSession): void => {
-    const limits = { isFull: shouldPauseAll, aheadMax: parts.aheadMax };
-    const { pause, resume } = planPauses(partitions.states(), paused, limits);
+    const { aheadMax } = parts;
+    const states = partitions.states();
+    // A partition that is held back by an unsettled message cannot take a turn, so the others do not wait for it.
+    const ready = states
+      .filter(({ ahead, isLeaving }) => !isLeaving && ahead < aheadMax / 2)
+      .map(({ partition }) => partition);
+    const limits = { isFull: shouldPauseAll, aheadMax, resting: turns.resting(ready) };
+    const { pause, resume } = planPauses(states, paused, limits);
+    turns.restarted(resume);
     if (pause.length > 0) consumer.pause(pause);
     if (resume.length > 0) consumer.resume(resume);
     for (const partition of pause) paused.add(partition);
