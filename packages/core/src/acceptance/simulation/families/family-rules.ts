@@ -1,7 +1,7 @@
 // The rules for a family. They judge by the providers' books, and use none of the engine's own predicates.
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { isHiddenByError, isUnknowable } from "../case.ts";
-import { rootOf } from "../children.ts";
+import { placeOf, rootOf } from "../children.ts";
 import type { Entry } from "../providers.ts";
 import { isIrreversible, type Order } from "../scenario.ts";
 import type { Report } from "../world.ts";
@@ -115,16 +115,24 @@ export function* everySagaIsSettled(root: Report): Iterable<string> {
 
 /**
  * Require the same result and the same standing effects as in the flat saga. The documented difference is excepted: a
- * child that has taken an irreversible step is not undone as a flat saga would be.
+ * child that has taken an irreversible step is not undone as a flat saga would be. So is an effect that an error hid from
+ * both, if the operator found it in the books while a pivot child was paused, and undid it by hand.
  */
 export function wrappingChangesNothing(flatRoots: readonly Report[]): FamilyRule {
-  return function* wrappingChangesNothing(root) {
+  return function* wrappingChangesNothing(root, taken) {
     const flat = flatRoots.find(({ order }) => order.subject === root.order.subject) as Report;
     const isIrrevocable = entriesOf(root).some(
       ({ order, step }) => order.parent && isIrreversible(step),
     );
     if (isIrrevocable && [flat, root].some(({ result }) => result !== "completed")) return;
-    const [was, is] = [flat, root].map((one) => `[${standingPlacesOf(one)}]`);
+    const requests = membersOf(root).flatMap((member) => member.requests);
+    const found = taken
+      .flatMap(({ undoes = [] }) => undoes)
+      .filter((entry) => isHiddenByError({ ...entry, requests }, entry))
+      .map(({ order, step }) => placeOf(order, step));
+    const [was, is] = [flat, root].map(
+      (one) => `[${standingPlacesOf(one).filter((place) => !found.includes(place))}]`,
+    );
     if (was !== is) yield `flat it leaves ${was}, and nested ${is}`;
   };
 }
