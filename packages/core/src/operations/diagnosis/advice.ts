@@ -105,10 +105,14 @@ function sendActions(
   return sendEach(at, at.awaitedEvents ?? [name]);
 }
 
-function sendEach(at: Position, events: readonly string[]): readonly SuggestedAction[] {
+/** The event's data becomes the result of a saga's step, and later steps may read it. */
+function sendEach(at: Explanation["at"], events: readonly string[]): readonly SuggestedAction[] {
   return events
     .filter((event) => !event.endsWith("*") && !isReservedEventName(event))
-    .map((event) => onInstance("send", at, { kind: "send", event }));
+    .map((event) => ({
+      ...onInstance("send", at, { kind: "send", event }),
+      ...(at.awaitedEvents && { needsResult: true }),
+    }));
 }
 
 function stoppedActions(

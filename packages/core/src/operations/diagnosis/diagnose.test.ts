@@ -461,6 +461,7 @@ describe("a wait for a client's event", () => {
         target: { machineId, subject: SUBJECT },
         action: { kind: "send", event },
       },
+      ...(machineId === "order" && { needsResult: true }),
     }));
 
   it("names a saga's events as they were declared, and suggests sending each", () => {
