@@ -6,7 +6,7 @@ const BLOCK = 32;
 /** Long matches are compared natively, this many characters at a time. */
 const STRIDE = 256;
 /** The shortest gap between matches that `anchorsBetween` searches; shorter gaps are left to the rolling hash. */
-const ANCHOR_GAP_MIN = 1_024;
+const ANCHOR_GAP_MIN = 256;
 /** A gap that is this many times as long as all indexed blocks is mostly new text, so searching it would save little. */
 const SEARCH_RATIO_MAX = 8;
 const MULTIPLIER = 31;
@@ -83,31 +83,45 @@ interface Match {
 /**
  * Long matches between the `left` and `right` matches, in order. Most steps change only a few places, and native search
  * and comparison find the unchanged ranges several times faster than the rolling hash. Each match covers at least a
- * quarter of its gap, which bounds the running time.
+ * quarter of the shorter gap, which bounds the running time.
  */
 function anchorsBetween(base: string, text: string, left: Match, right: Match): readonly Match[] {
-  const [start, baseStart] = [left.at + left.length, left.from + left.length];
-  const gap = right.at - start;
-  if (gap < ANCHOR_GAP_MIN) return [];
-  const middle = start + (gap >> 1);
-  const found = base.slice(baseStart, right.from).indexOf(text.slice(middle, middle + STRIDE));
-  if (found < 0) return [];
-  const from = baseStart + found;
-  const ahead = matchForward(
-    base,
-    from,
-    text,
-    middle,
-    Math.min(right.at, middle + right.from - from),
-  );
-  const behind = matchBackward(base, from, text, middle, Math.max(start, middle - found));
-  if (ahead + behind < gap / 4) return [];
-  const anchor = { at: middle - behind, from: from - behind, length: behind + ahead };
+  const gap = right.at - left.at - left.length;
+  const baseGap = right.from - left.from - left.length;
+  if (gap < ANCHOR_GAP_MIN || baseGap < 2 * BLOCK) return [];
+  // The longer gap has text that the other lacks, such as a new result, so the sample comes from the shorter one.
+  const isBaseShorter = baseGap < gap;
+  const found = isBaseShorter
+    ? findAnchor(text, base, mirrored(left), mirrored(right))
+    : findAnchor(base, text, left, right);
+  if (found === undefined) return [];
+  const anchor = isBaseShorter ? mirrored(found) : found;
   return [
     ...anchorsBetween(base, text, left, anchor),
     anchor,
     ...anchorsBetween(base, text, anchor, right),
   ];
+}
+
+/** The match around the middle of the text's gap. */
+function findAnchor(base: string, text: string, left: Match, right: Match): Match | undefined {
+  const [start, baseStart] = [left.at + left.length, left.from + left.length];
+  const gap = right.at - start;
+  const middle = start + (gap >> 1);
+  const sample = text.slice(middle, middle + Math.min(STRIDE, gap >> 2));
+  const found = base.slice(baseStart, right.from).indexOf(sample);
+  if (found < 0) return undefined;
+  const from = baseStart + found;
+  const end = Math.min(right.at, middle + right.from - from);
+  const behind = matchBackward(base, from, text, middle, Math.max(start, middle - found));
+  const length = behind + matchForward(base, from, text, middle, end);
+  if (length < Math.max(BLOCK, gap / 4)) return undefined;
+  return { at: middle - behind, from: from - behind, length };
+}
+
+/** The same match, with the base and the text exchanged. */
+function mirrored({ at, from, length }: Match): Match {
+  return { at: from, from: at, length };
 }
 
 /** Index the blocks of `base` between `start` and `end`. */
