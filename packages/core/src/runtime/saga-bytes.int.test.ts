@@ -35,6 +35,11 @@ const payroll = sagaBuilder<{ payees: string[] }>("payroll")
   })
   .machine();
 
+const echo = sagaBuilder<{ text: string }>("echo")
+  .step("first", { invoke: async ({ context }) => ({ text: context.input.text.slice(0, 400) }) })
+  .step("second", { invoke: async ({ context }) => ({ ...context.results.first, pin: "4711" }) })
+  .machine();
+
 const refunded: unknown[] = [];
 const mailing = sagaBuilder<{ text: string }>("mailing")
   .step("send", {
@@ -51,7 +56,7 @@ let counting: CountingPool;
 
 beforeAll(async () => {
   database = await createTestDatabase();
-  const project = defineProject({ name: "bytes", machines: [long, payroll, mailing] });
+  const project = defineProject({ name: "bytes", machines: [long, payroll, mailing, echo] });
   engine = await startTestEngine(database, project, {
     wrapPool(pool) {
       counting = makeCountingPool(pool);
@@ -100,6 +105,27 @@ it("serializes as much for each item of a long list as of a short one", async ()
     return (await costOf("payroll", { payees })).serialized / length;
   };
   expect((await perItem(400)) / (await perItem(50))).toBeLessThan(1.5);
+});
+
+it("gives each of many large sagas its own calls and last event, although their rows take several statements", async () => {
+  const texts = Array.from({ length: 24 }, (_, at) =>
+    `${at} `.padEnd(at % 3 ? 30_000 : 150_000, "é"),
+  );
+  await Promise.all(texts.map((text, at) => client.start(echo, `e-${at}`, { text })));
+  await Promise.all(texts.map((_, at) => client.result(echo, `e-${at}`)));
+  const { rows } = await database.pool.query(
+    `SELECT v.envelope -> 'data' AS context,
+       (SELECT json_agg(e.output -> 'text') FROM sagascope.effect e WHERE e.subject = v.subject) AS outputs
+     FROM sagascope.event v WHERE v.machine_id = 'echo' AND v.envelope -> 'data' -> 'results' IS NOT NULL
+     ORDER BY substr(v.subject, 3)::int`,
+  );
+  expect(rows).toMatchObject(
+    texts.map((whole) => {
+      const text = whole.slice(0, 400);
+      const results = { first: { text }, second: { text, pin: "***" } };
+      return { context: { input: { text: whole }, results }, outputs: [text, text] };
+    }),
+  );
 });
 
 it("keeps a large context only with the first and the last attempt, and a replay gets it", async () => {

@@ -17,6 +17,7 @@ export type RowsStatement = (rows: readonly Row[], ...more: readonly StatementVa
  * escaping and the server parses each text once.
  */
 const RECORD_SEPARATOR = 0x1e;
+const PARAMETER_LENGTH_MAX = 100_000;
 
 /**
  * Build a statement that takes any number of rows, in order, with one parameter per column starting at `$1`.
@@ -49,6 +50,29 @@ export function overRows(
     const arrays = types.map((type, at) => columnOf(rows, at, type));
     return { operation, text: forMany, values: [...arrays, ...more] };
   };
+}
+
+/**
+ * Split rows into groups for separate statements, in order. The worker and the server both copy a parameter several
+ * times, and each copy above 128 kB needs fresh memory pages, which costs more than another statement.
+ */
+export function splitLargeRows(rows: readonly Row[]): readonly (readonly Row[])[] {
+  const groups: Row[][] = [];
+  let groupLength = Number.POSITIVE_INFINITY;
+  for (const row of rows) {
+    const length = row.reduce(longestText, 0);
+    if (groupLength + length > PARAMETER_LENGTH_MAX) {
+      groups.push([]);
+      groupLength = 0;
+    }
+    groups.at(-1)?.push(row);
+    groupLength += length;
+  }
+  return groups;
+}
+
+function longestText(longest: number, value: Element): number {
+  return typeof value === "string" ? Math.max(longest, value.length) : longest;
 }
 
 function unnested(parameter: string, type: ColumnType): string {

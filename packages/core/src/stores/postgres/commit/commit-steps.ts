@@ -61,7 +61,7 @@ async function send(
   const statements = planStatements(committer, commits, replaceExpired);
   const results = await run(pool, statements, commits);
   const resultOf = (operation: string) =>
-    results[statements.findIndex((statement) => statement.operation === operation)] ?? [];
+    results.filter((_, at) => statements[at]?.operation === operation).flat();
   return {
     effects: writtenEffects(requestedEffects(commits), resultOf(WRITE_EFFECTS)),
     projects: deliveredProjects(resultOf(WRITE_EVENTS)),

@@ -3,7 +3,7 @@ import { textWithResults } from "../../../kernel/result-texts.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
-import { overRows, type Row } from "../over-rows.ts";
+import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
 import type { Statement, TextRow } from "../statement.ts";
 
 export const WRITE_EFFECTS = "write service calls";
@@ -63,16 +63,17 @@ export function requestedEffects(commits: readonly StepCommit[]): readonly Reque
 }
 
 /**
- * Insert calls leased to this worker, with their first attempt counted. The insert returns their ids, which ascend in
+ * Insert calls leased to this worker, with their first attempt counted. The inserts return their ids, which ascend in
  * input order.
  */
 export function writeEffects(
   owner: { readonly project: string; readonly workerId: string; readonly leaseMs: number },
   requested: readonly RequestedEffect[],
 ): readonly Statement[] {
-  if (requested.length === 0) return [];
-  const insert = insertEffects(requested.map(rowOf), owner.project, owner.workerId, owner.leaseMs);
-  return [insert, ...requested.flatMap(linkCommand), ...requested.flatMap(dropEarlierContext)];
+  const inserts = splitLargeRows(requested.map(rowOf)).map((group) =>
+    insertEffects(group, owner.project, owner.workerId, owner.leaseMs),
+  );
+  return [...inserts, ...requested.flatMap(linkCommand), ...requested.flatMap(dropEarlierContext)];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { isNextStep, type Settlement, type StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
-import { overRows, type Row } from "../over-rows.ts";
+import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";
 
@@ -89,7 +89,7 @@ export function createInstances(
 }
 
 /**
- * The statement that updates instances. It fails if an instance's revision has changed. For consecutive steps of one
+ * The statements that update instances. They fail if an instance's revision has changed. For consecutive steps of one
  * instance, only the last snapshot is written.
  */
 export function advanceInstances(
@@ -106,7 +106,7 @@ export function advanceInstances(
     rows.push([...rowOf(texts, commit), expected]);
     expected = undefined;
   }
-  return [updateInstances(rows, rows.length)];
+  return splitLargeRows(rows).map((group) => updateInstances(group, group.length));
 }
 
 /** An instance gets its full time budget back when an operator restarts its work. */
