@@ -70,6 +70,11 @@ export function buildEnvelope(
   return Object.freeze(attributes) as unknown as Envelope;
 }
 
+/** Add data without copying it. It must be deeply frozen JSON within `MAX_DATA_DEPTH`. */
+export function withCheckedData(envelope: Envelope, data: JsonValue): Envelope {
+  return buildEnvelope({ ...envelope, data }, {}, data);
+}
+
 /** Return the envelope itself if `buildEnvelope` already validated it, and otherwise a validated copy. */
 export function ensureEnvelope(envelope: Envelope): Envelope {
   const isBuilt = isJsonObject(envelope) && Reflect.get(envelope, BUILT) === envelope;

@@ -1,5 +1,6 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { checkByteLimit, utf8Bytes } from "../kernel/parse-json.ts";
+import { findCachedText } from "../kernel/result-texts.ts";
 import { ensureEnvelope } from "./build-envelope.ts";
 import { base64Of } from "./data-bytes.ts";
 import { dataTextOf } from "./data-text.ts";
@@ -42,9 +43,10 @@ export function envelopeToJson(envelope: Envelope): JsonObject {
 
 function serializeEnvelope(envelope: Envelope): string {
   const members = membersOf(envelope);
-  const dataText = members.data === undefined ? undefined : dataTextOf(envelope);
+  const { data } = members;
+  const dataText = data === undefined ? undefined : (dataTextOf(envelope) ?? findCachedText(data));
   if (dataText === undefined) return JSON.stringify(members);
-  // Splice the original data text in over a placeholder. The placeholder occurs only once, because all other members
+  // Splice the data's text in over a placeholder. The placeholder occurs only once, because all other members
   // are scalars and quotes inside them are escaped.
   return JSON.stringify({ ...members, data: 0 }).replace(',"data":0', () => `,"data":${dataText}`);
 }

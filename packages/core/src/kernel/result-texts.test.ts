@@ -1,6 +1,14 @@
+import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { JsonObject } from "./json.ts";
-import { isCachedResult, lengthOfResults, resultText, textWithResults } from "./result-texts.ts";
+import { redact } from "./redaction/redactor.ts";
+import {
+  contextText,
+  isCachedResult,
+  lengthOfResults,
+  resultText,
+  textWithResults,
+} from "./result-texts.ts";
 import { shareJson, toJsonValue } from "./to-json-value.ts";
 
 function answer(value: object): JsonObject {
@@ -20,10 +28,55 @@ it("writes what JSON.stringify writes, step after step, and shares the earlier r
     context = shareJson({ ...context, results }, context);
     const call = { gone: undefined, event: { type: "done", payload: result }, context };
     expect(textWithResults(call)).toBe(JSON.stringify(call));
+    expect(contextText(context)).toBe(JSON.stringify(context));
     expect(lengthOfResults(context)).toBe(JSON.stringify(results).length);
     for (const [name, earlier] of Object.entries(before))
       expect((context.results as JsonObject)[name]).toBe(earlier);
   }
+});
+
+it("shares a result with its masked context only if the result holds no secret", () => {
+  const text = "a".repeat(300);
+  const results = {
+    plain: answer({ text }),
+    value: answer({ text, lines: [{ password: "hunter2" }] }),
+    key: answer({ text, "token 4111111111111111": "***" }),
+  };
+  const masked = (redact({ results }).value as { results: JsonObject }).results;
+  expect(masked.plain).toBe(results.plain);
+  expect(masked.value).toEqual({ text, lines: [{ password: "***" }] });
+  expect(masked.key).toEqual({ text, "token ***": "***" });
+});
+
+it("masks a cached result exactly as it masks a copy", () => {
+  const card = "4111111111111111";
+  const key = fc.constantFrom(
+    ...["a", "b", "id", "name", "value", "headers", "error", "password", "tokenCount", "0", card],
+  );
+  const leaf = fc.constantFrom(
+    ...[null, true, 7, Number(card), card, "a", "hunter2", "Authorization", "--password", "***"],
+    ...['{"pin":1}', "[1]", "pin=1234", "bad hunter2"],
+  );
+  const { json } = fc.letrec((tie) => ({
+    json: fc.oneof(
+      { maxDepth: 3 },
+      leaf,
+      fc.array(tie("json"), { maxLength: 2 }),
+      fc.dictionary(key, tie("json"), { maxKeys: 2 }),
+    ),
+  }));
+  let shared = 0;
+  fc.assert(
+    fc.property(key, key, json, fc.boolean(), (outer, inner, part, isList) => {
+      const long = "a".repeat(300);
+      const result = answer(isList ? [part, long] : { [inner]: part, long });
+      const masked = redact({ secret: "hunter2", [outer]: result });
+      expect(masked).toEqual(redact({ secret: "hunter2", [outer]: structuredClone(result) }));
+      if ((masked.value as JsonObject)[outer] === result) shared += 1;
+    }),
+    { seed: 1, numRuns: 3_000 },
+  );
+  expect(shared).toBeGreaterThan(300);
 });
 
 it("caches nothing that could still change", () => {

@@ -1,11 +1,12 @@
 import { isJsonObject, type JsonObject, type JsonValue } from "./json.ts";
+import { memoizeByName } from "./memoize-by-name.ts";
 
 /** Shorter texts are cheaper to write again than to cache. */
 const CACHED_LENGTH_MIN = 200;
 
 /**
- * The JSON text of the results of calls, and of each `context.results` that holds one. The engine freezes them deeply, and
- * each later context shares them.
+ * The JSON text of the results of calls, of each `context.results` that holds one, and of the context in a state's event.
+ * The engine freezes them deeply, and each later context shares the results.
  */
 const texts = new WeakMap<object, string>();
 
@@ -26,6 +27,20 @@ export function resultText(result: unknown): string {
 /** Whether a value's text is cached. Such a value is deeply frozen JSON, so it can be shared instead of copied. */
 export function isCachedResult(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && texts.has(value);
+}
+
+/** The cached text of a value, if it has one. */
+export function findCachedText(value: unknown): string | undefined {
+  return texts.get(value as object);
+}
+
+/** The JSON text of a deeply frozen context. A long text is cached. */
+export function contextText(context: JsonObject): string {
+  const ofResults = findResultsText(context.results ?? null);
+  if (ofResults === undefined) return resultText(context);
+  const text = textWith(context, "results", ofResults);
+  texts.set(context, text);
+  return text;
 }
 
 /** `JSON.stringify` for a snapshot or a call, which serializes each result in its context and its event only once. */
@@ -62,11 +77,13 @@ function textWith(object: object, name: string, text: string): string {
   return membersText(object, (part, key) => (key === name ? text : JSON.stringify(part)));
 }
 
+const quoted = memoizeByName((key) => `${JSON.stringify(key)}:`);
+
 function membersText(object: object, textOf: (part: unknown, key: string) => string): string {
   let text = "";
   for (const key of Object.keys(object)) {
     const part = (object as Readonly<Record<string, unknown>>)[key];
-    if (part !== undefined) text += `${text && ","}${JSON.stringify(key)}:${textOf(part, key)}`;
+    if (part !== undefined) text += `${text && ","}${quoted(key)}${textOf(part, key)}`;
   }
   return `{${text}}`;
 }

@@ -1,10 +1,11 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { withCheckedData } from "../envelope/build-envelope.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { endsCancelled, overruledCancellation } from "../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import { engineNow } from "../kernel/engine-time.ts";
-import type { JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import { type ParentLink, parentOf, wakeParent } from "../ports/child-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { type ReusedKeys, runOf, type SkipAnswers, stepCallsOf } from "../ports/saga-snapshot.ts";
@@ -239,30 +240,31 @@ export function eventsOf(
   cause: Pick<StepCause, "causeEventId" | "causeDepth" | "correlationId" | "traceparent">,
 ): readonly EventWrite[] {
   const topic = outboundTopicOf(runtime.definition);
-  const fitted = outgoing.map((one) =>
-    one.source === "state" ? { ...one, ...fitContext(one.data) } : one,
-  );
-  return fitted.map((publication) => ({
-    topic,
-    revision,
-    envelope: createEnvelope({
+  return outgoing.map(({ type, source, data = null, attributes }) => {
+    const fitted = source === "state" && isJsonObject(data) ? fitContext(data) : undefined;
+    const envelope = createEnvelope({
       id: env.newId(),
-      type: publication.type,
+      type,
       source: `xsm/${runtime.machineId}`,
       subject,
       time: env.clock.now().toISOString(),
-      data: publication.data ?? null,
+      data: fitted ? null : data,
       causationid: cause.causeEventId,
       correlationid: cause.correlationId,
       machineid: runtime.machineId,
       machineversion: runtime.version,
       extensions: {
-        ...publication.attributes,
+        ...(fitted?.attributes ?? attributes),
         [DEPTH_EXTENSION]: cause.causeDepth + 1,
         ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
       },
-    }),
-  }));
+    });
+    return {
+      topic,
+      revision,
+      envelope: fitted ? withCheckedData(envelope, fitted.data) : envelope,
+    };
+  });
 }
 
 function leftoverLetters(

@@ -1,6 +1,8 @@
 import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../envelope/envelope.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { utf8Bytes } from "../kernel/parse-json.ts";
+import { contextText } from "../kernel/result-texts.ts";
+import { shareJson } from "../kernel/to-json-value.ts";
 
 /** Leaves room for the event's attributes. */
 const DATA_BYTES_MAX = DEFAULT_MAX_BYTES - 16_384;
@@ -8,7 +10,8 @@ const ATTRIBUTE_LENGTH_MAX = 1_000;
 
 /** The data of an event that carries a context, and the attribute that names what was left out of it. */
 export interface FittedContext {
-  readonly data: JsonValue | undefined;
+  /** Deeply frozen, and shallow enough for an envelope. */
+  readonly data: JsonObject;
   readonly attributes?: { readonly omitted: string };
 }
 
@@ -22,9 +25,9 @@ interface Part {
  * Leave the largest fields out of a context until one event can hold it, so that its size never keeps an instance from
  * ending. Each entry of `results` counts as a field.
  */
-export function fitContext(data: JsonValue | undefined): FittedContext {
-  if (!isJsonObject(data)) return { data };
-  let excess = utf8Bytes(JSON.stringify(data)) - DATA_BYTES_MAX;
+export function fitContext(context: JsonObject): FittedContext {
+  const data = freezeContext(context);
+  let excess = utf8Bytes(contextText(data)) - DATA_BYTES_MAX;
   if (excess <= 0 && !isTooDeep(data, 0)) return { data };
   const omitted: Part["path"][] = [];
   for (const { path, bytes, isTooDeep } of partsOf(data)) {
@@ -34,9 +37,14 @@ export function fitContext(data: JsonValue | undefined): FittedContext {
   }
   const names = omitted.map((path) => path.join(".")).join(",");
   return {
-    data: omitted.reduce(without, data),
+    data: freezeContext(omitted.reduce(without, data)),
     attributes: { omitted: names.slice(0, ATTRIBUTE_LENGTH_MAX) },
   };
+}
+
+/** A frozen copy that shares the cached results, so that they are not serialized again. */
+function freezeContext(context: JsonObject): JsonObject {
+  return shareJson(context, { results: {} });
 }
 
 /** Those that are too deep come first, and then the largest. */

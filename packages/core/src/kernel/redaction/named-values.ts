@@ -4,6 +4,11 @@ const RAW_HEADERS = /headers$/i;
 const FLAG = /^--[\w-]+$/;
 const NAME = /^[A-Za-z][\w.-]{0,63}$/;
 
+/** Whether a property's siblings can name it. */
+export function isValueKey(key: string): boolean {
+  return VALUE_KEY.test(key);
+}
+
 /**
  * The sibling names that label the property `key`: in `{ name: "X-Api-Key", value: … }`, `value` is labelled
  * "X-Api-Key".
@@ -12,7 +17,7 @@ export function namesOfProperty(
   key: string,
   entries: readonly (readonly [string, unknown])[],
 ): string[] {
-  if (!VALUE_KEY.test(key)) return [];
+  if (!isValueKey(key)) return [];
   return entries.flatMap(([other, name]) =>
     typeof name === "string" && NAME_KEY.test(other) ? [name] : [],
   );

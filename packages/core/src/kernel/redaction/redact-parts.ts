@@ -2,9 +2,11 @@ import type { JsonObject, JsonValue } from "../json.ts";
 import { escapePointerName } from "../json-pointer.ts";
 import { taggedDigits } from "../json-text.ts";
 import { isBytes, isDate, isError, isMap, isSet } from "../realm.ts";
+import { isCachedResult } from "../result-texts.ts";
 import { setProperty } from "../to-json-value.ts";
 import type { Holder } from "./declared-names.ts";
 import { UnredactableError } from "./errors.ts";
+import { EMBEDDED_JSON, hasNothingToMask, INDEX } from "./has-nothing-to-mask.ts";
 import { isErrorKey } from "./known-secrets.ts";
 import { MASK } from "./mask.ts";
 import { nameOfItem, namesOfProperty } from "./named-values.ts";
@@ -52,11 +54,12 @@ interface Walk {
   /** Ancestors of the current part, for cycle detection. */
   readonly above: Set<object>;
   readonly isInError?: true;
+  readonly ordinaryKeys: Set<string>;
   readonly budget: { partsLeft: number };
 }
 
 /**
- * Copy a value to JSON with its secrets masked, and list the masked paths.
+ * Copy a value to JSON with its secrets masked, and list the masked paths. A cached result without secrets is shared.
  *
  * @throws {UnredactableError} if the value is too deep or too large, or its keys cannot be listed
  */
@@ -66,6 +69,7 @@ export function redactParts(value: unknown, rules: PartRules): Redacted {
     paths: [],
     keys: [],
     above: new Set(),
+    ordinaryKeys: new Set(),
     budget: { partsLeft: PARTS_MAX },
   };
   const copy = redactPart(value, walk) ?? null;
@@ -104,7 +108,7 @@ function redactString(text: string, walk: Walk): string {
  * A string that contains a JSON document is parsed and redacted by key, which is more reliable than matching patterns.
  */
 function redactEmbeddedJson(text: string, walk: Walk): string | undefined {
-  if (!/^\s{0,8}[[{]/.test(text)) return undefined;
+  if (!EMBEDDED_JSON.test(text)) return undefined;
   let inner: unknown;
   try {
     inner = JSON.parse(text);
@@ -112,7 +116,10 @@ function redactEmbeddedJson(text: string, walk: Walk): string | undefined {
     return undefined;
   }
   const inside: Walk = { ...walk, paths: [], keys: [...walk.keys] };
-  const copy = nested(inside, {}, () => redactPart(inner, inside));
+  const holder = {};
+  enter(holder, inside);
+  const copy = redactPart(inner, inside);
+  inside.above.delete(holder);
   return inside.paths.length === 0 ? text : JSON.stringify(copy);
 }
 
@@ -126,14 +133,20 @@ function redactNumber(number: number, walk: Walk): JsonValue {
 
 function redactObject(part: object, walk: Walk): JsonValue | undefined {
   if (walk.above.has(part)) return CIRCULAR;
-  return nested(walk, part, () => {
-    try {
-      return redactContents(part, walk);
-    } catch (error) {
-      if (error instanceof UnredactableError) throw error;
-      throw new UnredactableError("a part of it cannot be read", { cause: error });
-    }
-  });
+  enter(part, walk);
+  try {
+    return isCachedResult(part) && isUnchanged(part, walk) ? part : redactContents(part, walk);
+  } catch (error) {
+    if (error instanceof UnredactableError) throw error;
+    throw new UnredactableError("a part of it cannot be read", { cause: error });
+  } finally {
+    walk.above.delete(part);
+  }
+}
+
+function isUnchanged(result: JsonObject, walk: Walk): boolean {
+  const place = [walk.keys.at(-1), fieldOf(walk)] as const;
+  return !walk.isInError && hasNothingToMask(result, place, walk.rules, walk.ordinaryKeys);
 }
 
 function redactContents(part: object, walk: Walk): JsonValue | undefined {
@@ -161,10 +174,10 @@ function redactItems(items: readonly unknown[], walk: Walk): JsonValue {
   return Array.from(items, (item, index) => {
     const name = walk.rules.readsNamedValues && nameOfItem(items, index, walk.keys.at(-1));
     const isSecret = name && walk.rules.isSecretKey(name, item);
-    return (
-      at(walk, String(index), () => (isSecret ? maskPart(item, walk) : redactPart(item, walk))) ??
-      null
-    );
+    walk.keys.push(String(index));
+    const copy = isSecret ? maskPart(item, walk) : redactPart(item, walk);
+    walk.keys.pop();
+    return copy ?? null;
   });
 }
 
@@ -181,12 +194,9 @@ function redactProperties(
       nameFor ??= createKeyDeduplicator(copy);
       name = nameFor(name);
     }
-    const isNamedSecret =
-      walk.rules.readsNamedValues &&
-      namesOfProperty(key, entries).some((label) => walk.rules.isSecretKey(label, part));
-    const value = at(walk, name, () =>
-      isNamedSecret ? maskPart(part, walk) : redactProperty(key, name, part, holder, walk),
-    );
+    walk.keys.push(name);
+    const value = redactProperty(key, name, part, holder, walk);
+    walk.keys.pop();
     if (value !== undefined) setProperty(copy, name, value);
   }
   return copy;
@@ -199,9 +209,14 @@ function redactProperty(
   holder: Holder,
   walk: Walk,
 ): JsonValue | undefined {
-  if (part === undefined || typeof part === "function") return undefined;
-  if (walk.rules.isSecretKey(key, part, holder)) return maskPart(part, walk);
-  if (name !== key) recordMaskedPath(walk);
+  const { readsNamedValues, isSecretKey } = walk.rules;
+  const isNamedSecret =
+    readsNamedValues &&
+    namesOfProperty(key, holder.entries).some((label) => isSecretKey(label, part));
+  if (!isNamedSecret && (part === undefined || typeof part === "function")) return undefined;
+  const isSecret = isNamedSecret || isSecretKey(key, part, holder);
+  if (name !== key || (isSecret && part !== MASK)) recordMaskedPath(walk);
+  if (isSecret) return MASK;
   return redactPart(part, isErrorKey(key) ? { isInError: true, ...walk } : walk);
 }
 
@@ -223,24 +238,10 @@ function createKeyDeduplicator(taken: object): (name: string) => string {
   };
 }
 
-function nested<T>(walk: Walk, part: object, step: () => T): T {
+function enter(part: object, walk: Walk): void {
   if (walk.above.size >= DEPTH_MAX)
     throw new UnredactableError(`it is nested deeper than ${DEPTH_MAX}`);
   walk.above.add(part);
-  try {
-    return step();
-  } finally {
-    walk.above.delete(part);
-  }
-}
-
-function at<T>(walk: Walk, key: string, step: () => T): T {
-  walk.keys.push(key);
-  try {
-    return step();
-  } finally {
-    walk.keys.pop();
-  }
 }
 
 function recordMaskedPath(walk: Walk): void {
@@ -255,5 +256,5 @@ function maskPart(part: unknown, walk: Walk): string {
 
 /** The nearest key that is not an array index. */
 function fieldOf(walk: Walk): string | undefined {
-  return walk.keys.findLast((key) => !/^\d+$/.test(key));
+  return walk.keys.findLast((key) => !INDEX.test(key));
 }
