@@ -40,8 +40,11 @@ export const advisedOperator: Operator = async (root, { world, taken }) => {
     ).length;
   return diagnoses
     .flatMap(({ diagnosis }) => diagnosis?.causes ?? [])
-    .flatMap(({ status, actions }) => (status === "blocked" ? actions : []))
-    .flatMap((advice) => follow(root, advice))
+    .filter(({ status }) => status === "blocked")
+    .flatMap(({ problem, actions }) => {
+      const isPastPivot = problem.kind === "stopped" && problem.pivot === "after";
+      return actions.flatMap((advice) => follow(root, advice, isPastPivot));
+    })
     .sort(
       (first, second) =>
         Math.floor(repeatsOf(first) / REPEATS_MAX) - Math.floor(repeatsOf(second) / REPEATS_MAX),
@@ -62,7 +65,7 @@ function withoutLetter(key: string, value: unknown): unknown {
 }
 
 /** The truthful ways to follow one piece of advice, best first. */
-function follow(root: Report, advice: SuggestedAction): readonly Action[] {
+function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): readonly Action[] {
   const { request, answers, onlyIf } = advice;
   const member = membersOf(root).find(({ order, letters, state }) =>
     request.kind === "instance"
@@ -76,10 +79,15 @@ function follow(root: Report, advice: SuggestedAction): readonly Action[] {
     placesOf(child.order).every((place) => standingPlacesOf(child).includes(place)),
   );
   // A compensation that was skipped without an answer rules out a restart, so the rest of that child is done by hand.
+  // So does a step that took effect and has no compensation, and after the pivot the saga cannot go back either.
   const isByHand = childrenOf(member, rows)
     .flatMap(membersOf)
     .flatMap(currentRows)
-    .some(({ declared, answer }) => declared === "undone" && answer === undefined);
+    .some(
+      ({ state, declared, answer, isIrreversible }) =>
+        (declared === "undone" && answer === undefined) ||
+        (isPastPivot && isIrreversible && state === "applied"),
+    );
   // If the pivot is a child, the question is about that child's own pivot.
   if (onlyIf === "no-effect" && standing.some(({ step }) => step.isPivot)) return [];
   if (
