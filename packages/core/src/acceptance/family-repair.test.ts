@@ -4,6 +4,7 @@ import { fromXState } from "../projects/from-xstate.ts";
 import { fromSaga } from "../sagas/child-saga.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createBank, type Faults, startFamily } from "./family-shop.ts";
 
 const input = () => ({});
@@ -170,6 +171,90 @@ describe("a grandchild's unknown outcome", () => {
     bank.faults.clear();
     await act({ kind: "restart" });
     expect(await settle("resolve", "customs", "undone")).toMatchObject({ outcome: "refused" });
+  });
+});
+
+describe("a late charge whose refund was skipped", () => {
+  async function skipped(answer: "kept" | "undone") {
+    const bank = createBank({ "undo charge": "refused" });
+    const clock = simulatedClock();
+    let isLate = true;
+    const order = sagaBuilder("order")
+      .step("charge", {
+        ...bank.step("charge"),
+        async invoke(call) {
+          if (isLate) await clock.sleep(60_000);
+          return bank.perform("charge", call);
+        },
+        timeoutMs: 1_000,
+        compensateOnFailure: true,
+      })
+      .machine();
+    const family = await startFamily([order], {}, clock);
+    isLate = false;
+    expect(await family.act({ kind: "skip", answer })).toMatchObject({ outcome: "processed" });
+    expect((await family.summary()).letters).toEqual(["order: unknown_outcome"]);
+    return { bank, ...family };
+  }
+
+  it.each([
+    ["kept", "undone"],
+    ["undone", "kept"],
+  ] as const)("as %s follows the later answer %s to its dead letter", async (ofSkip, answer) => {
+    const { bank, act, settle, ledger } = await skipped(ofSkip);
+    if (answer === "undone") bank.reverseByHand("charge");
+    await settle("resolve", "order", answer);
+    expect(await ledger()).toMatchObject([{ state: "declared", answer }]);
+    expect(await act({ kind: "restart" })).toMatchObject({ outcome: "processed" });
+    expect(bank.books()).toEqual(["charge"]);
+  });
+
+  it("takes no other answer once a restart has used the key that the skip kept", async () => {
+    const { act, settle } = await skipped("kept");
+    await settle("resolve", "order");
+    expect(await act({ kind: "restart" })).toMatchObject({ outcome: "processed" });
+    expect(await settle("resolve", "order", "undone")).toMatchObject({ outcome: "refused" });
+  });
+});
+
+describe("a kept charge that a restart has called again", () => {
+  async function restarted(faults: Faults, options = {}) {
+    const bank = createBank({ charge: "lost" });
+    const order = sagaBuilder("order")
+      .step("charge", { ...bank.step("charge"), ...options })
+      .step("send", bank.step("send"))
+      .machine();
+    const family = await startFamily([order]);
+    await family.settle("resolve", "order", "kept");
+    bank.faults.clear();
+    for (const [name, fault] of Object.entries(faults)) bank.faults.set(name, fault);
+    await family.act({ kind: "restart" });
+    return { bank, ...family };
+  }
+
+  it("follows a later skip of its refund, and refuses the earlier answer", async () => {
+    const { bank, engine, act, ledger } = await restarted({
+      send: "refused",
+      "undo charge": "refused",
+    });
+    bank.reverseByHand("charge");
+    await act({ kind: "skip", answer: "undone" });
+    const [entry] = await ledger();
+    expect(entry).toMatchObject({ state: "declared", answer: "undone" });
+    const again = { letterId: entry?.deadLetterId ?? "", reason: "a test", dryRun: false };
+    const id = engine.request({ ...again, kind: "resolve", answer: "kept" });
+    await engine.advance(1_000);
+    expect((await engine.inspect.findCommand(id))?.result).toMatchObject({ outcome: "refused" });
+  });
+
+  it("takes no other answer once the saga has completed with a result that an operator supplied", async () => {
+    const { act, settle, summary } = await restarted(
+      { charge: "refused" },
+      { pauseOn: (error: { code?: string }) => error.code === "DECLINED" },
+    );
+    await act({ kind: "skip", output: { id: "charge" } });
+    expect((await summary()).states).toEqual(["order: completed"]);
+    expect(await settle("resolve", "order", "undone")).toMatchObject({ outcome: "refused" });
   });
 });
 

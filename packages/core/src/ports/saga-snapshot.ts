@@ -92,6 +92,8 @@ export function reusedKeysOf(
 export type RecordedAnswer = {
   readonly answer: Answer;
   readonly revision: number;
+  /** The answer that the key's dead letter had at the time. Any other answer on that dead letter is later than this one. */
+  readonly replaces?: Answer;
   /** Set by a restart for a kept request that was compensated since. Nothing else records that after the restart. */
   readonly isCompensated?: true;
 };

@@ -75,7 +75,7 @@ export function planAbandonPivot(
   const cause = causeOf(situation, ABANDON_EVENT);
   const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements, {
     unconfirmed: call && { ref: call.ref, attempts: call.attempts, message: ABANDONED },
-    answers: answer && answersFor(entries, answer, instance.revision + 1),
+    answers: answer && answersFor(entries, records, answer, instance.revision + 1),
   });
   const deadLetters = commit.deadLetters.filter(
     ({ workKey }) => answer === undefined || stepRefOfLetter(workKey) !== pivot,

@@ -41,6 +41,6 @@ export function planSkipAnswer(
   );
   return {
     findings: answerFindings(answer, entries),
-    answers: answersFor(entries, answer, instance.revision + 1),
+    answers: answersFor(entries, records, answer, instance.revision + 1),
   };
 }

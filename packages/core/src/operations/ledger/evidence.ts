@@ -37,9 +37,14 @@ export function latestAnswer(
   ofSkip: RecordedAnswer | undefined,
 ): GivenAnswer | undefined {
   const revision = letter?.revision ?? 0;
-  if (ofSkip !== undefined && ofSkip.revision > revision) return { ...ofSkip, declared: "undone" };
   const answer = answerOfResolution(letter?.resolution);
-  return answer && { answer, revision, declared: "resolved" };
+  if (ofSkip === undefined || ofSkip.revision <= revision)
+    return answer && { answer, revision, declared: "resolved" };
+  // A dead letter's revision is that of its occurrence, so it can be answered after a skip that has a later one.
+  const isAnsweredSince = answer && answer !== ofSkip.replaces && !ofSkip.isCompensated;
+  return isAnsweredSince
+    ? { answer, revision: ofSkip.revision, declared: "resolved" }
+    : { ...ofSkip, declared: "undone" };
 }
 
 /** The only place that decides the state of a ledger entry. */

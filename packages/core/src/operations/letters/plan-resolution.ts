@@ -7,12 +7,13 @@ import {
   MANUAL_RESOLUTIONS,
 } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings } from "../ledger/answer-findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { Proposal } from "./conclude.ts";
-import { findLetterEntry, whyOwed } from "./letter-entry.ts";
+import { findLetterEntry, type LetterEntry, whyOwed } from "./letter-entry.ts";
 import { releaseParent, type UndeliveredCommand } from "./parent-command-letter.ts";
 
 /**
@@ -62,16 +63,30 @@ async function checkAnswer(
   const found = await findLetterEntry(deps, letter);
   if (found === undefined)
     return [finding("Answer", "fine", "the answer is recorded on the dead letter")];
-  const { entry, instance } = found;
+  const { entry } = found;
   if (entry.isPending) return refuse(`a call of step '${entry.step}' has not ended: wait for it`);
   const owed = whyOwed(found);
   if (owed !== undefined)
     return refuse(`the saga has yet to compensate '${entry.step}' itself: ${owed}`);
-  // A restart has chosen its keys by the earlier answer.
-  const isChange = answerOfResolution(letter.resolution) === "kept" && answer !== "kept";
-  if (isChange && (instance.status === "active" || entry.answer === undefined))
+  const earlier = answerOfResolution(letter.resolution);
+  if (answer !== "kept" && reliesOnKeptKey(found, letter))
     return refuse(
       `the saga was restarted with the kept key of step '${entry.step}', so this answer can no longer change`,
     );
+  if (answer === earlier && entry.declared === "undone" && (entry.answer ?? answer) !== answer)
+    return refuse(`a later skip of the compensation of '${entry.step}' has replaced this answer`);
   return answerFindings(answer, [entry]);
+}
+
+/** Whether a restart has chosen the entry's key by the answer `kept`, and the saga may go on from that effect, or has. */
+function reliesOnKeptKey({ instance, entry }: LetterEntry, letter: LetterRecord): boolean {
+  const { status, phase, snapshot } = instance;
+  const ofLetter = answerOfResolution(letter.resolution);
+  const ofSkip = skipAnswersOf(snapshot)?.[entry.key ?? ""];
+  const isRestarted =
+    (runOf(snapshot)?.number ?? 0) > Math.max(letter.revision ?? 0, ofSkip?.revision ?? 0);
+  if ((ofLetter ?? (isRestarted ? ofSkip?.answer : undefined)) !== "kept") return false;
+  return (
+    status === "active" || entry.answer === undefined || (phase === "completed" && isRestarted)
+  );
 }
