@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from "../json.ts";
 import { taggedDigits } from "../json-text.ts";
 import { isErrorKey } from "./known-secrets.ts";
 import { isValueKey, nameOfItem } from "./named-values.ts";
-import type { PartRules } from "./redact-parts.ts";
+import type { PartRules } from "./part-rules.ts";
 
 export const INDEX = /^\d+$/;
 export const EMBEDDED_JSON = /^\s{0,8}[[{]/;

@@ -1,5 +1,6 @@
 import { collectSecrets, maskKnownSecrets } from "./known-secrets.ts";
-import { type PartRules, redactParts } from "./redact-parts.ts";
+import type { PartRules } from "./part-rules.ts";
+import { redactParts } from "./redact-parts.ts";
 import type { Redactor } from "./redactor.ts";
 
 /** The substrings that xstate-statemachine masks by default; golden/redaction.json holds the same list. */

@@ -10,6 +10,7 @@ import { EMBEDDED_JSON, hasNothingToMask, INDEX } from "./has-nothing-to-mask.ts
 import { isErrorKey } from "./known-secrets.ts";
 import { MASK } from "./mask.ts";
 import { nameOfItem, namesOfProperty } from "./named-values.ts";
+import type { PartRules } from "./part-rules.ts";
 import { errorProperties, mapEntries, ownProperties, read, resultOf } from "./read-parts.ts";
 
 /** Maximum traversal depth; real snapshots are far shallower. */
@@ -28,22 +29,6 @@ export interface Redacted {
   readonly value: JsonValue;
   /** JSON Pointers (RFC 6901) to the masked parts of `value`, in document order. Empty if nothing was masked. */
   readonly paths: readonly string[];
-}
-
-/** The masking rules for {@link redactParts}. */
-export interface PartRules {
-  readonly isSecretKey: (key: string, value?: unknown, holder?: Holder) => boolean;
-  /** Whether a name next to a value counts as its key, as in header lists. */
-  readonly readsNamedValues?: boolean;
-  readonly maskText: (text: string, field?: string) => string;
-  /** Like `maskText`, for error messages. */
-  readonly maskMessage: (text: string) => string;
-  /**
-   * Masks secret values that appear elsewhere in the redacted value and are quoted by an error message. Called for each
-   * string at or below a key that names an error.
-   */
-  readonly maskQuoted?: (text: string) => string;
-  readonly isSecretNumber: (number: number, field?: string) => boolean;
 }
 
 interface Walk {
