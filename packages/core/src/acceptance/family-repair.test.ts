@@ -228,33 +228,42 @@ describe("a kept charge that a restart has called again", () => {
     await family.settle("resolve", "order", "kept");
     bank.faults.clear();
     for (const [name, fault] of Object.entries(faults)) bank.faults.set(name, fault);
+    const letterId = (await family.ledger())[0]?.deadLetterId ?? "";
     await family.act({ kind: "restart" });
-    return { bank, ...family };
+    async function refusalsOf(answer: "kept" | "undone") {
+      const { engine } = family;
+      const id = engine.request({
+        kind: "resolve",
+        letterId,
+        answer,
+        reason: "a test",
+        dryRun: true,
+      });
+      await engine.advance(1_000);
+      return Object((await engine.inspect.findCommand(id))?.result).refusals;
+    }
+    return { bank, refusalsOf, ...family };
   }
 
   it("follows a later skip of its refund, and refuses the earlier answer", async () => {
-    const { bank, engine, act, ledger } = await restarted({
+    const { bank, act, ledger, refusalsOf } = await restarted({
       send: "refused",
       "undo charge": "refused",
     });
     bank.reverseByHand("charge");
     await act({ kind: "skip", answer: "undone" });
-    const [entry] = await ledger();
-    expect(entry).toMatchObject({ state: "declared", answer: "undone" });
-    const again = { letterId: entry?.deadLetterId ?? "", reason: "a test", dryRun: false };
-    const id = engine.request({ ...again, kind: "resolve", answer: "kept" });
-    await engine.advance(1_000);
-    expect((await engine.inspect.findCommand(id))?.result).toMatchObject({ outcome: "refused" });
+    expect((await ledger())[0]).toMatchObject({ state: "declared", answer: "undone" });
+    expect(await refusalsOf("kept")).toEqual([expect.stringContaining("has replaced this answer")]);
   });
 
   it("takes no other answer once the saga has completed with a result that an operator supplied", async () => {
-    const { act, settle, summary } = await restarted(
+    const { act, summary, refusalsOf } = await restarted(
       { charge: "refused" },
       { pauseOn: (error: { code?: string }) => error.code === "DECLINED" },
     );
     await act({ kind: "skip", output: { id: "charge" } });
     expect((await summary()).states).toEqual(["order: completed"]);
-    expect(await settle("resolve", "order", "undone")).toMatchObject({ outcome: "refused" });
+    expect(await refusalsOf("undone")).toEqual([expect.stringContaining("can no longer change")]);
   });
 });
 
