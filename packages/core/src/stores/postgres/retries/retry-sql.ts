@@ -12,7 +12,7 @@ const lastFailedCall = (ref: string): string => `
 
 /**
  * The only definition of retrying work: the timers between the attempts of saga steps, and the pending calls that follow
- * a failed attempt. The conditions repeat those of `timer_retry_idx` and `effect_retry_idx`. `error` is null after a
+ * a failed attempt. The conditions repeat those of `timer_retry_idx` and `effect_retrying_idx`. `error` is null after a
  * step's timeout. A callback that is running again has recovered, although its call stays pending.
  */
 export const RETRYING_WORK = `
@@ -24,7 +24,7 @@ export const RETRYING_WORK = `
   SELECT w.machine_id, w.subject, w.revision, w.ref, w.src, w.call, CASE WHEN w.leased_by IS NULL THEN w.due_at END, false, w.attempts,
          coalesce(w.errors -> -1, CASE WHEN p.status = 'failed' THEN p.errors -> -1 END)
   FROM sagascope.effect w LEFT JOIN LATERAL (${lastFailedCall("w.ref")}) p ON true
-  WHERE w.status = 'pending' AND (w.errors::text <> '[]' OR w.call::text LIKE '%"earlierAttempts":%')
+  WHERE w.status = 'pending' AND (w.errors::text <> '[]' OR coalesce(w.brief_call, w.call::text) LIKE '%"earlierAttempts":%')
     AND (w.errors::text <> '[]' OR p.ref IS NOT NULL)
     AND w.kind = 'invoke' AND w.queue <> '${WITHDRAWN_QUEUE}' AND w.due_at < '${PAUSED_DUE_AT}'
     AND (w.leased_by IS NULL OR w.call::text NOT LIKE '%"actor":{%"kind":"callback"%')`;
