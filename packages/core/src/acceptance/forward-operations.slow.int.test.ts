@@ -179,11 +179,13 @@ it("retention deletes a parent and its descendants together", async () => {
     );
   for (const recent of ["order", "parcel"]) {
     await expireAllBut(recent);
-    expect(await purge(sql, policy)).toEqual([]);
+    const kept = [{ rows: 0, kept: 2, keptFor: { "parent or child sagas": 2 } }];
+    expect(await previewPurge(sql, policy)).toMatchObject(kept);
+    expect(await purge(sql, policy)).toMatchObject(kept);
   }
   await expireAllBut("none");
-  expect(await previewPurge(sql, policy)).toMatchObject([{ rows: 3 }]);
-  expect(await purge(sql, policy)).toMatchObject([{ rows: 3 }]);
+  expect(await previewPurge(sql, policy)).toMatchObject([{ rows: 3, kept: 0 }]);
+  expect(await purge(sql, policy)).toMatchObject([{ rows: 3, kept: 0 }]);
 });
 
 it.each([

@@ -50,7 +50,7 @@ export interface Purged {
   readonly name: string;
   /** The number of deleted rows. For a held partition in a preview, the server's estimate of all its rows. */
   readonly rows: number;
-  /** Expired events or history rows that are still needed. Those of a dropped partition are moved out of it first. */
+  /** Expired events, history rows or instances that are still needed. Those of a dropped partition are moved out of it first. */
   readonly kept: number;
   /** The kept rows by what needs them, such as `running instances`. Absent if none is kept. */
   readonly keptFor?: Readonly<Record<string, number>>;

@@ -276,9 +276,14 @@ describe("retention of data other than events", () => {
       );
     }
 
+    const preview = await retention().preview({ instances: 30 * DAY_MS });
     const { purged } = await retention().purge({ instances: 30 * DAY_MS });
 
-    expect(purged).toMatchObject([{ what: "instances", name: "instance", rows: 1 }]);
+    const keptFor = { "open dead letters": 1, "pending calls": 1, "pending deliveries": 1 };
+    expect(purged).toMatchObject([
+      { what: "instances", name: "instance", rows: 1, kept: 3, keptFor },
+    ]);
+    expect(preview.purged).toEqual(purged);
     const { rows } = await run("SELECT subject FROM sagascope.instance ORDER BY subject");
     expect(rows.map(({ subject }) => subject)).toEqual([
       "call",
@@ -339,7 +344,9 @@ describe("retention of data other than events", () => {
        SELECT 'kept', 0, 'order', 's-' || n, 1, 'r', 'invoke', 's', '{}', 'k', 'c', 1, 'pending' FROM generate_series(1, 2500) n`,
     );
     const { purged } = await retention().purge({ instances: 30 * DAY_MS });
-    expect(purged).toMatchObject([{ name: "instance", rows: 2_100 }]);
+    expect(purged).toMatchObject([
+      { name: "instance", rows: 2_100, keptFor: { "pending calls": 2_500 } },
+    ]);
     expect(await count("instance")).toBe(2_500);
   });
 

@@ -11,7 +11,7 @@ export interface RowPurge {
   readonly isExpired: string;
   /**
    * Deletes at most $2 rows, starting at position $3. Returns the `count` and the last `place`. A statement that
-   * limits the rows it reads, and not those it deletes, also returns how many it `examined`.
+   * limits the rows it reads, and not those it deletes, also returns how many it `examined`, and what the others are `keptFor`.
    */
   readonly remove: string;
   /** Like `remove`, but deletes nothing. Without it, a preview counts all expired rows in one statement. */

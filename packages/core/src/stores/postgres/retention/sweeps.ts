@@ -92,20 +92,23 @@ async function readPages(
   return { deleted, passed: examined - deleted, keptFor, next };
 }
 
+interface RowsRead {
+  readonly count: number;
+  readonly place: string | null;
+  readonly examined?: number;
+  readonly keptFor?: KeptFor;
+}
+
 /** Reads a table in the order of an index. */
 function byIndex(purge: RowPurge): Sweep {
   const { what, table, firstPlace, isExpired } = purge;
   const batchOf =
     (operation: string, statement: string) =>
     async (sql: Sql, before: Date, from: string): Promise<Batch> => {
-      const [row] = await sql.query<{ count: number; place: string | null; examined?: number }>(
-        operation,
-        statement,
-        [before, BATCH_ROWS, from],
-      );
-      const { count = 0, examined = count, place = null } = row ?? {};
+      const [row] = await sql.query<RowsRead>(operation, statement, [before, BATCH_ROWS, from]);
+      const { count = 0, examined = count, place = null, keptFor = {} } = row ?? {};
       const next = examined < BATCH_ROWS ? undefined : (place ?? from);
-      return { deleted: count, passed: examined - count, keptFor: {}, next };
+      return { deleted: count, passed: examined - count, keptFor, next };
     };
   return {
     what,
