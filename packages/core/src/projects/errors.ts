@@ -5,9 +5,12 @@ export class InvalidProjectError extends SagascopeError {
   readonly code = "INVALID_PROJECT";
   readonly fault = "caller";
   readonly field: string;
+  /** What is wrong with the setting. */
+  readonly problem: string;
 
   constructor(field: string, problem: string) {
     super(`project: ${field} ${problem}`);
     this.field = field;
+    this.problem = problem;
   }
 }

@@ -1,4 +1,4 @@
-import type { Project } from "@sagascope/core";
+import type { InvalidProjectError, Project } from "@sagascope/core";
 import {
   adviseOnSource,
   type BrokerUse,
@@ -167,11 +167,7 @@ async function loadProjectOrFinding(
       : project;
   } catch (error) {
     if (codeOf(error) === "INVALID_PROJECT" || isInvalidSetting(error))
-      return problem(
-        "project",
-        messageOf(error).replace(/^project: /, ""),
-        "correct the project's settings",
-      );
+      return problem("project", invalidSettingText(error), "correct the project's settings");
     // An error from project code may contain secrets, so report only its code or class.
     return problem(
       "project",
@@ -179,6 +175,12 @@ async function loadProjectOrFinding(
       fix,
     );
   }
+}
+
+/** The project may load an older Sagascope, whose errors have no `problem`. */
+function invalidSettingText(error: unknown): string {
+  const { field, problem } = error as Partial<InvalidProjectError>;
+  return problem === undefined ? messageOf(error) : `${field} ${problem}`;
 }
 
 /** Whether this is Sagascope's own error about a setting, which never quotes a secret. */
