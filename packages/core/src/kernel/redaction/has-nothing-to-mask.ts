@@ -4,12 +4,14 @@ import { isErrorKey } from "./known-secrets.ts";
 import { isValueKey, nameOfItem } from "./named-values.ts";
 import type { PartRules } from "./part-rules.ts";
 
+/** Matches an array index in a path of keys. */
 export const INDEX = /^\d+$/;
+/** Matches the start of a string that may hold a JSON object or array. */
 export const EMBEDDED_JSON = /^\s{0,8}[[{]/;
 
 /**
  * Whether `redactParts` would certainly leave a JSON value unchanged. This copies nothing and tests each distinct key
- * once, so it is several times faster. It answers false wherever a rule needs the value's surroundings.
+ * once. It answers false wherever a rule needs the value's surroundings.
  *
  * @param key - the key under which the value is stored
  * @param field - the nearest key that is not an array index
