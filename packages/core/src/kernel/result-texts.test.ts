@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { JsonObject } from "./json.ts";
+import { wholeText } from "./pieced-text.ts";
 import { redact } from "./redaction/redactor.ts";
 import {
   contextText,
@@ -20,14 +21,15 @@ function answer(value: object): JsonObject {
 it("writes what JSON.stringify writes, step after step, and shares the earlier results", () => {
   let context = toJsonValue({ input: null, results: {} }) as JsonObject;
   const long = { text: '"\n\u0000😀\ud800'.repeat(50) };
-  const outputs = { a: {}, b: long, 7: [long], 'q"': { n: 1 }, ["__proto__"]: long };
+  const longer = Array(9).fill(long);
+  const outputs = { a: {}, b: long, c: longer, 7: [long], 'q"': { n: 1 }, ["__proto__"]: longer };
   for (const [step, output] of Object.entries(outputs)) {
     const result = answer(output);
     const before = context.results as JsonObject;
     const results = Object.fromEntries([...Object.entries(before), [step, result]]);
     context = shareJson({ ...context, results }, context);
     const call = { gone: undefined, event: { type: "done", payload: result }, context };
-    expect(textWithResults(call)).toBe(JSON.stringify(call));
+    expect(wholeText(textWithResults(call))).toBe(JSON.stringify(call));
     expect(contextText(context)).toBe(JSON.stringify(context));
     expect(lengthOfResults(context)).toBe(JSON.stringify(results).length);
     for (const [name, earlier] of Object.entries(before))

@@ -1,5 +1,6 @@
 import { isJsonObject, type JsonObject, type JsonValue } from "./json.ts";
 import { memoizeByName } from "./memoize-by-name.ts";
+import { concatTexts, type PiecedText, wholeText } from "./pieced-text.ts";
 
 /** Shorter texts are cheaper to write again than to cache. */
 const CACHED_LENGTH_MIN = 200;
@@ -8,7 +9,7 @@ const CACHED_LENGTH_MIN = 200;
  * The JSON text of the results of calls, of each `context.results` that holds one, and of the context in a state's event.
  * The engine freezes them deeply, and each later context shares the results.
  */
-const texts = new WeakMap<object, string>();
+const texts = new WeakMap<object, PiecedText>();
 
 /**
  * The JSON text of a call's result. A long text is cached.
@@ -18,7 +19,7 @@ const texts = new WeakMap<object, string>();
 export function resultText(result: unknown): string {
   if (typeof result !== "object" || result === null) return JSON.stringify(result ?? null);
   const known = texts.get(result);
-  if (known !== undefined) return known;
+  if (known !== undefined) return wholeText(known);
   const text = JSON.stringify(result);
   if (text.length >= CACHED_LENGTH_MIN && Object.isFrozen(result)) texts.set(result, text);
   return text;
@@ -31,20 +32,21 @@ export function isCachedResult(value: unknown): value is JsonObject {
 
 /** The cached text of a value, if it has one. */
 export function findCachedText(value: unknown): string | undefined {
-  return texts.get(value as object);
+  const known = texts.get(value as object);
+  return known && wholeText(known);
 }
 
 /** The JSON text of a deeply frozen context. A long text is cached. */
 export function contextText(context: JsonObject): string {
   const ofResults = findResultsText(context.results ?? null);
   if (ofResults === undefined) return resultText(context);
-  const text = textWith(context, "results", ofResults);
+  const text = wholeText(textWith(context, "results", ofResults));
   texts.set(context, text);
   return text;
 }
 
 /** `JSON.stringify` for a snapshot or a call, which serializes each result in its context and its event only once. */
-export function textWithResults(holder: unknown): string {
+export function textWithResults(holder: unknown): PiecedText {
   const { context, event } = (holder ?? {}) as Readonly<Record<string, JsonValue | undefined>>;
   const results = isJsonObject(context) && Object.isFrozen(context) && context.results;
   const ofResults = results ? findResultsText(results) : undefined;
@@ -63,7 +65,7 @@ export function lengthOfResults({ results = null }: JsonObject): number {
 }
 
 /** Undefined if none of the results is long. */
-function findResultsText(results: JsonValue): string | undefined {
+function findResultsText(results: JsonValue): PiecedText | undefined {
   if (!isJsonObject(results)) return undefined;
   const known = texts.get(results);
   if (known !== undefined || !Object.values(results).some(isCachedResult)) return known;
@@ -73,17 +75,21 @@ function findResultsText(results: JsonValue): string | undefined {
 }
 
 /** An object's JSON, with the given text for one of its members. */
-function textWith(object: object, name: string, text: string): string {
+function textWith(object: object, name: string, text: PiecedText): PiecedText {
   return membersText(object, (part, key) => (key === name ? text : JSON.stringify(part)));
 }
 
 const quoted = memoizeByName((key) => `${JSON.stringify(key)}:`);
 
-function membersText(object: object, textOf: (part: unknown, key: string) => string): string {
-  let text = "";
+function membersText(
+  object: object,
+  textOf: (part: unknown, key: string) => PiecedText,
+): PiecedText {
+  const parts: PiecedText[] = ["{"];
   for (const key of Object.keys(object)) {
     const part = (object as Readonly<Record<string, unknown>>)[key];
-    if (part !== undefined) text += `${text && ","}${quoted(key)}${textOf(part, key)}`;
+    if (part !== undefined) parts.push(parts.length > 1 ? "," : "", quoted(key), textOf(part, key));
   }
-  return `{${text}}`;
+  parts.push("}");
+  return concatTexts(parts);
 }

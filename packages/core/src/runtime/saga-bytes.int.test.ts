@@ -1,13 +1,16 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Client } from "../client/client.ts";
+import type { EffectCall } from "../ports/step-commit.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { SagaBuilder } from "../sagas/builder-types.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createClient } from "../stores/create-client.ts";
+import { listHistory } from "../stores/postgres/instances/list-history.ts";
 import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../stores/postgres/operations/request-command.ts";
+import { RETRYING_WORK } from "../stores/postgres/retries/retry-sql.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
 import { type CountingPool, makeCountingPool } from "../testing/fixtures/counting-pool.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
@@ -40,6 +43,23 @@ const echo = sagaBuilder<{ text: string }>("echo")
   .step("second", { invoke: async ({ context }) => ({ ...context.results.first, pin: "4711" }) })
   .machine();
 
+const ODD_RESULTS = ["é", "😀", '"\u0000\\', "\ud800", "a"].map((unit) => ({
+  text: unit.repeat(1_200),
+}));
+const odd = ODD_RESULTS.reduce<SagaBuilder>(
+  (saga, result, at) => saga.step(`step${at}`, { invoke: async () => result }),
+  sagaBuilder("odd"),
+)
+  .step("last", {
+    invoke: ({ attempt }) => (attempt === 1 ? Promise.reject(new Error("down")) : secondAttempt),
+    retry: new RetryPolicy({ maxAttempts: 2, baseMs: 1, maxMs: 1 }),
+  })
+  .machine();
+let endSecondAttempt: (result: number) => void;
+const secondAttempt = new Promise((resolve) => {
+  endSecondAttempt = resolve;
+});
+
 const refunded: unknown[] = [];
 const mailing = sagaBuilder<{ text: string }>("mailing")
   .step("send", {
@@ -56,7 +76,7 @@ let counting: CountingPool;
 
 beforeAll(async () => {
   database = await createTestDatabase();
-  const project = defineProject({ name: "bytes", machines: [long, payroll, mailing, echo] });
+  const project = defineProject({ name: "bytes", machines: [long, payroll, mailing, echo, odd] });
   engine = await startTestEngine(database, project, {
     wrapPool(pool) {
       counting = makeCountingPool(pool);
@@ -96,7 +116,28 @@ it("serializes each result a fixed number of times, and sends the context twice 
   expect(serialized / (STEPS * RESULT)).toBeLessThan(14);
   // The contexts of all steps together. One copy is the instance's, and the other the next call's.
   const contexts = (RESULT * STEPS * (STEPS + 1)) / 2;
+  expect(sent / contexts).toBeGreaterThan(2);
   expect(sent / contexts).toBeLessThan(2.7);
+});
+
+it("stores large results exactly in the call and the history, and finds the retry of such a call", async () => {
+  const sql = fromPgPool(database.pool);
+  await client.start(odd, "o-1", {});
+  const retrying = () =>
+    sql.query<{ call: EffectCall }>(
+      "test",
+      `SELECT call FROM (${RETRYING_WORK}) r WHERE NOT is_timer`,
+    );
+  await expect.poll(retrying, { timeout: 60_000 }).toHaveLength(1);
+  const [retry] = await retrying();
+  expect(Object.values(retry?.call.context.results ?? {})).toEqual(ODD_RESULTS);
+
+  endSecondAttempt(1);
+  await client.result(odd, "o-1");
+  const history = await listHistory(sql, "odd", "o-1", {});
+  const results = history.map(({ snapshot }) => Object.values(Object(snapshot).context.results));
+  expect(results.slice(0, 6)).toEqual([0, 1, 2, 3, 4, 5].map((done) => ODD_RESULTS.slice(0, done)));
+  expect(results.at(-1)).toEqual([...ODD_RESULTS, 1]);
 });
 
 it("serializes as much for each item of a long list as of a short one", async () => {

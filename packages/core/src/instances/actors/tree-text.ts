@@ -1,3 +1,4 @@
+import type { PiecedText } from "../../kernel/pieced-text.ts";
 import { textWithResults } from "../../kernel/result-texts.ts";
 import type { StoredChild } from "./tree-snapshot.ts";
 
@@ -42,7 +43,7 @@ export function createChildList(initial: Children): ChildList {
 }
 
 /** Like `JSON.stringify`, but reuses the cached text of a snapshot's children, or of a saga's results. */
-export function jsonTextOf(value: unknown): string {
+export function jsonTextOf(value: unknown): PiecedText {
   const { children } = (value ?? {}) as { readonly children?: object };
   const known = children === undefined ? undefined : texts.get(children);
   if (known === undefined) return textWithResults(value);

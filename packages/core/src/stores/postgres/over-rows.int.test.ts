@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { concatTexts } from "../../kernel/pieced-text.ts";
 import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { overRows } from "./over-rows.ts";
+import { overRows, type Row } from "./over-rows.ts";
 import { fromPgPool } from "./sql.ts";
 import { toArrayLiteral } from "./statement.ts";
 
@@ -48,5 +49,24 @@ describe("overRows", () => {
       }),
       { numRuns: 300 },
     );
+  });
+
+  it.each([false, true])("passes JSON in pieces unchanged (prepared: %s)", async (prepared) => {
+    const parts = [
+      "[",
+      JSON.stringify("ä😀".repeat(500)),
+      ",",
+      JSON.stringify("a".repeat(70_000)),
+      "]",
+    ];
+    const rowsWith = <Text>(long: Text) => [
+      ["one", 1, "{}", long, null],
+      ["twö", 2, "{}", "{}", long],
+      [null, null, "{}", long, "1"],
+    ];
+    const send = (rows: readonly Row[]) =>
+      fromPgPool(database.pool, { prepared }).batch("echo", [echo(rows), echo(rows.slice(0, 1))]);
+    expect(concatTexts(parts)).toHaveProperty("pieces");
+    expect(await send(rowsWith(concatTexts(parts)))).toEqual(await send(rowsWith(parts.join(""))));
   });
 });

@@ -1,4 +1,5 @@
-import type { Element, Statement, StatementValue } from "./statement.ts";
+import { concatTexts, type PiecedText, type Pieces } from "../../kernel/pieced-text.ts";
+import { type Element, isPieces, type Statement, type StatementValue } from "./statement.ts";
 
 /**
  * A `json` value is passed as JSON text, and a `text[]` value as an array literal. `json text` is a `text` that holds JSON
@@ -6,8 +7,8 @@ import type { Element, Statement, StatementValue } from "./statement.ts";
  */
 type ColumnType = "text" | "int" | "bigint" | "double precision" | "json" | "json text" | "text[]";
 
-/** One value per column, in column order. */
-export type Row = readonly Element[];
+/** One value per column, in column order. Only JSON may be in pieces. */
+export type Row = readonly (Element | Pieces)[];
 
 /** Builds the statement for one or more rows. `more` are the parameters that follow the columns. */
 export type RowsStatement = (rows: readonly Row[], ...more: readonly StatementValue[]) => Statement;
@@ -71,8 +72,8 @@ export function splitLargeRows(rows: readonly Row[]): readonly (readonly Row[])[
   return groups;
 }
 
-function longestText(longest: number, value: Element): number {
-  return typeof value === "string" ? Math.max(longest, value.length) : longest;
+function longestText(longest: number, value: Row[number]): number {
+  return typeof value === "string" || isPieces(value) ? Math.max(longest, value.length) : longest;
 }
 
 function unnested(parameter: string, type: ColumnType): string {
@@ -89,6 +90,11 @@ function unnested(parameter: string, type: ColumnType): string {
 
 function columnOf(rows: readonly Row[], at: number, type: ColumnType): StatementValue {
   const values = rows.map((row) => row[at] ?? null);
-  const isJoined = type === "json" || type === "json text";
-  return isJoined ? values.join(String.fromCharCode(RECORD_SEPARATOR)) : values;
+  if (type !== "json" && type !== "json text") return values as Element[];
+  const separator = String.fromCharCode(RECORD_SEPARATOR);
+  if (!values.some(isPieces)) return values.join(separator);
+  const texts: PiecedText[] = [];
+  for (const value of values)
+    texts.push(texts.length > 0 ? separator : "", (value ?? "") as PiecedText);
+  return concatTexts(texts);
 }

@@ -1,6 +1,7 @@
 import type { Connection, PoolClient } from "pg";
+import { bindMessage } from "./bind-message.ts";
 import { hasSharedSession } from "./connections/configured-client.ts";
-import { type Statement, statementName, type TextRow, toWireText } from "./statement.ts";
+import { type Statement, statementName, type TextRow } from "./statement.ts";
 
 /**
  * The state of each prepared statement on a connection. `unsure` means that its batch failed at or before that
@@ -111,12 +112,16 @@ function send(connection: Connection, prepared: Prepared, { text, values }: Stat
     connection.parse({ name, text, types: [] }, true);
     prepared.set(name, "unsure");
   }
-  connection.bind({ statement: name, values: values.map(toWireText) }, true);
-  connection.execute({}, true);
+  execute(connection, name, values);
 }
 
 function sendUnnamed(connection: Connection, { text, values }: Statement): void {
   connection.parse({ name: "", text, types: [] }, true);
-  connection.bind({ values: values.map(toWireText) }, true);
+  execute(connection, "", values);
+}
+
+function execute(connection: Connection, name: string, values: Statement["values"]): void {
+  // Like `pg`, write nothing to a closed connection; it reports that itself.
+  if (connection.stream.writable) connection.stream.write(bindMessage(name, values));
   connection.execute({}, true);
 }

@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
+import { type Pieces, wholeText } from "../../kernel/pieced-text.ts";
 import { isBytes } from "../../kernel/realm.ts";
 
-/** A statement parameter: a scalar, or a column of values for `unnest`. */
-export type StatementValue = string | number | boolean | Uint8Array | null | readonly Element[];
+/** A statement parameter: a scalar, or a column of values for `unnest`. Only a batch can send {@link Pieces}. */
+export type StatementValue = Element | boolean | Uint8Array | Pieces | readonly Element[];
 /** One value of a column. */
 export type Element = string | number | null;
 
@@ -34,7 +35,12 @@ export function statementName(text: string): string {
 export function toWireText(value: StatementValue): string | null {
   if (value === null || typeof value === "string") return value;
   if (isBytes(value)) return `\\x${Buffer.from(value).toString("hex")}`;
+  if (isPieces(value)) return wholeText(value);
   return typeof value === "object" ? toArrayLiteral(value) : String(value);
+}
+
+export function isPieces(value: StatementValue): value is Pieces {
+  return typeof value === "object" && value !== null && "pieces" in value;
 }
 
 /**

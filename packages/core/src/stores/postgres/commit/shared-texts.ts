@@ -1,4 +1,5 @@
 import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
+import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import { toArrayLiteral } from "../statement.ts";
 
 /**
@@ -6,7 +7,7 @@ import { toArrayLiteral } from "../statement.ts";
  * transitions.
  */
 export interface SharedTexts {
-  json(value: unknown): string;
+  json(value: unknown): PiecedText;
   /** Serialize strings as a PostgreSQL array literal. */
   list(values: readonly string[]): string;
 }
@@ -19,8 +20,8 @@ export function createSharedTexts(): SharedTexts {
   return { json: memoize(jsonTextOf), list: memoize(toArrayLiteral) };
 }
 
-function memoize<Value>(serialize: (value: Value) => string): (value: Value) => string {
-  const texts = new Map<Value, string>();
+function memoize<Value, Text>(serialize: (value: Value) => Text): (value: Value) => Text {
+  const texts = new Map<Value, Text>();
   return (value) => {
     const known = texts.get(value);
     if (known !== undefined) return known;

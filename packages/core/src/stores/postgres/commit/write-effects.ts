@@ -1,4 +1,5 @@
 import { gather } from "../../../kernel/gather.ts";
+import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import { textWithResults } from "../../../kernel/result-texts.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
@@ -120,7 +121,7 @@ function rowOf({ commit, effect }: RequestedEffect): Row {
 }
 
 /** The call's JSON without its context; null if dropping the context would save too little space. */
-function briefCall(call: EffectCall, length: number): string | null {
+function briefCall(call: EffectCall, length: number): PiecedText | null {
   const brief = textWithResults({ ...call, context: {} });
   return length - brief.length < LARGE_SNAPSHOT_LENGTH ? null : brief;
 }

@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto";
-import { diffText, type TextPatch } from "./text-patch.ts";
+import { type PiecedText, piecesOf } from "../../../kernel/pieced-text.ts";
+import { diffPieces } from "./diff-pieces.ts";
+import type { TextPatch } from "./text-patch.ts";
 
 /**
  * The length from which a snapshot may be stored as a patch. Shorter snapshots are always stored whole, because a patch
@@ -26,18 +28,20 @@ export interface SnapshotPatch {
 
 /** The JSON text of a snapshot, and its {@link hashSnapshot}. */
 export interface HashedText {
-  readonly text: string;
+  readonly text: PiecedText;
   readonly hash: string;
 }
 
 /** Identifies the JSON text of a snapshot. */
-export function hashSnapshot(text: string): string {
-  return createHash("sha256").update(text).digest().toString("base64url", 0, HASH_BYTES);
+export function hashSnapshot(text: PiecedText): string {
+  const hash = createHash("sha256");
+  for (const piece of piecesOf(text)) hash.update(piece);
+  return hash.digest().toString("base64url", 0, HASH_BYTES);
 }
 
 /** The patch between two snapshots' JSON texts. */
 export function buildSnapshotPatch(base: HashedText, { text, hash }: HashedText): SnapshotPatch {
-  return { value: MARKER, base: base.hash, hash, patch: diffText(base.text, text) };
+  return { value: MARKER, base: base.hash, hash, patch: diffPieces(base.text, text) };
 }
 
 /** Whether a parsed value of `history.snapshot` is a patch. */

@@ -1,5 +1,6 @@
 import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import { byteLengthOf, type PiecedText } from "../../../kernel/pieced-text.ts";
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import { buildSnapshotPatch, type HashedText, hashSnapshot } from "./snapshot-patch.ts";
@@ -71,7 +72,7 @@ export interface LargeStep {
   readonly row: Row;
   readonly snapshot: JsonValue;
   /** The snapshot as JSON. */
-  readonly text: string;
+  readonly text: PiecedText;
   readonly previousSnapshot: JsonValue | undefined;
   /** Whether this step is the next step of the same instance as the previous entry in the list. */
   readonly isNext: boolean;
@@ -119,7 +120,7 @@ function takeBase(snapshot: JsonValue): HashedText {
   return known ?? hashed(jsonTextOf(snapshot));
 }
 
-function hashed(text: string): HashedText {
+function hashed(text: PiecedText): HashedText {
   return { text, hash: hashSnapshot(text) };
 }
 
@@ -134,7 +135,7 @@ function rowsOf(segment: readonly Member[]): readonly Row[] {
     first.patch?.base ?? null,
     Buffer.byteLength(first.patch?.json ?? ""),
     PATCH_DEPTH_MAX - (segment.length - 1),
-    Buffer.byteLength(last.text) - last.bytes,
+    byteLengthOf(last.text) - last.bytes,
   ];
   return segment.map(({ row, hash, patch, bytes }, place) => [
     ...(place === 0 ? row : row.with(SNAPSHOT_COLUMN, "null")),
