@@ -13,26 +13,30 @@ export type PiecedText = string | Pieces;
 /** A shorter string is cheaper to copy than to handle as its own piece. */
 const PIECE_LENGTH_MIN = 1_000;
 
-/** Concatenate texts. Each long string among them stays a piece, and the short ones between two of those become one. */
+/** The same text, marked so that {@link concatTexts} does not copy it if it is long. */
+export function asPiece(text: string): PiecedText {
+  return text.length < PIECE_LENGTH_MIN ? text : { pieces: ["", text, ""], length: text.length };
+}
+
+/** Concatenate texts. Each marked one stays a piece, and everything between two of those becomes one piece. */
 export function concatTexts(texts: readonly PiecedText[]): PiecedText {
   const pieces: string[] = [];
-  let short = "";
+  let last = "";
   let length = 0;
-  const add = (piece: string): void => {
-    length += piece.length;
-    if (piece.length < PIECE_LENGTH_MIN) {
-      short += piece;
-    } else {
-      pieces.push(short, piece);
-      short = "";
-    }
-  };
   for (const text of texts) {
-    if (typeof text === "string") add(text);
-    else for (const piece of text.pieces) add(piece);
+    length += text.length;
+    if (typeof text === "string") {
+      last += text;
+      continue;
+    }
+    last += text.pieces[0];
+    for (let at = 1; at < text.pieces.length; at += 1) {
+      pieces.push(last);
+      last = text.pieces[at] as string;
+    }
   }
-  if (pieces.length === 0) return short;
-  pieces.push(short);
+  if (pieces.length === 0) return last;
+  pieces.push(last);
   return { pieces, length };
 }
 

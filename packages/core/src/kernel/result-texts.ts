@@ -1,6 +1,6 @@
 import { isJsonObject, type JsonObject, type JsonValue } from "./json.ts";
 import { memoizeByName } from "./memoize-by-name.ts";
-import { concatTexts, type PiecedText, wholeText } from "./pieced-text.ts";
+import { asPiece, concatTexts, type PiecedText, wholeText } from "./pieced-text.ts";
 
 /** Shorter texts are cheaper to write again than to cache. */
 const CACHED_LENGTH_MIN = 200;
@@ -69,7 +69,7 @@ function findResultsText(results: JsonValue): PiecedText | undefined {
   if (!isJsonObject(results)) return undefined;
   const known = texts.get(results);
   if (known !== undefined || !Object.values(results).some(isCachedResult)) return known;
-  const text = membersText(results, resultText);
+  const text = membersText(results, (result) => asPiece(resultText(result)));
   texts.set(results, text);
   return text;
 }
@@ -85,11 +85,21 @@ function membersText(
   object: object,
   textOf: (part: unknown, key: string) => PiecedText,
 ): PiecedText {
-  const parts: PiecedText[] = ["{"];
+  const before: PiecedText[] = [];
+  let text = "{";
+  let comma = "";
   for (const key of Object.keys(object)) {
     const part = (object as Readonly<Record<string, unknown>>)[key];
-    if (part !== undefined) parts.push(parts.length > 1 ? "," : "", quoted(key), textOf(part, key));
+    if (part === undefined) continue;
+    const member = textOf(part, key);
+    text += `${comma}${quoted(key)}`;
+    comma = ",";
+    if (typeof member === "string") {
+      text += member;
+    } else {
+      before.push(text, member);
+      text = "";
+    }
   }
-  parts.push("}");
-  return concatTexts(parts);
+  return before.length === 0 ? `${text}}` : concatTexts([...before, `${text}}`]);
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { concatTexts } from "../../kernel/pieced-text.ts";
+import { asPiece, concatTexts } from "../../kernel/pieced-text.ts";
 import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
 import { overRows, type Row } from "./over-rows.ts";
 import { fromPgPool } from "./sql.ts";
@@ -66,7 +66,8 @@ describe("overRows", () => {
     ];
     const send = (rows: readonly Row[]) =>
       fromPgPool(database.pool, { prepared }).batch("echo", [echo(rows), echo(rows.slice(0, 1))]);
-    expect(concatTexts(parts)).toHaveProperty("pieces");
-    expect(await send(rowsWith(concatTexts(parts)))).toEqual(await send(rowsWith(parts.join(""))));
+    const pieced = concatTexts(parts.map(asPiece));
+    expect(pieced).toHaveProperty("pieces");
+    expect(await send(rowsWith(pieced))).toEqual(await send(rowsWith(parts.join(""))));
   });
 });

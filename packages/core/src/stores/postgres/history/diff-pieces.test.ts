@@ -1,11 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { concatTexts } from "../../../kernel/pieced-text.ts";
+import { asPiece, concatTexts } from "../../../kernel/pieced-text.ts";
 import { sized } from "../../../testing/fixtures/soak.ts";
 import { diffPieces } from "./diff-pieces.ts";
 import { hashSnapshot } from "./snapshot-patch.ts";
 import { applyPatch } from "./text-patch.ts";
 
+const inPieces = (parts: readonly string[]) => concatTexts(parts.map(asPiece));
 const RESULTS = ["a", "é", "😀"].map((unit) =>
   Array.from({ length: 400 }, (_, at) => `${unit}${at}`).join(),
 );
@@ -18,9 +19,9 @@ it("patches and hashes a text in pieces as it does the whole text", () => {
     fc.property(parts, parts, parts, parts, parts, (head, tail, shared, newHead, newTail) => {
       const base = [...head.slice(0, 1), ...shared, ...tail];
       const text = [...newHead.slice(0, 1), ...shared, ...newTail];
-      const patch = diffPieces(concatTexts(base), concatTexts(text));
+      const patch = diffPieces(inPieces(base), inPieces(text));
       expect(applyPatch(base.join(""), patch)).toBe(text.join(""));
-      expect(hashSnapshot(concatTexts(text))).toBe(hashSnapshot(text.join("")));
+      expect(hashSnapshot(inPieces(text))).toBe(hashSnapshot(text.join("")));
     }),
     { numRuns: sized(500, 20_000) },
   );
@@ -28,8 +29,8 @@ it("patches and hashes a text in pieces as it does the whole text", () => {
 
 it("copies all earlier results as one range", () => {
   const [first = "", second = "", third = ""] = RESULTS;
-  const base = concatTexts(["1:", first, ",", second, "}"]);
-  const text = concatTexts(["22:", first, ",", second, ",", third, "}"]);
+  const base = inPieces(["1:", first, ",", second, "}"]);
+  const text = inPieces(["22:", first, ",", second, ",", third, "}"]);
   expect(diffPieces(base, text)).toEqual([
     "22",
     [1, 1],
