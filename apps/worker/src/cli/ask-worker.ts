@@ -6,6 +6,8 @@ import { CommandFailedError, UsageError } from "./errors.ts";
 import { choice, flag, type Option, type OptionValues, text } from "./options.ts";
 
 const DEFAULT_WAIT = "30s";
+/** How soon a wait for a worker notices Ctrl-C. */
+const WAIT_SLICE_MS = 1_000;
 
 export const NEEDS_YES = "cannot proceed without --yes: add it to confirm";
 
@@ -70,18 +72,28 @@ export function requireReason({ reason = "" }: ConsentValues): string {
  * Store an operator command and wait for a worker's report.
  *
  * @throws {OperationRefusedError} if the request is malformed
- * @throws {CommandFailedError} if no worker answered in time
+ * @throws {CommandFailedError} if no worker answered in time, or before `signal` aborted
  */
 export async function askWorker<Request extends CommandRequest>(
   sql: SqlPool,
   request: Request,
   timeoutMs: number,
+  signal: AbortSignal,
 ): Promise<Reported<ReportOf<Request>>> {
   const { awaitCommand, requestCommand } = await import("@sagascope/core/postgres");
   const id = await requestCommand(sql, request);
-  // The report's type follows from the request's kind: a dead letter report or an instance report.
-  const report = getReport(await awaitCommand(sql, id, { timeoutMs }), timeoutMs);
-  return { commandId: id, report: report as ReportOf<Request> };
+  const deadline = performance.now() + timeoutMs;
+  for (;;) {
+    const leftMs = deadline - performance.now();
+    const command = await awaitCommand(sql, id, { timeoutMs: Math.min(leftMs, WAIT_SLICE_MS) });
+    if (isOpen(command) && leftMs > WAIT_SLICE_MS && !signal.aborted) continue;
+    // The report's type follows from the request's kind: a dead letter report or an instance report.
+    return { commandId: id, report: getReport(command, timeoutMs, signal) as ReportOf<Request> };
+  }
+}
+
+export function isOpen(command: Pick<CommandView, "status"> | undefined): boolean {
+  return command?.status === "waiting" || command?.status === "running";
 }
 
 type ReportOf<Request extends CommandRequest> = Extract<
@@ -97,9 +109,13 @@ export function getReport<Report>(
       })
     | undefined,
   timeoutMs: number,
+  signal?: AbortSignal,
 ): Report {
-  const ended = command !== undefined && !["waiting", "running"].includes(command.status);
-  if (ended && command.result !== null) return command.result;
+  if (command !== undefined && !isOpen(command) && command.result !== null) return command.result;
+  if (signal?.aborted && command !== undefined) {
+    const effect = command.dryRun ? "" : `; this does not cancel command ${command.id}`;
+    throw new CommandFailedError(`stopped waiting for a worker${effect}`);
+  }
   const project = command?.project ?? "";
   const seconds = timeoutMs / 1_000;
   if (command?.status === "running" && command.result !== null) {

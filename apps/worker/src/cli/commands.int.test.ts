@@ -311,6 +311,15 @@ describe("sagascope dlq", () => {
       stderr: "sagascope: no worker of project 'idle' answered within 0.2 s",
     });
   });
+
+  it("stops waiting for a worker on Ctrl-C, and says that the command is not cancelled", async () => {
+    const argv = "dlq resolve lonely --wait 1h --no-dry-run --yes --reason test".split(" ");
+    const run = await runHere({ DATABASE_URL: database.url }, argv, dir, AbortSignal.abort());
+    expect(run).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("does not cancel command"),
+    });
+  });
 });
 
 describe("sagascope audit", () => {

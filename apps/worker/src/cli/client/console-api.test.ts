@@ -67,6 +67,7 @@ async function useOlderConsole(
   status: number,
   body: string,
   use: (client: OperatorClient) => Promise<unknown>,
+  signal?: AbortSignal,
 ): Promise<unknown> {
   const server = createServer(({ url }, response) =>
     url?.includes("commandLine")
@@ -77,7 +78,7 @@ async function useOlderConsole(
   try {
     const { port } = server.address() as AddressInfo;
     return await withConsoleApi(`http://127.0.0.1:${port}`, "sgs_x", (api) =>
-      use(consoleClient(api)),
+      use(consoleClient(api, signal)),
     );
   } finally {
     server.close();
@@ -91,6 +92,22 @@ it("the console client lists the oldest dead letters of an older console, which 
   expect(
     await useOlderConsole(200, body, (client) => client.listLetters({ all: false, limit: 2 })),
   ).toEqual([{ id: "1" }, { id: "2" }]);
+});
+
+it("the console client stops waiting for a worker on Ctrl-C", async () => {
+  const json = { commandId: "c-1", status: "waiting" };
+  const act = {
+    kind: "resolve",
+    project: "shop",
+    letterId: "l-1",
+    dryRun: false,
+    force: false,
+    timeoutMs: 3_600_000,
+  } as const;
+  const body = JSON.stringify({ result: { data: { json } } });
+  await expect(
+    useOlderConsole(200, body, (client) => client.act(act), AbortSignal.abort()),
+  ).rejects.toThrow("stopped waiting for a worker; this does not cancel command c-1");
 });
 
 it("the console client refuses a list that the console's maximum may have cut short", async () => {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import type { CommandView, LetterSummary } from "@sagascope/core/postgres";
-import { getReport } from "../ask-worker.ts";
+import { getReport, isOpen } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
 import { type ConsoleApi, onOlderConsole, unlessNotFound } from "./console-api.ts";
 import type {
@@ -25,7 +25,7 @@ const DECIDE = {
 } as const;
 
 /** An `OperatorClient` that calls a console's API. The console derives the actor and its permissions from the token. */
-export function consoleClient(api: ConsoleApi): OperatorClient {
+export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorClient {
   const { commandLine, deadLetters, erasure, instanceJobs, replayJobs } = api;
   const findJob = (id: string) => unlessNotFound(replayJobs.get.query({ id }));
   return {
@@ -49,7 +49,7 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
         .catch(onOlderConsole(() => undefined)),
     async actOnInstance(act) {
       if ("answer" in act.action && act.action.answer !== undefined) await requireAnswers(api);
-      return awaitReport(act, requestAction(api, act), api.operations.command);
+      return awaitReport(act, requestAction(api, act), api.operations.command, signal);
     },
     findRepairResult: async (id, on) =>
       (await (on === "letter" ? deadLetters : api.operations).command.query({ id })).repair,
@@ -68,7 +68,7 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
         .catch(onOlderConsole(() => findOnOlderConsole(api, id)))) ?? undefined,
     async act(act) {
       if (act.answer !== undefined) await requireAnswers(api);
-      return awaitReport(act, requestLetterAct(api, act), deadLetters.command);
+      return awaitReport(act, requestLetterAct(api, act), deadLetters.command, signal);
     },
     purge: (purge) => deadLetters.purge.mutate(purge),
     planErasure: (target) => erasure.dryRun.mutate(writable(target)),
@@ -197,14 +197,15 @@ async function awaitReport<Report>(
   { project, dryRun, timeoutMs }: InstanceAct | LetterAct,
   first: Promise<CommandReply<Report>>,
   procedure: { query(input: { id: string }): Promise<CommandReply<Report>> },
+  signal: AbortSignal | undefined,
 ): Promise<Reported<Report>> {
   const deadline = performance.now() + timeoutMs;
   let reply = await first;
-  while (["waiting", "running"].includes(reply.status) && performance.now() < deadline) {
+  while (isOpen(reply) && performance.now() < deadline && !signal?.aborted) {
     await sleep(POLL_INTERVAL_MS);
     reply = await procedure.query({ id: reply.commandId });
   }
   const { commandId: id, status, report } = reply;
   const command = { id, project, dryRun, status, result: report ?? null };
-  return { commandId: id, report: getReport<Report>(command, timeoutMs) };
+  return { commandId: id, report: getReport<Report>(command, timeoutMs, signal) };
 }

@@ -54,6 +54,7 @@ export function databaseClient(
   sql: SqlPool,
   actor: string,
   findKeys: () => Promise<SealKeyRing | undefined>,
+  signal: AbortSignal,
 ): OperatorClient {
   return {
     listInstances: (filter) => listInstances(sql, filter),
@@ -67,6 +68,7 @@ export function databaseClient(
         sql,
         { ...request, kind: "instance", target: { machineId, subject }, actor },
         timeoutMs,
+        signal,
       ),
     async findRepairResult(id) {
       const command = await findCommand(sql, id);
@@ -84,7 +86,7 @@ export function databaseClient(
     listSources: () => listLetterSources(sql),
     findLetter: (id) => findShownLetter(sql, id),
     act: ({ letterId, timeoutMs, ...request }) =>
-      askWorker(sql, { ...request, target: { letterId }, actor }, timeoutMs),
+      askWorker(sql, { ...request, target: { letterId }, actor }, timeoutMs, signal),
     purge: (purge) => purgeLetters(sql, { ...purge, actor }),
     planErasure: async (target) => planErasure(sql, { ...target, actor }, await findKeys()),
     runErasure: async (request) => runErasure(sql, { ...request, actor }, await findKeys()),

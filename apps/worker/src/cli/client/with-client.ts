@@ -25,14 +25,14 @@ export async function withClient<Result>(
   use: (client: OperatorClient) => Promise<Result>,
 ): Promise<Result> {
   requireLengths(invocation);
-  const { env, options } = invocation;
+  const { env, options, signal } = invocation;
   const base = options.console ?? env.askedConsole;
   if (base === undefined) {
     const { databaseClient } = await import("./database-client.ts");
 
     return refusalsAsUsage(() =>
       withDatabase(invocation, (sql) =>
-        use(databaseClient(sql, currentActor(), () => findSealKeyRing(invocation))),
+        use(databaseClient(sql, currentActor(), () => findSealKeyRing(invocation), signal)),
       ),
     );
   }
@@ -40,7 +40,7 @@ export async function withClient<Result>(
   if (env.token === undefined) throw new UsageError("--console needs a token in SAGASCOPE_TOKEN");
   const { withConsoleApi } = await import("./console-api.ts");
   const { consoleClient } = await import("./console-client.ts");
-  return withConsoleApi(base, env.token, (api) => use(consoleClient(api)));
+  return withConsoleApi(base, env.token, (api) => use(consoleClient(api, signal)));
 }
 
 /** Convert core's refusals to usage errors (exit code 2). */

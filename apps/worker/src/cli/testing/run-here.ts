@@ -11,6 +11,7 @@ export async function runHere(
   variables: Readonly<Record<string, string>>,
   argv: readonly string[],
   cwd = ".",
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<HereRun> {
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -18,7 +19,7 @@ export async function runHere(
     argv,
     variables,
     cwd,
-    signal: new AbortController().signal,
+    signal,
     print: (line) => stdout.push(line),
     warn: (line) => stderr.push(line),
   });
