@@ -214,6 +214,14 @@ describe("checkBrokers", () => {
     ]);
   });
 
+  it("says what is wrong with an invalid saga", async () => {
+    const file = projectFile(`import { sagaBuilder } from ${JSON.stringify(core)};
+      sagaBuilder("order").step("pay", { invoke: "pay" }).step("pay", { invoke: "pay" }).machine();`);
+    expect(await checkBrokers(file, LIMITS)).toMatchObject([
+      { state: "problem", found: expect.stringContaining("duplicate step 'pay'") },
+    ]);
+  });
+
   it("names a password that is not percent-encoded, without quoting it", async () => {
     const code = project(0).replaceAll("redisStreamsBroker", "kafkaBroker");
     const file = projectFile(code.replace(/redis:\/\/[^@]*/, `kafka://me:${PASSWORD}/`));

@@ -26,6 +26,12 @@ export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 8_000 };
  */
 const ADVICE_ROUND_TRIPS = 6;
 const USES_SHOWN = 3;
+/** The codes of Sagascope's own errors about a project's definition. */
+const DEFINITION_CODES: ReadonlySet<string | undefined> = new Set([
+  "INVALID_PROJECT",
+  "INVALID_SAGA",
+  "INVALID_RETRY_POLICY",
+]);
 const TIMED_OUT = Symbol("late");
 
 /**
@@ -155,7 +161,7 @@ async function loadProjectOrFinding(
   file: string,
   { loadMs }: BrokerCheckLimits,
 ): Promise<Project | Finding> {
-  const fix = `run doctor with the same settings and packages as the worker; 'sagascope worker' prints the full error`;
+  const fix = `'sagascope worker' prints the full error; if the worker starts, run doctor with its settings and packages`;
   try {
     const project = await within(loadProject(file), loadMs);
     return project === TIMED_OUT
@@ -166,7 +172,7 @@ async function loadProjectOrFinding(
         )
       : project;
   } catch (error) {
-    if (codeOf(error) === "INVALID_PROJECT" || isInvalidSetting(error))
+    if (DEFINITION_CODES.has(codeOf(error)) || isInvalidSetting(error))
       return problem("project", invalidSettingText(error), "correct the project's settings");
     // An error from project code may contain secrets, so report only its code or class.
     return problem(
@@ -177,10 +183,10 @@ async function loadProjectOrFinding(
   }
 }
 
-/** The project may load an older Sagascope, whose errors have no `problem`. */
+/** The message of an `InvalidProjectError` begins with the finding's own name, so its fields are used if it has them. */
 function invalidSettingText(error: unknown): string {
-  const { field, problem } = error as Partial<InvalidProjectError>;
-  return problem === undefined ? messageOf(error) : `${field} ${problem}`;
+  const invalid = error as Partial<InvalidProjectError>;
+  return invalid.problem === undefined ? messageOf(error) : `${invalid.field} ${invalid.problem}`;
 }
 
 /** Whether this is Sagascope's own error about a setting, which never quotes a secret. */

@@ -20,8 +20,11 @@ export async function loadProject(file: string | undefined): Promise<Project> {
   // In a CommonJS package, `export default` becomes `module.exports.default`, and `import()` wraps that in another
   // `default`.
   const project = loaded.default?.default ?? loaded.default;
-  if (project?.name === undefined || project.machines === undefined) {
+  if (project?.machines === undefined) {
     throw new UsageError(`project '${file}' must export defineProject(…) as its default`);
+  }
+  if (project.name === undefined) {
+    throw new UsageError(`project '${file}' has no name: pass one to defineProject`);
   }
   return project as Project;
 }
