@@ -1,7 +1,7 @@
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers, type Timers } from "../kernel/clock.ts";
+import { lengthOfResults } from "../kernel/context-texts.ts";
 import type { Logger } from "../kernel/logger.ts";
-import { lengthOfResults } from "../kernel/result-texts.ts";
 import { isNonRetryable } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { handlesError, versionOf } from "../planner/machines/machine-runtime.ts";

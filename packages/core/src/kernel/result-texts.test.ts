@@ -1,15 +1,10 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { contextText, lengthOfResults, textWithResults } from "./context-texts.ts";
 import type { JsonObject } from "./json.ts";
 import { wholeText } from "./pieced-text.ts";
 import { redact } from "./redaction/redactor.ts";
-import {
-  contextText,
-  isCachedResult,
-  lengthOfResults,
-  resultText,
-  textWithResults,
-} from "./result-texts.ts";
+import { isCachedResult, resultText } from "./result-texts.ts";
 import { shareJson, toJsonValue } from "./to-json-value.ts";
 
 function answer(value: object): JsonObject {

@@ -1,7 +1,7 @@
 import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../envelope/envelope.ts";
+import { contextText } from "../kernel/context-texts.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { utf8Bytes } from "../kernel/parse-json.ts";
-import { contextText } from "../kernel/result-texts.ts";
 import { shareJson } from "../kernel/to-json-value.ts";
 
 /** Leaves room for the event's attributes. */

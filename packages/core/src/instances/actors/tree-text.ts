@@ -1,5 +1,5 @@
+import { textWithResults } from "../../kernel/context-texts.ts";
 import type { PiecedText } from "../../kernel/pieced-text.ts";
-import { textWithResults } from "../../kernel/result-texts.ts";
 import type { StoredChild } from "./tree-snapshot.ts";
 
 /** The children of a stored actor, by id. */

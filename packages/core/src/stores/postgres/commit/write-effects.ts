@@ -1,6 +1,6 @@
+import { textWithResults } from "../../../kernel/context-texts.ts";
 import { gather } from "../../../kernel/gather.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
-import { textWithResults } from "../../../kernel/result-texts.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
