@@ -92,6 +92,7 @@ export async function askWorker<Request extends CommandRequest>(
   }
 }
 
+/** Whether a command exists and has not ended. */
 export function isOpen(command: Pick<CommandView, "status"> | undefined): boolean {
   return command?.status === "waiting" || command?.status === "running";
 }

@@ -40,6 +40,7 @@ export function concatTexts(texts: readonly PiecedText[]): PiecedText {
   return { pieces, length };
 }
 
+/** The pieces of a text; a string is its only piece. */
 export function piecesOf(text: PiecedText): readonly string[] {
   return typeof text === "string" ? [text] : text.pieces;
 }

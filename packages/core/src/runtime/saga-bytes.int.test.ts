@@ -116,7 +116,7 @@ it("serializes each result a fixed number of times, and sends the context twice 
   expect(serialized / (STEPS * RESULT)).toBeLessThan(14);
   // The contexts of all steps together. One copy is the instance's, and the other the next call's.
   const contexts = (RESULT * STEPS * (STEPS + 1)) / 2;
-  expect(sent / contexts).toBeGreaterThan(2);
+  expect(sent / contexts).toBeGreaterThan(2); // proves that texts in pieces are counted
   expect(sent / contexts).toBeLessThan(2.7);
 });
 

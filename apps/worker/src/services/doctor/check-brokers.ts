@@ -1,4 +1,4 @@
-import type { InvalidProjectError, Project } from "@sagascope/core";
+import type { Project } from "@sagascope/core";
 import {
   adviseOnSource,
   type BrokerUse,
@@ -8,10 +8,12 @@ import {
   undeclaredSourcesOf,
 } from "@sagascope/core/internal";
 import { plural } from "../plural.ts";
-import { loadProject } from "../worker/load-project.ts";
+import { causeOf, codeOf, messageOf, nameOf } from "./error-facts.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
+import { loadProjectOrFinding } from "./load-project-or-finding.ts";
 import { readSourceState, type SourceState } from "./read-source-state.ts";
 import { settingFinding } from "./setting-finding.ts";
+import { TIMED_OUT, within } from "./within.ts";
 
 export interface BrokerCheckLimits {
   readonly loadMs: number;
@@ -26,13 +28,6 @@ export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 8_000 };
  */
 const ADVICE_ROUND_TRIPS = 6;
 const USES_SHOWN = 3;
-/** The codes of Sagascope's own errors about a project's definition. */
-const DEFINITION_CODES: ReadonlySet<string | undefined> = new Set([
-  "INVALID_PROJECT",
-  "INVALID_SAGA",
-  "INVALID_RETRY_POLICY",
-]);
-const TIMED_OUT = Symbol("late");
 
 /**
  * Check that each broker of a project's intakes and relays is reachable and accepts the credentials, and that the
@@ -46,7 +41,7 @@ export async function checkBrokers(
   limits: BrokerCheckLimits = LIMITS,
   databaseUrl?: string,
 ): Promise<readonly Finding[]> {
-  const project = await loadProjectOrFinding(file, limits);
+  const project = await loadProjectOrFinding(file, limits.loadMs);
   if (isFinding(project)) return [project];
   const state = databaseUrl ? await readSourceState(databaseUrl, project.name) : undefined;
   const named = await Promise.all(
@@ -157,43 +152,6 @@ async function runCheck(
   }
 }
 
-async function loadProjectOrFinding(
-  file: string,
-  { loadMs }: BrokerCheckLimits,
-): Promise<Project | Finding> {
-  const fix = `'sagascope worker' prints the full error; if the worker starts, run doctor with its settings and packages`;
-  try {
-    const project = await within(loadProject(file), loadMs);
-    return project === TIMED_OUT
-      ? problem(
-          "project",
-          `did not load within ${loadMs / 1_000} s: its brokers were not checked`,
-          fix,
-        )
-      : project;
-  } catch (error) {
-    if (DEFINITION_CODES.has(codeOf(error)) || isInvalidSetting(error))
-      return problem("project", invalidSettingText(error), "correct the project's settings");
-    // An error from project code may contain secrets, so report only its code or class.
-    return problem(
-      "project",
-      `cannot be loaded (${nameOf(error)}): its brokers were not checked`,
-      fix,
-    );
-  }
-}
-
-/** The message of an `InvalidProjectError` begins with the finding's own name, so its fields are used if it has them. */
-function invalidSettingText(error: unknown): string {
-  const invalid = error as Partial<InvalidProjectError>;
-  return invalid.problem === undefined ? messageOf(error) : `${invalid.field} ${invalid.problem}`;
-}
-
-/** Whether this is Sagascope's own error about a setting, which never quotes a secret. */
-function isInvalidSetting(error: unknown): boolean {
-  return codeOf(error) === "INVALID_CONFIG" && "setting" in (error as Error);
-}
-
 function isFinding(found: Project | Finding): found is Finding {
   return "state" in found;
 }
@@ -276,41 +234,4 @@ function judgeByHealth(what: string, { healthy }: { readonly healthy: boolean })
 function usesText(by: readonly string[]): string {
   const rest = by.length - USES_SHOWN;
   return [...by.slice(0, USES_SHOWN), ...(rest > 0 ? [`${rest} more`] : [])].join(", ");
-}
-
-async function within<Result>(
-  work: Promise<Result>,
-  ms: number,
-): Promise<Result | typeof TIMED_OUT> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<typeof TIMED_OUT>((resolve) => {
-    timer = setTimeout(() => resolve(TIMED_OUT), ms);
-  });
-  try {
-    return await Promise.race([work, late]);
-  } finally {
-    clearTimeout(timer);
-  }
-}
-
-function codeOf(error: unknown): string | undefined {
-  const { code } = (error ?? {}) as { readonly code?: unknown };
-  return typeof code === "string" ? code : undefined;
-}
-
-/** The system error code, such as `ECONNREFUSED`, from anywhere in the cause chain. */
-function causeOf(error: unknown): string {
-  for (let at = error; at instanceof Error; at = at.cause) {
-    const code = codeOf(at);
-    if (code !== undefined && /^E[A-Z_]+$/.test(code)) return ` (${code})`;
-  }
-  return "";
-}
-
-function nameOf(error: unknown): string {
-  return codeOf(error) ?? (error instanceof Error ? error.name : "no error");
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : "";
 }

@@ -39,6 +39,7 @@ export function toWireText(value: StatementValue): string | null {
   return typeof value === "object" ? toArrayLiteral(value) : String(value);
 }
 
+/** Whether a value is a text in pieces. */
 export function isPieces(value: StatementValue): value is Pieces {
   return typeof value === "object" && value !== null && "pieces" in value;
 }
