@@ -83,10 +83,15 @@ const WRITE_GROUPS = `
 export async function groupFailures(sql: Sql): Promise<boolean> {
   const keys = await sql.query<InstanceKey>("list ungrouped failures", LIST_UNGROUPED);
   if (keys.length === 0) return false;
-  const failed = await readFailedSagas(sql, keys);
+  const failed = (await readFailedSagas(sql, keys)).filter(({ isCancelled }) => !isCancelled);
   const highest = await follow(sql, failed, ({ snapshot }) => parentOf(snapshot), hasFailedWith);
   const roots = await deleteDescendants(sql, [...byKey(highest).values()]);
-  const causes = await follow(sql, roots, ({ snapshot, calls }) => failedChildIn(snapshot, calls));
+  const causes = await follow(
+    sql,
+    roots,
+    ({ snapshot, calls }) => failedChildIn(snapshot, calls),
+    ({ isCancelled }) => !isCancelled,
+  );
   const redaction = await readDisplayRedaction(sql);
   const groups = roots.map((root, at) => {
     const cause = causes[at] ?? root;
@@ -109,14 +114,15 @@ export async function groupFailures(sql: Sql): Promise<boolean> {
   return keys.length === BATCH && (written?.count ?? 0) > 0;
 }
 
-/** For each saga, the last failed saga that its links lead to. */
+/** For each saga, the last failed saga that its links lead to. It passes through cancelled sagas that it `accepts`. */
 async function follow(
   sql: Sql,
   sagas: readonly FailedSaga[],
   linkOf: (saga: FailedSaga) => InstanceKey | undefined,
-  accepts: (next: FailedSaga, from: FailedSaga) => boolean = () => true,
+  accepts: (next: FailedSaga, from: FailedSaga) => boolean,
 ): Promise<readonly FailedSaga[]> {
   let reached = sagas;
+  let failed = sagas;
   for (let depth = 0; depth < DEPTH_MAX; depth += 1) {
     const links = reached.map(linkOf);
     const linked = byKey(
@@ -131,8 +137,9 @@ async function follow(
     });
     if (next.every((saga, at) => saga === reached[at])) break;
     reached = next;
+    failed = failed.map((last, at) => (next[at]?.isCancelled === false ? next[at] : last));
   }
-  return reached;
+  return failed;
 }
 
 function hasFailedWith({ children }: FailedSaga, child: InstanceKey): boolean {

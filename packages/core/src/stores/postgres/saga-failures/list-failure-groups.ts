@@ -64,16 +64,17 @@ export async function listFailureGroups(
   sql: Sql,
   { machine, fingerprints, since, countMin = 1 }: FailureFilter = {},
 ): Promise<FailureGroups> {
-  const [rows, [ungrouped], redaction] = await Promise.all([
+  // Counted before the groups are read, so that a failure that is grouped meanwhile is not missing from both.
+  const [ungrouped] = await sql.query<{ count: number }>("read ungrouped count", COUNT_UNGROUPED, [
+    machine ?? null,
+    since ?? null,
+  ]);
+  const [rows, redaction] = await Promise.all([
     sql.query<Row>("list failure groups", LIST_GROUPS, [
       machine ?? null,
       fingerprints ?? null,
       since ?? null,
       countMin,
-    ]),
-    sql.query<{ count: number }>("read ungrouped count", COUNT_UNGROUPED, [
-      machine ?? null,
-      since ?? null,
     ]),
     readDisplayRedaction(sql),
   ]);

@@ -5,13 +5,16 @@ import type { Sql } from "../sql.ts";
 /** An instance that has ended in `failed` or `compensationFailed`. */
 export interface FailedSaga extends InstanceKey {
   readonly revision: number;
+  /** A cancelled saga is no failure, but it links its failed children to its parent. */
+  readonly isCancelled: boolean;
   readonly snapshot: unknown;
   readonly calls: readonly FailedCall[];
   /** The child sagas of its failed calls, except for the items that it tolerated. */
   readonly children: readonly InstanceKey[];
 }
 
-const HAS_FAILED = "i.status = 'done' AND i.states IN ('{failed}', '{compensationFailed}')";
+const HAS_FAILED =
+  "i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')";
 
 /** The child that a call awaited. Other progress is not parsed, because it may hold a NUL, which PostgreSQL refuses. */
 const childOf = (call: string): string =>
@@ -27,7 +30,7 @@ const childrenOf = (parent: string): string => `
                   AND step.ref = split_part(e.ref, '[', 1) AND step.status = 'failed')`;
 
 const READ_SAGAS = `
-  SELECT i.machine_id AS "machineId", i.subject, i.revision, i.snapshot,
+  SELECT i.machine_id AS "machineId", i.subject, i.revision, i.status = 'cancelled' AS "isCancelled", i.snapshot,
          (SELECT coalesce(json_agg(c), '[]') FROM (
             SELECT DISTINCT ON (e.ref) e.ref, e.errors, item.errors AS "itemErrors", coalesce(item.child, ${childOf("e")}) AS child
             FROM sagascope.effect e LEFT JOIN LATERAL (
@@ -53,7 +56,7 @@ export const FAILED_FAMILY = `
     FROM family p, LATERAL (${childrenOf("p")}) c, sagascope.instance i
     WHERE i.machine_id = c."machineId" AND i.subject = c.subject AND ${HAS_FAILED})`;
 
-/** Read those of these instances that have failed. */
+/** Read those of these instances that have failed or were cancelled. */
 export async function readFailedSagas(
   sql: Sql,
   keys: readonly InstanceKey[],
