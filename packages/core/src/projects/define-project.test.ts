@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { defineProject } from "./define-project.ts";
 import type { ProjectDefinition, RelayDefinition } from "./project.ts";
 
@@ -60,4 +61,14 @@ describe("a project's consumers (machines, relays and feeds)", () => {
       "relays[0].types 't' appears twice",
     );
   });
+});
+
+it.each([
+  ["a saga without .machine()", sagaBuilder("order").step("pay", { invoke: "pay" })],
+  ["a bare chart", { id: "m", initial: "a", states: { a: {} } }],
+  ["a failed import", undefined],
+])("defineProject says what to list instead of %s", (_, machine) => {
+  expect(() => defineProject({ name: "shop", machines: [machine as never] })).toThrow(
+    "machines[0] has no chart; use the result of defineMachine(), or end a saga with .machine()",
+  );
 });

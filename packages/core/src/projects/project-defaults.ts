@@ -14,17 +14,11 @@ export type ProjectOptions = Pick<ProjectDefinition, "name"> & Partial<ProjectDe
  * Fill in topics and routes. A machine gets default routes if the project lists none or keeps them, or if it comes from `fromXState`
  * and no route names it. Without `topics`, the project has those that its machines and routes use.
  *
- * @throws {InvalidProjectError} if a machine object was listed without `fromXState`
+ * @throws {InvalidProjectError} if an entry of `machines` is not a machine definition
  */
 export function withDefaults(options: ProjectOptions): ProjectDefinition {
   const { name, machines = [], routes: given, keepDefaultRoutes } = options;
-  for (const [index, machine] of machines.entries()) {
-    if (!("__xstatenode" in Object(machine))) continue;
-    throw new InvalidProjectError(
-      `machines[${index}]`,
-      "is an XState machine; wrap it in fromXState()",
-    );
-  }
+  for (const [index, machine] of machines.entries()) requireDefinition(index, Object(machine));
   const isRouted = ({ chart }: MachineDefinition) =>
     given?.some(({ machine }) => machine === (chart as { readonly id?: unknown }).id);
   const inbound = `${name}.commands`;
@@ -50,6 +44,15 @@ export function withDefaults(options: ProjectOptions): ProjectDefinition {
     previousOf(machine).filter((one) => outboundTopicOf(one) !== outboundTopicOf(machine)),
   );
   return { ...options, machines, routes, topics: withOutboundTopics(listed, previous) };
+}
+
+function requireDefinition(index: number, given: Readonly<Record<string, unknown>>): void {
+  const field = `machines[${index}]`;
+  if ("__xstatenode" in given)
+    throw new InvalidProjectError(field, "is an XState machine; wrap it in fromXState()");
+  if (given.chart !== undefined) return;
+  const problem = "has no chart; use the result of defineMachine(), or end a saga with .machine()";
+  throw new InvalidProjectError(field, problem);
 }
 
 /**
