@@ -4,6 +4,7 @@ import { parseDurationOption } from "./arguments.ts";
 import type { Reported } from "./client/operator-client.ts";
 import { CommandFailedError, UsageError } from "./errors.ts";
 import { choice, flag, type Option, type OptionValues, text } from "./options.ts";
+import { throwIfInterrupted } from "./throw-if-interrupted.ts";
 
 const DEFAULT_WAIT = "30s";
 /** How soon a wait for a worker notices Ctrl-C. */
@@ -81,6 +82,7 @@ export async function askWorker<Request extends CommandRequest>(
   signal: AbortSignal,
 ): Promise<Reported<ReportOf<Request>>> {
   const { awaitCommand, requestCommand } = await import("@sagascope/core/postgres");
+  throwIfInterrupted(signal);
   const id = await requestCommand(sql, request);
   const deadline = performance.now() + timeoutMs;
   for (;;) {

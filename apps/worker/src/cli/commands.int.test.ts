@@ -312,10 +312,29 @@ describe("sagascope dlq", () => {
     });
   });
 
-  it("stops waiting for a worker on Ctrl-C, and says that the command is not cancelled", async () => {
+  const resolveLonely = (signal: AbortSignal) => {
     const argv = "dlq resolve lonely --wait 1h --no-dry-run --yes --reason test".split(" ");
-    const run = await runHere({ DATABASE_URL: database.url }, argv, dir, AbortSignal.abort());
-    expect(run).toMatchObject({
+    return runHere({ DATABASE_URL: database.url }, argv, dir, signal);
+  };
+  const isResolveQueued = async () => {
+    const text = "SELECT FROM sagascope.operator_command WHERE project = 'idle' AND NOT dry_run";
+    return (await database.pool.query(text)).rowCount === 1;
+  };
+
+  it("submits no repair if Ctrl-C comes while the command starts", async () => {
+    expect(await resolveLonely(AbortSignal.abort())).toMatchObject({
+      code: 1,
+      stderr: "sagascope: interrupted before the request was submitted",
+    });
+    expect(await isResolveQueued()).toBe(false);
+  });
+
+  it("stops waiting for a worker on Ctrl-C, and says that the command is not cancelled", async () => {
+    const interruption = new AbortController();
+    const run = resolveLonely(interruption.signal);
+    await eventually("the command", isResolveQueued);
+    interruption.abort();
+    expect(await run).toMatchObject({
       code: 1,
       stderr: expect.stringContaining("does not cancel command"),
     });

@@ -1,6 +1,8 @@
 import type { SqlPool } from "@sagascope/core/postgres";
+import type { Invocation } from "./command.ts";
 import { checkIgnoredConsole, type DatabaseInvocation, getDatabaseUrl } from "./database-url.ts";
 import { UsageError } from "./errors.ts";
+import { throwIfInterrupted } from "./throw-if-interrupted.ts";
 
 /** SQLSTATEs that indicate an unmigrated database: undefined table, undefined schema. */
 const NOT_MIGRATED = new Set(["42P01", "3F000"]);
@@ -12,9 +14,10 @@ const NO_SUCH_DATABASE = "3D000";
  *
  * @throws {UsageError} if no database is configured, or it does not exist or is unmigrated
  * @throws {CannotStartError} if it is unreachable
+ * @throws {CommandFailedError} if the command was interrupted before `use` began
  */
 export async function withDatabase<Result>(
-  invocation: DatabaseInvocation,
+  invocation: DatabaseInvocation & Pick<Invocation, "signal">,
   use: (sql: SqlPool) => Promise<Result>,
 ): Promise<Result> {
   checkIgnoredConsole(invocation);
@@ -24,7 +27,7 @@ export async function withDatabase<Result>(
   const { fromPgPool, openPool } = await import("@sagascope/core/postgres");
   const { checkDatabase } = await import("../services/up/check-database.ts");
   await checkDatabase(databaseUrl).catch(rethrowMissingDatabaseAsUsage);
-  // Compiling the many subqueries of a status takes longer than running them.
+  throwIfInterrupted(invocation.signal);
   const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
   try {
     return await use(fromPgPool(pool));

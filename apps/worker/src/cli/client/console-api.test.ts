@@ -1,6 +1,6 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { CommandFailedError, UsageError } from "../errors.ts";
 import { withConsoleApi } from "./console-api.ts";
 import { consoleClient } from "./console-client.ts";
@@ -61,6 +61,25 @@ it.each([
     }
   },
 );
+
+it("the console client sends no mutation after Ctrl-C", async () => {
+  let requests = 0;
+  const server = createServer((_request, response) => {
+    requests += 1;
+    response.end();
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  onTestFinished(() => void server.close());
+  const { port } = server.address() as AddressInfo;
+  const replay = withConsoleApi(
+    `http://127.0.0.1:${port}`,
+    "sgs_x",
+    (api) => api.deadLetters.replay.mutate({ id: "l-1", reason: "fixed" }),
+    AbortSignal.abort(),
+  );
+  await expect(replay).rejects.toThrow("interrupted before the request was submitted");
+  expect(requests).toBe(0);
+});
 
 /** Use a console that lacks the `commandLine` procedures, and gives one answer to all others. */
 async function useOlderConsole(

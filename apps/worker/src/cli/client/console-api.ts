@@ -5,6 +5,7 @@ import superjson from "superjson";
 // sources are not shipped.
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { CommandFailedError, RefusedError, UsageError } from "../errors.ts";
+import { throwIfInterrupted } from "../throw-if-interrupted.ts";
 
 superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // must match the console's registration
 
@@ -21,7 +22,7 @@ const isRefusal = (status: number) =>
   status >= 400 && status < 500 && status !== 408 && status !== 429;
 
 /**
- * Call a console's procedures with a token, one at a time.
+ * Call a console's procedures with a token, one at a time. No mutation is sent after `interruption` has aborted.
  *
  * @throws {UsageError} if the console refuses a call
  * @throws {CommandFailedError} if it cannot be reached, or a call fails
@@ -30,6 +31,7 @@ export async function withConsoleApi<Result>(
   base: string,
   token: string,
   use: (api: ConsoleApi) => Promise<Result>,
+  interruption?: AbortSignal,
 ): Promise<Result> {
   const url = new URL("/api/trpc", base);
   let status: number | undefined; // HTTP status of the latest call; tRPC's error lacks the status when the body is cut short
@@ -39,6 +41,7 @@ export async function withConsoleApi<Result>(
     headers: { authorization: `Bearer ${token}` },
     fetch: async (to, init) => {
       status = undefined;
+      if (init?.method === "POST") throwIfInterrupted(interruption);
       const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
       const response = await fetch(to, { ...(init as RequestInit), signal, redirect: "error" });
       status = response.status;
@@ -84,6 +87,7 @@ function toCliError(
 ): Error {
   if (status === undefined) {
     const { cause } = error;
+    if (cause instanceof CommandFailedError) return cause;
     return new CommandFailedError(`the console at ${url.origin} cannot be reached`, { cause });
   }
   if (status === 401) return new UsageError("the console rejected the token");

@@ -40,7 +40,7 @@ export async function withClient<Result>(
   if (env.token === undefined) throw new UsageError("--console needs a token in SAGASCOPE_TOKEN");
   const { withConsoleApi } = await import("./console-api.ts");
   const { consoleClient } = await import("./console-client.ts");
-  return withConsoleApi(base, env.token, (api) => use(consoleClient(api, signal)));
+  return withConsoleApi(base, env.token, (api) => use(consoleClient(api, signal)), signal);
 }
 
 /** Convert core's refusals to usage errors (exit code 2). */
