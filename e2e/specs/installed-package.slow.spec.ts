@@ -19,14 +19,15 @@ test.describe("the npm package, installed outside the repository without install
   let port: string;
 
   test.beforeAll(async () => {
+    test.setTimeout(600_000); // packing builds the console
     port = await freePort();
     folder = createFolder({ PORT: port });
     folder.write(".npmrc", "ignore-scripts=true\n");
+    await packInto(folder);
   });
   test.afterAll(() => folder.remove());
 
   test("runs the tutorial, from an empty folder to a compensated booking", async ({ browser }) => {
-    await test.step("build the tarball with 'npm pack'", () => packInto(folder));
     dev = await followTutorial(folder, browser);
   });
 
