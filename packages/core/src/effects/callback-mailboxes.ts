@@ -2,11 +2,13 @@ import { isCallback } from "../instances/actors/actor-call.ts";
 import { laneKey } from "../planner/work/work.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { EffectRecord, OpenCall } from "../ports/records.ts";
+import { isSuspectCall } from "./suspect-calls.ts";
 
 /**
  * Delivers the messages to each `fromCallback` actor in the order in which they were sent. Each message is a stored
  * call, so after a deploy or a crash a worker may get a later one first, or get one before its callback has restarted.
- * Such a message waits here, under its lease.
+ * Such a message waits here, under its lease. A suspected poison message runs from a separate queue, so it is passed on
+ * only when the earlier messages have started, and the later ones wait for it.
  */
 export interface CallbackMailboxes {
   /** Keep a message that must wait for its turn. Every leased call must be passed. @returns whether it was kept */
@@ -28,6 +30,8 @@ export interface MailboxDependencies {
   readonly isRunning: (message: EffectRecord) => boolean;
   /** An instance's open calls, in creation order. */
   readonly findOpenCalls: (instance: InstanceKey) => Promise<readonly OpenCall[]>;
+  /** The calls that have been passed on and have not started yet. */
+  readonly queued: () => readonly EffectRecord[];
   /** Called when `deliverNext` may find messages. */
   readonly onWaiting: () => void;
 }
@@ -93,12 +97,16 @@ export function createCallbackMailboxes(deps: MailboxDependencies): CallbackMail
     // The messages to a callback that has ended are passed on too, so that they fail and are dead-lettered.
     if (!deps.isRunning(asked) && own.some(({ call }) => isCallback(call))) return [];
     const next: EffectRecord[] = [];
+    let ahead = deps.queued().findLast((one) => isMessage(one) && mailboxOf(one) === box);
     for (const { id } of own.filter(isMessage)) {
       const message = box.waiting.get(id);
-      if (message !== undefined) next.push(passOn(box, message));
-      else if (BigInt(id) > box.lastId) return next;
+      if (message !== undefined) {
+        if (ahead !== undefined && (isSuspectCall(ahead) || isSuspectCall(message))) return next;
+        ahead = passOn(box, message);
+        next.push(ahead);
+      } else if (BigInt(id) > box.lastId) return next;
     }
-    box.completeRevision = own.at(-1)?.revision;
+    if (ahead === undefined || !isSuspectCall(ahead)) box.completeRevision = own.at(-1)?.revision;
     return next;
   };
 
@@ -127,9 +135,9 @@ export function createCallbackMailboxes(deps: MailboxDependencies): CallbackMail
     },
 
     noteReturn(effect) {
-      if (!isCallback(effect.call)) return;
+      if (!isCallback(effect.call) && !isMessage(effect)) return;
       const box = mailboxOf(effect);
-      box.isStarting = false;
+      if (!isMessage(effect)) box.isStarting = false;
       if (box.waiting.size > 0) deps.onWaiting();
     },
 

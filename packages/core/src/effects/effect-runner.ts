@@ -79,6 +79,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   const mailboxes = createCallbackMailboxes({
     isRunning: (message) => callbacks.find(message, message.call.actor?.serial ?? 0) !== undefined,
     findOpenCalls: deps.findOpenCalls,
+    queued: () => queued(),
     onWaiting: () => deps.onRescheduled(0),
   });
   const nowMs = () => deps.env.clock.now().getTime();
@@ -191,10 +192,11 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     mailboxes.remove(isMeant);
   };
 
+  const queued = (): readonly EffectRecord[] => [...waiting, ...suspects.waiting()];
+
   const runnerIds = (): readonly string[] => [
     ...running.keys(),
-    ...[...waiting, ...callbacks.effects(), ...mailboxes.waiting()].map(({ id }) => id),
-    ...suspects.heldIds(),
+    ...[...queued(), ...callbacks.effects(), ...mailboxes.waiting()].map(({ id }) => id),
   ];
   const heldIds = () => [...runnerIds(), ...admission.heldIds()];
 

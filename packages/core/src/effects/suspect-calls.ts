@@ -35,7 +35,7 @@ export interface SuspectCalls {
   add(effects: readonly EffectRecord[]): void;
   /** Remove and return the matching calls that are still waiting. */
   remove(matches: (effect: EffectRecord) => boolean): readonly EffectRecord[];
-  heldIds(): readonly string[];
+  waiting(): readonly EffectRecord[];
   /** Whether a suspect is running or about to run, in which case no other work may start. */
   isAlone(): boolean;
   /** Returns a function that runs the next suspect, if one may run now, and resolves when other work may resume. */
@@ -124,7 +124,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
       for (const { id } of removed) waiting.delete(id);
       return removed;
     },
-    heldIds: () => [...waiting.keys()],
+    waiting: () => [...waiting.values()],
     isAlone: () => isAlone,
     next() {
       if (isAlone || isPostponed || waiting.size === 0) return undefined;

@@ -18,7 +18,8 @@ const SUBJECTS = ["a", "b", "c"];
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function setUp(seed: number) {
+/** @param suspectShare - the share of claimed messages that have been in flight during two crashes */
+function setUp(seed: number, suspectShare = 0) {
   const random = seededRandom(seed);
   const heard = new Map<string, number[]>(SUBJECTS.map((name) => [name, []]));
   const socket = fromCallback<AnyEventObject>(({ receive }) =>
@@ -62,7 +63,14 @@ function setUp(seed: number) {
         workerId: `${random()}`,
         ...leases,
       });
-      const { lanes, effects, commands } = stores;
+      const { lanes, commands } = stores;
+      const claimEffects: typeof stores.effects.claimEffects = async (...args) =>
+        (await stores.effects.claimEffects(...args)).map((effect) =>
+          effect.kind === "action" && suspectShare > 0 && random() < suspectShare
+            ? { ...effect, deaths: 2 }
+            : effect,
+        );
+      const effects = { ...stores.effects, claimEffects };
       const engine = createEngine({
         project,
         charts,
@@ -100,11 +108,14 @@ function setUp(seed: number) {
   };
 }
 
-it("a callback receives each message once and in order across rolling deploys", async () => {
+it.each([
+  ["across rolling deploys", 0],
+  ["if some are suspected of crashing workers, and so are delivered in isolation", 0.4],
+])("a callback receives each message once and in order %s", async (_, suspectShare) => {
   await fc.assert(
     fc.asyncProperty(fc.nat(), async (seed) => {
       vi.clearAllTimers();
-      const { startWorker, talk, expectAllHeard } = setUp(seed);
+      const { startWorker, talk, expectAllHeard } = setUp(seed, suspectShare);
       let worker = await startWorker();
       for (let deploy = 0; deploy < 2; deploy += 1) {
         await talk(6);
