@@ -58,13 +58,13 @@ export interface ErrorRecord {
   readonly refusal?: "definite" | "inconclusive";
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
-  /** Set if the call read the outcome of a child saga that had ended. */
+  /** Set if the call read the outcome of a child saga that had ended, or found that it was never started. */
   readonly child?: ChildReport;
 }
 
 /** What a failed call knows about its child saga. */
 export interface ChildReport {
-  /** Absent if the child was terminated, or could not be undone because it had completed. */
+  /** Absent if the child was terminated or never started, or could not be undone because it had completed. */
   readonly failure?: ChildFailure;
   /** Whether the child's family accounts for every effect that remains, so that the parent needs no dead letter. */
   readonly isReported: boolean;

@@ -5,7 +5,7 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { ChildStartError } from "../planner/errors.ts";
+import { ChildStartError, withChildReport } from "../planner/errors.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { childCommand } from "../planner/saga/child-commands.ts";
@@ -21,7 +21,7 @@ import {
   type ParentLink,
 } from "../ports/child-calls.ts";
 import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
-import { CommitConflictError } from "../ports/errors.ts";
+import { CALL_INTERRUPTED, CommitConflictError, WORKER_DIED } from "../ports/errors.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { type EventWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
@@ -94,6 +94,18 @@ function missingChild(machineId: string): EffectOutcome {
   };
 }
 
+/**
+ * The outcome of a call that is stopped before it has started its child. The start is committed with the call's
+ * progress, so an interrupted attempt had no effect. That is certain only if the call was created to run a child.
+ */
+function unstartedChild({ src, call, errors }: EffectRecord): EffectOutcome {
+  const isCertain =
+    call.child !== undefined &&
+    errors.every(({ name, code }) => name === WORKER_DIED || code === CALL_INTERRUPTED.code);
+  const report = isCertain ? { isReported: false } : undefined;
+  return { kind: "failed", error: withChildReport(new CallNotMadeError(src), report) };
+}
+
 /** @returns undefined if the call now waits for the child */
 async function advance(
   deps: ChildCallDependencies,
@@ -118,8 +130,7 @@ async function advance(
   }
   const action = declared.isUndo ? "undo" : isStopped ? "cancel" : "start";
   if (child === undefined) {
-    if (action === "cancel" && !awaited)
-      return { kind: "failed", error: new CallNotMadeError(effect.src) };
+    if (action === "cancel" && !awaited) return unstartedChild(effect);
     if (action === "undo" || (action === "start" && awaited) || isChildErased(call.progress))
       return missingChild(key.machineId);
   }

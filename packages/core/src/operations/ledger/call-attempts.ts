@@ -18,7 +18,8 @@ const NOT_MADE: readonly unknown[] = [
  *
  * @param isPassed - whether the saga went on as if the last call had succeeded
  */
-export function attemptsOfCalls(calls: readonly PastCall[], isPassed: boolean): Attempts {
+export function attemptsOfCalls(stored: readonly PastCall[], isPassed: boolean): Attempts {
+  const calls = stored.map(withoutHarmlessInterruptions);
   const errors = calls.flatMap((call) => call.errors);
   const outcome = outcomeOf(calls, isPassed);
   const error = errors.findLast(({ outcomeUnknown }) => outcomeUnknown) ?? errors.at(-1);
@@ -28,6 +29,14 @@ export function attemptsOfCalls(calls: readonly PastCall[], isPassed: boolean): 
     error: outcome === "succeeded" ? undefined : error,
     isPending: calls.some(({ status }) => status === "pending" || status === "dead"),
   };
+}
+
+/** The interrupted attempts of a call had no effect if its last attempt found that its child saga was never started. */
+function withoutHarmlessInterruptions(call: PastCall): PastCall {
+  const last = call.errors.at(-1);
+  return last?.child && last.code === "CALL_NOT_MADE"
+    ? { ...call, deaths: 0, errors: [last] }
+    : call;
 }
 
 /** Whether the service, and not an operator, gave the call's result. */
