@@ -15,7 +15,7 @@ export interface CallbackMailboxes {
   keeps(effect: EffectRecord): boolean;
   /** Report that this worker committed a step, before the step's calls are passed to `keeps`. */
   noteStep(instance: InstanceKey, revision: number): void;
-  /** Report that a call has returned. A callback is then running, or has failed to start. */
+  /** Report that a call has returned: a callback is running or has failed to start, or a message no longer holds up later ones. */
   noteReturn(effect: EffectRecord): void;
   /** Ask the store which waiting messages are next, and pass them to `deliver`. @returns their number */
   deliverNext(deliver: (messages: readonly EffectRecord[]) => void): Promise<number>;

@@ -13,7 +13,7 @@ export interface FailedSaga extends InstanceKey {
   readonly children: readonly InstanceKey[];
 }
 
-const HAS_FAILED =
+const IS_FAILED_OR_CANCELLED =
   "i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')";
 
 /** The child that a call awaited. Other progress is not parsed, because it may hold a NUL, which PostgreSQL refuses. */
@@ -42,11 +42,11 @@ const READ_SAGAS = `
             ORDER BY e.ref, e.revision DESC) c) AS calls,
          (SELECT coalesce(json_agg(c), '[]') FROM (${childrenOf("i")}) c) AS children
   FROM (SELECT DISTINCT * FROM unnest($1::text[], $2::text[])) AS k (machine_id, subject)
-  JOIN sagascope.instance i USING (machine_id, subject) WHERE ${HAS_FAILED}`;
+  JOIN sagascope.instance i USING (machine_id, subject) WHERE ${IS_FAILED_OR_CANCELLED}`;
 
 /**
- * A recursive query, named `family`, of the sagas $1 and $2 and their failed {@link FailedSaga.children} at any depth.
- * It has the key of each, and of its root.
+ * A recursive query, named `family`, of the sagas $1 and $2 and their failed or cancelled
+ * {@link FailedSaga.children} at any depth. It has the key of each, and of its root.
  */
 export const FAILED_FAMILY = `
   family (root_machine_id, root_subject, machine_id, subject) AS (
@@ -54,7 +54,7 @@ export const FAILED_FAMILY = `
     UNION
     SELECT p.root_machine_id, p.root_subject, i.machine_id, i.subject
     FROM family p, LATERAL (${childrenOf("p")}) c, sagascope.instance i
-    WHERE i.machine_id = c."machineId" AND i.subject = c.subject AND ${HAS_FAILED})`;
+    WHERE i.machine_id = c."machineId" AND i.subject = c.subject AND ${IS_FAILED_OR_CANCELLED})`;
 
 /** Read those of these instances that have failed or were cancelled. */
 export async function readFailedSagas(
