@@ -17,6 +17,8 @@ export function repeatsAttempt({
   call,
 }: EffectRecord): boolean {
   if (awaitedChildOf(call.progress) !== undefined) return true;
+  // Even after a crash in isolation: a stopped call only looks for its child, and runs none of the project's code.
+  if (call.child !== undefined && deaths > 0) return true;
   if (commandId !== undefined && attempts === 1) return true;
   return errors.length === 0 ? deaths > 0 : errors.at(-1)?.code === "WORKER_STOPPING";
 }

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
+import { WORKER_DIED } from "../ports/errors.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createPostgresClient } from "../stores/postgres/client/postgres-client.ts";
@@ -26,10 +27,19 @@ const ORDERS = {
     .machine(),
 };
 
+/** What the store records for each kind of crash, in place of the error that a shutdown leaves. */
+const CRASHES = {
+  crash: "errors = '[]', deaths = 1",
+  "crash in isolation": `errors = json_build_array(json_build_object(
+    'name', '${WORKER_DIED}', 'message', 'crashed', 'at', now(), 'attempt', attempts)), deaths = 3`,
+};
+
 it.each([
   ["step", "crash"],
+  ["step", "crash in isolation"],
   ["step", "shutdown"],
   ["item", "crash"],
+  ["item", "crash in isolation"],
   ["item", "shutdown"],
 ] as const)(
   "a cancelled %s whose child saga had not started before a %s has a known outcome",
@@ -53,9 +63,9 @@ it.each([
     await eventually("the cancellation", () => has("sagascope.instance WHERE revision > 1"));
     await engine.stop(0);
     await pool.query("DROP TRIGGER block_start ON sagascope.effect");
-    if (interruption === "crash")
+    if (interruption !== "shutdown")
       await pool.query(
-        "UPDATE sagascope.effect SET errors = '[]', deaths = 1 WHERE errors::text <> '[]'",
+        `UPDATE sagascope.effect SET ${CRASHES[interruption]} WHERE errors::text <> '[]'`,
       );
     engine = await startTestEngine(database, project);
 
