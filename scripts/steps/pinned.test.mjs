@@ -8,6 +8,9 @@ const CARET = /^\^\d+\.\d+\.\d+$/;
 const KINDS = ["dependencies", "devDependencies", "optionalDependencies"];
 
 const read = (file) => JSON.parse(readFileSync(file, "utf8"));
+/** A manifest's dependencies of one kind, each with its version. That of an alias follows the package's real name. */
+const versionsIn = (manifest, kind) =>
+  Object.entries(manifest[kind] ?? {}).map(([name, spec]) => [name, spec.replace(/^npm:.+@/, "")]);
 const root = read(fromRoot("package.json"));
 /** Folders that are installed separately from the workspaces. */
 const standalone = ["bench/peers", "scripts/kafka"];
@@ -55,7 +58,7 @@ describe("npm dependencies", () => {
     (folder) => {
       const manifest = read(path.join(fromRoot(folder), "package.json"));
       const wrong = KINDS.flatMap((kind) =>
-        Object.entries(manifest[kind] ?? {}).filter(
+        versionsIn(manifest, kind).filter(
           ([name, version]) => !(needsRange(folder, kind, name) ? CARET : EXACT).test(version),
         ),
       );
@@ -72,7 +75,7 @@ describe("npm dependencies", () => {
     const manifest = read(path.join(fromRoot(folder), "package.json"));
     const home = standalone.includes(folder) ? folder : ".";
     const { packages } = read(path.join(fromRoot(home), "package-lock.json"));
-    const wanted = KINDS.flatMap((kind) => Object.entries(manifest[kind] ?? {}));
+    const wanted = KINDS.flatMap((kind) => versionsIn(manifest, kind));
     const installed = wanted.map(([name]) => {
       const own = packages[`${folder}/node_modules/${name}`] ?? packages[`node_modules/${name}`];
       return [name, own?.link ? packages[own.resolved].version : own?.version];

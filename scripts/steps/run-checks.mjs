@@ -3,7 +3,8 @@ import { fromRoot } from "./paths.mjs";
 import { runQuietly } from "./run-node.mjs";
 
 const bin = (name) => fromRoot("node_modules", name);
-const TSC = [bin("typescript/bin/tsc"), "--noEmit", "--incremental", "--tsBuildInfoFile"];
+/** TypeScript 7 checks five times as fast as 6. The scripts that use the compiler's JavaScript API still need 6. */
+const TSC = [bin("typescript-7/bin/tsc"), "--noEmit", "--incremental", "--tsBuildInfoFile"];
 const CRUISE = [
   bin("dependency-cruiser/bin/dependency-cruise.mjs"),
   "--output-type",
