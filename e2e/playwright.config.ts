@@ -1,4 +1,4 @@
-import { defineConfig } from "@playwright/test";
+import { defineConfig, type Project } from "@playwright/test";
 import { IS_SOAK } from "../packages/core/src/testing/fixtures/soak.ts";
 import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
 import { adminSession } from "./fixtures/test-stack.ts";
@@ -17,17 +17,31 @@ const CHROMIUM_ARGS = [
 /** The global setup sets these variables before Playwright's workers load this file. */
 const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
 
-const files = selectTier(["**/*.spec.ts"], TIER);
+/** The specs that install the packed product, and start servers of their own. */
+const INSTALLED = "**/installed-*.spec.ts";
 /** The project that creates the admin and saves the session. In the slow tier, the global setup does that instead. */
 const firstStart =
   TIER === "slow" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
-/** All specs share one local stack, started by the global setup. `npm test` locates the browser. */
+/** A project whose specs run one at a time. */
+function project(name: string, glob: string, ignored: readonly string[]): Project {
+  const { include, exclude } = selectTier([glob], TIER);
+  return {
+    name,
+    workers: 1,
+    testMatch: include,
+    testIgnore: [...ignored, ...exclude, ...(IS_SOAK ? [] : ["*.soak.spec.ts"])],
+    dependencies: firstStart.map((first) => first.name),
+    use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
+  };
+}
+
+/** The journeys share one local stack, started by the global setup. `npm test` locates the browser. */
 export default defineConfig({
   testDir: "specs",
   outputDir: "test-results",
   globalSetup: "./global-setup.ts",
-  workers: 1,
+  workers: 2, // packing and installing use one core, so they run beside the journeys
   forbidOnly: Boolean(process.env.CI),
   timeout: 180_000, // generous, so that only a hang fails on a busy machine
   // The assertion timeout is twice the console's fallback polling interval. An order takes up to 6 s to reach the page
@@ -44,12 +58,7 @@ export default defineConfig({
   },
   projects: [
     ...firstStart,
-    {
-      name: "journeys",
-      testMatch: files.include,
-      testIgnore: ["first-start.spec.ts", ...files.exclude, ...(IS_SOAK ? [] : ["*.soak.spec.ts"])],
-      dependencies: firstStart.map(({ name }) => name),
-      use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
-    },
+    project("journeys", "**/*.spec.ts", ["first-start.spec.ts", INSTALLED]),
+    project("installed", INSTALLED, []),
   ],
 });

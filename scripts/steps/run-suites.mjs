@@ -76,7 +76,7 @@ export async function runSuites(names, { tiers, suffix, noSkips }) {
   mkdirSync(fromRoot(".reports"), { recursive: true });
   const soakSuites = process.env.SAGASCOPE_SOAK === "1" ? ["clients"] : [];
   const suites = names.length > 0 ? names : [...DEFAULT_SUITES, ...soakSuites];
-  // The browser tests run one at a time and often wait, so the other suites run concurrently with them.
+  // The browser journeys run one at a time and often wait, so the other suites run concurrently with them.
   const queues = [suites.filter((name) => name === "e2e"), suites.filter((name) => name !== "e2e")];
   let totals = NOTHING;
   for (const tier of tiers) {
