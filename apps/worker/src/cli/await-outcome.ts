@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { InstanceAction, InstanceReport } from "@sagascope/core";
 import type { Repair, RepairResult, ReplayJobView } from "@sagascope/core/internal";
 import type { OperatorClient, Reported, ShownLetter } from "./client/operator-client.ts";
+import type { Output } from "./command.ts";
 import { CommandFailedError } from "./errors.ts";
 
 const POLL_INTERVAL_MS = 250;
@@ -28,35 +29,41 @@ export async function awaitAction(
   wait: Wait,
   { commandId, report }: Reported<InstanceReport>,
   action: InstanceAction,
+  output: Output,
 ): Promise<void> {
   const { kind, dryRun } = report;
   if (dryRun || !AWAITED_ACTIONS.includes(kind)) return;
   const { repairOf } = await import("@sagascope/core/internal");
   const repair = repairOf(kind, report, action);
   if (!repair.hasStepped) return;
+  const what = nameOf(kind, report);
   await poll(
     wait,
-    nameOf(kind, report),
+    what,
     async () =>
       (await wait.client.findRepairResult(commandId, "instance")) ??
       judgeInstance(wait, repair, report),
   );
+  output.append(`${what} succeeded`);
 }
 
 /** @throws {CommandFailedError} unless the compensation that a replay started succeeds in time */
-export function awaitReplay(
+export async function awaitReplay(
   wait: Wait,
   commandId: string,
   letterId: string,
   hasFailedAgain: (letter: ShownLetter) => boolean,
+  output: Output,
 ): Promise<void> {
-  return poll(
+  const what = `the compensation of dead letter ${letterId}`;
+  await poll(
     wait,
-    `the compensation of dead letter ${letterId}`,
+    what,
     async () =>
       (await wait.client.findRepairResult(commandId, "letter")) ??
       judgeLetter(wait, letterId, hasFailedAgain),
   );
+  output.append(`${what} succeeded`);
 }
 
 /** @throws {CommandFailedError} for the first compensation of a finished job that does not succeed in time */

@@ -23,6 +23,8 @@ export interface Invocation<Table extends OptionTable = NoOptions, Name extends 
 export interface Output {
   /** Print the result, once per command: `text`, or `value` as one line of JSON with `--json`. */
   result(value: unknown, text: string): void;
+  /** Add a line to the text of the result. With `--json` it is left out, so that stdout stays one line of JSON. */
+  append(text: string): void;
   /** Print a human-readable message to stderr. */
   note(text: string): void;
 }

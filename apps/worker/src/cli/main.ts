@@ -108,6 +108,7 @@ function parse(args: readonly string[], command: Command) {
 function makeOutput(host: Host, json: boolean): Output {
   return {
     result: (value, text) => host.print(json ? stringifyTagged(value) : text),
+    append: (text) => (json ? undefined : host.print(text)),
     note: host.warn,
   };
 }

@@ -135,7 +135,7 @@ describe("sagascope init", () => {
 
 describe("the console's settings", () => {
   it("ignore a path in SAGASCOPE_PUBLIC_URL with a warning, and a trailing slash without one", () => {
-    const output = { note: warn, result: vi.fn() };
+    const output = { note: warn, result: vi.fn(), append: vi.fn() };
     for (const url of ["https://a.example/", "https://a.example/sagas"]) {
       expect(readPublicUrl({ variables: { SAGASCOPE_PUBLIC_URL: url }, output })).toBe(
         "https://a.example",

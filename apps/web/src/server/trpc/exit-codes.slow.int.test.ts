@@ -141,6 +141,23 @@ describe.each(["database", "console"] as const)("a command that waits on the %s"
     expect(await client.get("order", subject)).toMatchObject({ status: "cancelled" });
   });
 
+  it("ends its text with the repair's success, and adds nothing to a failure or to JSON", async () => {
+    bank.refund = refuse;
+    for (const one of [subject, `${subject}-json`]) {
+      await client.start("order", one, {});
+      await eventually("the charge", () =>
+        database.prisma.instance.findFirst({ where: { subject: one, revision: { gte: 2 } } }),
+      );
+      expect((await apply("instances", "compensate", one)).stdout).not.toContain("succeeded");
+    }
+    bank = {};
+    const { stdout } = await apply("instances", "resume", subject);
+    expect(stdout.trimEnd().split("\n").at(-1)).toBe(`the resume of order/${subject} succeeded`);
+    const json = await apply("instances", "resume", `${subject}-json`, "--json");
+    expect(json).toMatchObject(SUCCESS);
+    expect(JSON.parse(json.stdout)).toMatchObject({ kind: "resume" });
+  });
+
   it("fails if a job skipped the saga that it should have compensated", async () => {
     await client.start("order", subject, {});
     await reaches(2);
@@ -195,5 +212,6 @@ describe.each(["database", "console"] as const)("a command that waits on the %s"
     expect(job).toMatchObject(failure("bank replied 'declined'"));
     const [confirmed] = await Promise.all([apply("dlq", "replay", id), reply(4, "credited")]);
     expect(confirmed).toMatchObject(SUCCESS);
+    expect(confirmed.stdout).toContain(`the compensation of dead letter ${id} succeeded`);
   });
 });

@@ -122,6 +122,7 @@ async function act(
       commandId,
       args.ID,
       ({ occurrences }) => occurrences > known,
+      output,
     );
   });
 }

@@ -174,7 +174,7 @@ async function act(
     const names = await readStepNamesOf(client, report.cause ?? report);
     output.result(report, instanceReportText(report, names));
     throwUnlessDone(asked.kind, report);
-    await awaitAction({ client, deadline, signal }, { commandId, report }, action);
+    await awaitAction({ client, deadline, signal }, { commandId, report }, action, output);
   });
 }
 
