@@ -16,9 +16,6 @@ export const NEWER_NODE = process.env.SAGASCOPE_TEST_NODE_BIN ?? "";
 /** The variables with which a folder uses {@link NEWER_NODE}. */
 export const ON_NEWER_NODE = { PATH: `${NEWER_NODE}:/usr/bin:/bin` };
 
-/** The limit for a test or hook that packs, installs or builds. Beside the other suites, these get a fifth of a core. */
-export const INSTALL_TIMEOUT_MS = 1_200_000;
-
 /** A long-running command. */
 export interface Running {
   /** Wait for matching output after the previous match. @throws if the command ends first */

@@ -5,7 +5,6 @@ import {
   createFolder,
   type Folder,
   freePort,
-  INSTALL_TIMEOUT_MS,
   NEWER_NODE,
   ON_NEWER_NODE,
   type Running,
@@ -14,13 +13,13 @@ import { checkBrokenEdits } from "../installed/reloading.ts";
 import { followTutorial, packInto } from "../installed/tutorial.ts";
 
 test.describe("the npm package, installed outside the repository without install scripts", () => {
-  test.describe.configure({ mode: "serial", timeout: INSTALL_TIMEOUT_MS });
+  test.describe.configure({ mode: "serial", timeout: 600_000 });
   let folder: Folder;
   let dev: Running;
   let port: string;
 
   test.beforeAll(async () => {
-    test.setTimeout(INSTALL_TIMEOUT_MS); // packing builds the console
+    test.setTimeout(600_000); // packing builds the console
     port = await freePort();
     folder = createFolder({ PORT: port });
     folder.write(".npmrc", "ignore-scripts=true\n");

@@ -9,13 +9,7 @@ import {
 } from "../installed/core-package.ts";
 import { checkDeclarations } from "../installed/declarations.ts";
 import { createDatabase, runComposeFile } from "../installed/deployment.ts";
-import {
-  createFolder,
-  type Folder,
-  freePort,
-  INSTALL_TIMEOUT_MS,
-  type Running,
-} from "../installed/folder.ts";
+import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
 import { checkEntryPoints } from "../installed/library.ts";
 import { checkProjectEnvironment } from "../installed/reloading.ts";
 import { packInto, startTutorialProject } from "../installed/tutorial.ts";
@@ -24,13 +18,13 @@ import { checkXStateMachine } from "../installed/xstate.ts";
 const lacksPython = isPythonMissing();
 
 test.describe("a project that has installed the npm package", () => {
-  test.describe.configure({ mode: "serial", timeout: INSTALL_TIMEOUT_MS });
+  test.describe.configure({ mode: "serial", timeout: 600_000 });
   let folder: Folder;
   let dev: Running;
   let port: string;
 
   test.beforeAll(async ({ browser }) => {
-    test.setTimeout(INSTALL_TIMEOUT_MS);
+    test.setTimeout(600_000);
     port = await freePort();
     folder = createFolder({ PORT: port });
     folder.write(".npmrc", "ignore-scripts=true\n");
@@ -72,7 +66,7 @@ test.describe("a project that has installed the npm package", () => {
     let databaseUrl: string;
 
     test.beforeAll(async () => {
-      test.setTimeout(INSTALL_TIMEOUT_MS);
+      test.setTimeout(600_000);
       alone = createFolder();
       await installCore(alone);
       databaseUrl = await createDatabase(folder, "applications");
