@@ -112,7 +112,16 @@ export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";
-export { leavesOf, remainsInEffect, standingOf } from "./ports/ledger-standing.ts";
+export {
+  DISPOSITIONS,
+  type Disposition,
+  dispositionOf,
+  leavesOf,
+  remainsInEffect,
+  standingOf,
+  withLettersOfCauses,
+} from "./ports/ledger-standing.ts";
+export type { Seen } from "./ports/records.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";

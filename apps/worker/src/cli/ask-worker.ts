@@ -1,4 +1,5 @@
 import type { Answer, CommandReport } from "@sagascope/core";
+import type { Seen } from "@sagascope/core/internal";
 import type { CommandRequest, CommandView, SqlPool } from "@sagascope/core/postgres";
 import { parseDurationOption } from "./arguments.ts";
 import type { Reported } from "./client/operator-client.ts";
@@ -38,6 +39,20 @@ const WAIT: Option<number> = {
 
 /** Options of every command that a worker executes. */
 export const ACT_OPTIONS = { ...CONSENT_OPTIONS, wait: WAIT };
+
+/** Options that bind a repair to the facts on which `diagnose` offered it. */
+export const SEEN_OPTIONS = {
+  "if-entry": text("with --if-state: the key or step that the action is for"),
+  "if-state": text("refuse unless the saga's step is still in this state, as diagnose prints it"),
+};
+
+/** @throws {UsageError} if `--if-entry` is given alone */
+export function readSeen(options: OptionValues<typeof SEEN_OPTIONS>): { readonly seen?: Seen } {
+  const { "if-entry": entry, "if-state": state } = options;
+  if (state !== undefined) return { seen: { entry, state } };
+  if (entry !== undefined) throw new UsageError("--if-entry needs --if-state");
+  return {};
+}
 
 type ConsentValues = Partial<OptionValues<typeof CONSENT_OPTIONS>>;
 

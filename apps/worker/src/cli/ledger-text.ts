@@ -1,4 +1,4 @@
-import type { LedgerEntry } from "@sagascope/core";
+import type { Answer, LedgerEntry } from "@sagascope/core";
 import { tableText } from "./table-text.ts";
 
 const ROWS_MAX = 100;
@@ -8,7 +8,11 @@ const DECLARATIONS = {
   resolved: "dead letter resolved",
 } as const;
 
-const ANSWER_NOTES = { "no-effect": "no effect", kept: "kept", undone: "undone by hand" } as const;
+const ANSWER_NOTES = {
+  "no-effect": "no effect",
+  kept: "kept",
+  undone: "undone by hand",
+} as const satisfies Record<Answer, string>;
 
 /** An entry, and how many children lie between it and the saga. */
 interface Row {

@@ -18,9 +18,21 @@ export function suggestionText({ request, answers, onlyIf, needsResult }: Sugges
         ]
       : ["dlq", request.kind, request.target.letterId];
   const answer = answers === undefined ? [] : ["--answer", answers.join("|")];
-  return ["sagascope", ...words, ...answer, ...(onlyIf ? [` # ${CONDITIONS[onlyIf]}`] : [])].join(
-    " ",
-  );
+  const repeats =
+    "action" in request && "repeat" in request.action && request.action.repeat?.length;
+  const note = repeats ? "if those steps are safe to run twice" : onlyIf && CONDITIONS[onlyIf];
+  const comment = note ? [` # ${note}`] : [];
+  return ["sagascope", ...words, ...answer, ...guardWords(request), ...comment].join(" ");
+}
+
+function guardWords(request: SuggestedAction["request"]): readonly string[] {
+  const { entry, state } = request.target.seen ?? {};
+  const revision = request.kind === "instance" ? request.action.ifRevision : undefined;
+  return [
+    ...(entry === undefined ? [] : ["--if-entry", shellWord(entry)]),
+    ...(state === undefined ? [] : ["--if-state", state]),
+    ...(revision === undefined ? [] : ["--if-revision", String(revision)]),
+  ];
 }
 
 function actionWords(action: InstanceAction, needsResult = false): readonly string[] {
@@ -39,13 +51,7 @@ function actionWords(action: InstanceAction, needsResult = false): readonly stri
         ...(action.answer ? ["--answer", action.answer] : []),
       ];
     case "restart":
-      return action.repeat?.length
-        ? [
-            "--repeat",
-            shellWord(action.repeat.join(",")),
-            " # if those steps are safe to run twice",
-          ]
-        : [];
+      return action.repeat?.length ? ["--repeat", shellWord(action.repeat.join(","))] : [];
     default:
       return [];
   }

@@ -4,6 +4,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
+import { withLettersOfCauses } from "../ports/ledger-standing.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
@@ -96,7 +97,7 @@ export function createStoreClient(
       if (instance === undefined) return undefined;
       const saga = isSaga(instance.snapshot) ? await store.readLedger(key) : undefined;
       if (saga === undefined) return stateOf(instance) as never;
-      return { ...stateOf(saga.instance), ledger: saga.ledger } as never;
+      return { ...stateOf(saga.instance), ledger: withLettersOfCauses(saga.ledger) } as never;
     },
 
     async result(

@@ -110,6 +110,8 @@ export interface NewDeadLetter {
    * message is ignored, unless it is known to be a first delivery (`isFirst`).
    */
   readonly delivery?: { readonly id: string; readonly isFirst: boolean };
+  /** Set if it is stored as resolved, because it only records what a service has reported. */
+  readonly resolution?: string | undefined;
   /** Set for an imported message that can arrive both as a copy and as the original. */
   readonly twin?: Twin;
 }

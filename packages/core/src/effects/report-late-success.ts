@@ -2,6 +2,7 @@ import { positionOf } from "../planner/instance-letter.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { isItem } from "../planner/saga/item-groups.ts";
+import { judgeLateCompensation, judgeLateSuccess } from "../planner/saga/late-answers.ts";
 import {
   reportUnknownOutcome,
   type UnknownOutcome,
@@ -14,9 +15,11 @@ import {
 } from "../planner/saga/saga-calls.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
-import { groupRefOf } from "../ports/item-groups.ts";
+import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
-import { findStepCall, firstRevisionOf } from "../ports/saga-snapshot.ts";
+import { findStepCall, firstRevisionOf, skipAnswersOf } from "../ports/saga-snapshot.ts";
+import { abandonedCallOf } from "../ports/saga-work-keys.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
@@ -29,7 +32,8 @@ export interface LateSuccessDependencies {
 
 /**
  * Record in a call's dead letter that it succeeded after its saga had abandoned it, or had begun to compensate its step.
- * A resolved dead letter is reopened, because a compensation may have run before the call took effect.
+ * A resolved dead letter is reopened, because a compensation may have run before the call took effect. The late success
+ * of a compensation is reported on the step that it undoes.
  * A saga that is still retrying the step with the same idempotency key needs no dead letter, since it reports the call
  * itself if it stops retrying.
  *
@@ -54,33 +58,72 @@ async function reportOnce(
   effect: EffectRecord,
 ): Promise<void> {
   const lookup = versionOf(env.machines, effect);
-  if (lookup.kind === "missing" || effect.kind === "action") return;
+  if (lookup.kind === "missing") return;
   const { runtime } = lookup;
-  const step = runtime.saga?.calls.get(groupRefOf(effect.ref));
-  if (step === undefined || step.isReadOnly) return;
+  const step = effect.kind === "invoke" && runtime.saga?.calls.get(groupRefOf(effect.ref));
+  if (step ? step.isReadOnly : effect.call.stepIdempotencyKey === undefined) return;
   const stored = await store.findGroupProgress?.(effect.id);
   // This attempt gave the call's result. It only looks late, because the response to that commit was lost.
   if (stored?.status === "done" && stored.token === effect.token && !stored.isSupplied) return;
   const instance = (await lanes.load([effect], [])).instance(effect);
-  if (instance === undefined) return;
-  if (isTerminated(instance, true)) return;
-  const outcome =
-    step.kind === "forEach"
-      ? await outcomeOfItem(store, step, effect, stored?.status)
-      : outcomeOfStep(runtime, step, instance, effect);
+  if (instance === undefined || isTerminated(instance, true)) return;
+  const key = step ? effect.idempotencyKey : effect.call.stepIdempotencyKey;
+  const entry = (await lanes.findLedger?.(instance))?.find((one) => one.key === key);
+  const outcome = !step
+    ? entry && outcomeOfCompensation(runtime, instance, effect, entry, stored?.status)
+    : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
   if (outcome === undefined) return;
   const { subject, revision } = instance;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
-  // Reopening a dead letter discards its answer, which a replay needs to know of.
-  const wasUndone = (await lanes.findLedger?.(instance))?.some(
-    ({ key, answer }) => key === effect.idempotencyKey && answer === "undone",
-  );
-  const evidence = wasUndone ? ({ kind: "late-after-undo" } as const) : outcome.evidence;
-  const deadLetters = reportUnknownOutcome(env, runtime, position, { ...outcome, evidence });
+  const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
   const read = { machineId: instance.machineId, subject, revision };
   await lanes.commit([
     settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters }),
   ]);
+}
+
+/** A saga's step, with the ledger entry of the key that has succeeded. */
+interface LateStep extends Pick<LateSuccessDependencies, "store"> {
+  readonly runtime: MachineRuntime;
+  readonly step: CallStep;
+  readonly instance: InstanceRecord;
+  readonly entry: LedgerEntry | undefined;
+}
+
+async function outcomeOfCall(
+  { store, runtime, step, instance, entry }: LateStep,
+  effect: EffectRecord,
+  stored: CallStatus | undefined,
+): Promise<UnknownOutcome | undefined> {
+  const skip = skipAnswersOf(instance.snapshot)?.[effect.idempotencyKey];
+  if (skip?.isStepSkipped || stored?.answer) return { call: effect, evidence: { kind: "late" } };
+  const outcome =
+    step.kind === "forEach"
+      ? await outcomeOfItem(store, step, effect, stored?.status)
+      : outcomeOfStep(runtime, step, instance, effect);
+  return outcome && entry?.answer === "undone"
+    ? { ...outcome, ...judgeLateSuccess(entry) }
+    : outcome;
+}
+
+/** Only a compensation that an operator has skipped or replayed needs a report. The saga itself repeats any other. */
+function outcomeOfCompensation(
+  { saga }: MachineRuntime,
+  instance: InstanceRecord,
+  effect: EffectRecord,
+  entry: LedgerEntry,
+  status: string | undefined,
+): UnknownOutcome | undefined {
+  const { replays } = effect.call;
+  const step = saga?.calls.get(entry.step);
+  const skip = skipAnswersOf(instance.snapshot)?.[entry.key ?? ""];
+  const isSkipped = skip !== undefined && skip.revision > effect.revision;
+  const hasEnded = status !== "pending" && status !== "done";
+  if (step === undefined || !(replays ? hasEnded : isSkipped)) return undefined;
+  const judged = judgeLateCompensation(instance, entry, replays?.isAfterSuccess === true);
+  const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
+  const { revision } = (replays && abandonedCallOf(replays)) ?? effect;
+  return judged && { call: { ...effect, ref, src: step.src, revision }, ...judged };
 }
 
 function outcomeOfStep(

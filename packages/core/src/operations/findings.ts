@@ -51,6 +51,11 @@ export function pauseFindings(rule: PauseRule, letter?: LetterRecord): readonly 
   return [finding("Pause", "fine", detail)];
 }
 
+/** Whether a command with these findings is applied without force. */
+export function allows(findings: readonly Finding[]): boolean {
+  return findings.every(({ weight }) => weight === "fine" || weight === "warning");
+}
+
 /** Split findings into refusals and warnings. With `force`, forcible refusals become warnings. */
 export function summarizeFindings(findings: readonly Finding[], force: boolean): Findings {
   const refused = ({ weight }: Finding) =>

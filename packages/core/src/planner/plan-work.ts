@@ -120,6 +120,7 @@ function deliveryWork(
     delivery,
     instance,
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
+    ledger: instance && loaded.ledger?.(instance),
     undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,
   };

@@ -16,6 +16,7 @@ import type {
   InstanceRecord,
   InstanceWork,
   LetterRecord,
+  PastAction,
   RevisionRecord,
   SagaPast,
   TimerRecord,
@@ -37,6 +38,8 @@ export interface ReceiptKey {
 export interface LoadedWork {
   instance(key: InstanceKey): InstanceRecord | undefined;
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
+  /** Loaded only for a saga that has received a reply which it does not wait for. */
+  ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
 }
 
 /** What a commit wrote. */
@@ -278,6 +281,8 @@ export interface CommandStore {
   ): Promise<readonly EarlierCall[]>;
   /** The facts about a saga's earlier executions that a restart needs. Without this method, restarts are refused. */
   findPast?(key: InstanceKey): Promise<SagaPast>;
+  /** The latest actions on these instances and their dead letters, newest first. */
+  listLastActions?(keys: readonly InstanceKey[]): Promise<readonly PastAction[]>;
   finishCommand(
     commandId: string,
     status: "done" | "refused" | "failed",

@@ -1,5 +1,6 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { Answer } from "./ledger-entry.ts";
 
 /*
  * A group is the single call that a chart makes for a `forEach` step, or for its compensation. The group runs twice.
@@ -79,6 +80,8 @@ export type ItemSettlement =
       readonly kind: "item-supplied";
       readonly effectId: string;
       readonly output: JsonValue;
+      /** Set if the operator passed over the item. */
+      readonly answer?: Answer | undefined;
     };
 
 /** The call of an item that was admitted to run. */
@@ -95,12 +98,15 @@ export interface ItemRecord extends Partial<Pick<ItemOfGroup, "groupId" | "group
   readonly late: JsonObject | undefined;
 }
 
-interface CallStatus {
+/** How far a call has come. */
+export interface CallStatus {
   readonly status: string;
   /** The lease token of the call's last attempt. */
   readonly token?: string;
   /** Whether the call is an item whose result an operator supplied. */
   readonly isSupplied?: boolean;
+  /** The answer with which an operator passed over the item. */
+  readonly answer?: Answer | undefined;
 }
 
 /** Reads of groups and their items. */

@@ -63,12 +63,14 @@ export interface LedgerEntry {
   readonly declared?: "applied" | "undone" | "resolved";
   /** What the operator found, if they said so when they resolved the dead letter or skipped the compensation. */
   readonly answer?: Answer;
+  /** Set on an `unknown` or `declared` entry if the service has reported that the step took effect. */
+  readonly hasSucceeded?: true;
   readonly attempts: number;
   /** The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. */
   readonly error?: Pick<ErrorRecord, "name" | "message" | "code">;
   /** Present once a compensation has been requested. */
   readonly compensation?: Pick<LedgerEntry, "attempts" | "error">;
-  /** The dead letter of the unknown outcome, or the open one of the call or its compensation. */
+  /** The dead letter of the unknown outcome, or the open one of the call, its compensation or its child saga. */
   readonly deadLetterId?: string;
   /** Set while the step or its compensation is queued, in flight, paused or waiting for a retry. */
   readonly isPending?: true;
@@ -80,4 +82,6 @@ export interface LedgerEntry {
   readonly isIrreversible?: true;
   /** The child saga that the step ran. The entry's state follows from the child's entries. */
   readonly child?: ChildLedger;
+  /** Set if the step ran a child saga that cannot be read, because it was erased or the reader's role excludes it. */
+  readonly isChildMissing?: true;
 }

@@ -1,4 +1,4 @@
-import type { LedgerEntry } from "./ledger-entry.ts";
+import type { Answer, LedgerEntry } from "./ledger-entry.ts";
 
 /**
  * Whether an entry's effect remains, from the most to the least serious.
@@ -20,25 +20,82 @@ export const STANDINGS = [
 /** See {@link STANDINGS}. */
 export type Standing = (typeof STANDINGS)[number];
 
-type Judged = Pick<LedgerEntry, "state" | "declared" | "answer" | "isReadOnly">;
-
-/** The only place that decides whether an entry is still in effect. */
-export function standingOf({ state, declared, answer, isReadOnly }: Judged): Standing {
-  if (isReadOnly) return "cleared";
-  switch (state) {
-    case "refused":
-    case "undone":
-      return "cleared";
-    case "assumed":
-      return "assumed-cleared";
-    case "applied":
-      return "in-effect";
-    case "unknown":
-      return "in-doubt";
-    case "declared":
-      if (answer !== undefined) return answer === "kept" ? "in-effect" : "cleared";
-      return declared === "applied" ? "in-effect" : "unanswered";
+/**
+ * Everything that can have become of a step. Statuses, summaries, checks and labels all derive from this table.
+ *
+ * - `remainder`: the list of a `LedgerSummary` that names the step.
+ * - `label`: completes "the step is …".
+ * - `isLeftByOperator`: the saga is shown as `effect_remains`.
+ */
+export const DISPOSITIONS = {
+  unknown: { standing: "in-doubt", remainder: "unknown", label: "possibly in effect" },
+  "child-missing": {
+    standing: "in-doubt",
+    remainder: "missing",
+    label: "in a child saga that cannot be read",
+  },
+  resolved: { standing: "unanswered", remainder: "resolved", label: "resolved without an answer" },
+  "compensation-skipped": {
+    standing: "unanswered",
+    remainder: "skipped",
+    label: "left without its compensation",
+    isLeftByOperator: true,
+  },
+  applied: { standing: "in-effect", remainder: "outstanding", label: "in effect" },
+  "step-skipped": { standing: "in-effect", remainder: "outstanding", label: "declared done" },
+  kept: { standing: "in-effect", remainder: "kept", label: "kept", isLeftByOperator: true },
+  assumed: { standing: "assumed-cleared", remainder: undefined, label: "assumed to have failed" },
+  "undone-by-hand": { standing: "cleared", remainder: "undoneByHand", label: "undone by hand" },
+  undone: { standing: "cleared", remainder: "compensated", label: "compensated" },
+  "no-effect": { standing: "cleared", remainder: undefined, label: "declared to have no effect" },
+  refused: { standing: "cleared", remainder: undefined, label: "refused" },
+  "read-only": { standing: "cleared", remainder: undefined, label: "read-only" },
+} as const satisfies Record<
+  string,
+  {
+    readonly standing: Standing;
+    readonly remainder: string | undefined;
+    readonly label: string;
+    readonly isLeftByOperator?: true;
   }
+>;
+
+/** See {@link DISPOSITIONS}. */
+export type Disposition = keyof typeof DISPOSITIONS;
+
+const ANSWERED = {
+  "no-effect": "no-effect",
+  kept: "kept",
+  undone: "undone-by-hand",
+} as const satisfies Record<Answer, Disposition>;
+
+const UNANSWERED = {
+  applied: "step-skipped",
+  undone: "compensation-skipped",
+  resolved: "resolved",
+} as const satisfies Record<NonNullable<LedgerEntry["declared"]>, Disposition>;
+
+type Judged = Pick<
+  LedgerEntry,
+  "state" | "declared" | "answer" | "isReadOnly" | "isChildMissing" | "deadLetterId"
+>;
+
+/** The only place that decides what became of an entry. */
+export function dispositionOf(entry: Judged): Disposition {
+  const { state, declared = "resolved", answer, isChildMissing, deadLetterId } = entry;
+  if (entry.isReadOnly) return "read-only";
+  if (state === "declared") return answer === undefined ? UNANSWERED[declared] : ANSWERED[answer];
+  return state === "unknown" && isChildMissing && !deadLetterId ? "child-missing" : state;
+}
+
+/** Whether an entry is still in effect. */
+export function standingOf(entry: Judged): Standing {
+  return DISPOSITIONS[dispositionOf(entry)].standing;
+}
+
+/** Whether the service has reported that the step took effect, and no compensation is known to have undone that. */
+export function isConfirmed({ state, hasSucceeded }: LedgerEntry): boolean {
+  return state === "applied" || hasSucceeded === true;
 }
 
 /** Whether an entry is, or may be, in effect. */
@@ -90,4 +147,19 @@ export function mostSerious<Entry extends Judged>(entries: readonly Entry[]): En
   const rank = (entry: Entry): number =>
     2 * STANDINGS.indexOf(standingOf(entry)) + Number(entry.state === "declared");
   return entries.toSorted((one, other) => rank(one) - rank(other))[0];
+}
+
+/**
+ * A ledger for users, in which an entry that waits for the repair of its child has the dead letter of the cause. The
+ * engine does not use this form, because it takes `deadLetterId` for the entry's own.
+ */
+export function withLettersOfCauses(ledger: readonly LedgerEntry[]): readonly LedgerEntry[] {
+  return ledger.map((entry) => {
+    if (entry.child === undefined) return entry;
+    const below = withLettersOfCauses(entry.child.ledger);
+    const cause = mostSerious(below.filter((one) => one.deadLetterId && remainsInEffect(one)));
+    const deadLetterId = entry.deadLetterId ?? cause?.deadLetterId;
+    const child = { ...entry.child, ledger: below };
+    return { ...entry, ...(deadLetterId && { deadLetterId }), child };
+  });
 }

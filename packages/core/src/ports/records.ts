@@ -2,7 +2,7 @@ import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import type { ChildLedger } from "./ledger-entry.ts";
+import type { Answer, ChildLedger } from "./ledger-entry.ts";
 import type { EffectCall, InstancePhase, ReplayOrigin, ShardFence } from "./step-commit.ts";
 
 /** A stored instance. */
@@ -167,8 +167,35 @@ export interface CommandRecord {
   readonly lane?: { readonly machineId: string; readonly subject: string };
 }
 
+/** The facts on which an operator chose an action, as a diagnosis or a dry run names them. */
+export interface Seen {
+  /** The key of the ledger entry, or the step's name if it has several or none. Absent for a whole instance. */
+  readonly entry?: string | undefined;
+  /** The entry's state, and a digest of its records. */
+  readonly state: string;
+}
+
+/** The conditions on a command's target. They are stored with the target, where workers before 0.6 ignore them. */
+export interface TargetConditions {
+  /** The command is refused if these facts have changed. */
+  readonly seen?: Seen | undefined;
+  /** For an operator whose role is limited: the machines that the command may be passed on to. */
+  readonly machines?: readonly string[] | undefined;
+}
+
+/** An operator's action that was applied, from the audit log. */
+export interface PastAction {
+  readonly commandId: string | null;
+  readonly actor: string;
+  readonly action: string;
+  /** In ISO 8601. */
+  readonly at: string;
+  /** Whether the engine requested it, to continue a parent after the repair of its child. */
+  readonly isFollowUp: boolean;
+}
+
 /** A command's target: a dead letter or an instance. */
-export interface CommandTarget {
+export interface CommandTarget extends TargetConditions {
   readonly letterId?: string;
   readonly machineId?: string;
   readonly subject?: string;
@@ -227,6 +254,8 @@ export interface PastCall
   readonly hasSucceededLate: boolean;
   /** Whether the call is a `forEach` item whose result an operator supplied by skipping it. */
   readonly isSupplied: boolean;
+  /** The answer with which an operator passed over the item. */
+  readonly answer?: Answer | null | undefined;
   /** The child saga that the call has sent a command to. */
   readonly child?: { readonly machineId: string; readonly subject: string } | undefined;
 }
@@ -237,8 +266,10 @@ export interface PastLetter {
   readonly workKey: string;
   readonly source: string;
   readonly effectId: string | null;
-  /** The name of the last error of a state's dead letter. */
+  /** For the dead letter of a state or an unknown outcome: the name of its last error. */
   readonly errorName: string | null;
+  /** Whether a replay has published a compensating command since the latest occurrence. */
+  readonly isSent?: boolean;
   /** Null while the dead letter is open. */
   readonly resolution: string | null;
   /** The instance's revision at the dead letter's latest occurrence. */

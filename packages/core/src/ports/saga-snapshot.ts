@@ -94,12 +94,16 @@ export type RecordedAnswer = {
   readonly revision: number;
   /** The answer that the key's dead letter had at the time. Any other answer on that dead letter is later than this one. */
   readonly replaces?: Answer;
-  /** Set by a restart for a kept request that was compensated since. Nothing else records that after the restart. */
+  /** Set by a restart for a request that was compensated. Nothing else records that after the restart. */
   readonly isCompensated?: true;
+  /** Set for a request whose success reply had arrived, which nothing else records after a restart either. */
+  readonly hasSucceeded?: true;
+  /** Set if the operator passed over the step itself, instead of its compensation. */
+  readonly isStepSkipped?: true;
 };
 
 /**
- * The answers that operators gave when they skipped compensations or abandoned a pivot, by the key of the step's call, or
+ * The answers that operators gave when they skipped calls or abandoned a pivot, by the key of the step's call, or
  * by the name of a step without one. Stored in the snapshot as `answers`.
  */
 export type SkipAnswers = Readonly<Record<string, RecordedAnswer>>;

@@ -136,6 +136,12 @@ export type Settlement =
       readonly occurrences?: number;
     }
   | {
+      /** Records that a replay has published a compensating command for this occurrence of a dead letter. */
+      readonly kind: "letter-sent";
+      readonly letterId: string;
+      readonly occurrence: number;
+    }
+  | {
       readonly kind: "letters-of-effect-resolved";
       readonly effectId: string;
       readonly resolution: string;
@@ -241,7 +247,12 @@ export interface EffectCall {
   /** Set if a restart carried the call's key over, so that the call finds the failed run's child saga, and restarts it. */
   readonly restartsChild?: true;
   /** For a compensation that a replay runs as a side effect: the replayed dead letter. */
-  readonly replays?: { readonly workKey: string; readonly occurrences: number };
+  readonly replays?: {
+    readonly workKey: string;
+    readonly occurrences: number;
+    /** Set if the step's late success was known by then. */
+    readonly isAfterSuccess?: true;
+  };
   /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */
   readonly traceparent?: string;
 }

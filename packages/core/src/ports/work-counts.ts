@@ -67,8 +67,8 @@ function addCommit(counts: Record<WorkCounted, number>, commit: StepCommit): voi
   for (const { call } of commit.effects)
     if (call.earlierAttempts !== undefined) counts.callsRetried += 1;
   // A dead letter that may be a redelivered import is not counted here; the store counts it if it turns out to be new.
-  for (const { delivery } of commit.deadLetters)
-    if (delivery?.isFirst !== false) counts.deadLettered += 1;
+  for (const { delivery, resolution } of commit.deadLetters)
+    if (delivery?.isFirst !== false && resolution === undefined) counts.deadLettered += 1;
   for (const { kind } of commit.settlements) {
     const counted = COUNTED_SETTLEMENTS[kind];
     if (counted !== undefined) counts[counted] += 1;

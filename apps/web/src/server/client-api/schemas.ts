@@ -87,6 +87,7 @@ const ledgerEntry = z.object({
   state: z.enum(LEDGER_STATES),
   declared: z.enum(["applied", "undone", "resolved"]).optional(),
   answer: z.enum(ANSWERS).optional().describe("What the operator found."),
+  hasSucceeded: z.literal(true).optional().describe("The service has reported the step's success."),
   ...attempts.shape,
   compensation: attempts.optional(),
   deadLetterId: z.string().optional(),
@@ -103,6 +104,7 @@ const ledgerEntry = z.object({
     })
     .optional()
     .describe("The child saga that the step ran."),
+  isChildMissing: z.literal(true).optional(),
 });
 
 const stepFailure = z.object({

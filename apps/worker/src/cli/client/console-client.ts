@@ -180,9 +180,9 @@ function requestAction(
 
 async function requestLetterAct(
   { deadLetters }: ConsoleApi,
-  { kind, letterId: id, dryRun, force, reason, edit, answer }: LetterAct,
+  { kind, letterId: id, dryRun, force, reason, edit, answer, seen }: LetterAct,
 ): Promise<CommandReply<ReplayReport>> {
-  const required = { id, reason: reason ?? "" }; // only a dry run may lack a reason
+  const required = { id, seen, reason: reason ?? "" }; // only a dry run may lack a reason
   if (kind === "resolve")
     return deadLetters[dryRun ? "dryRunResolve" : "resolve"].mutate({ ...required, answer });
   const input = { id, force, reason };

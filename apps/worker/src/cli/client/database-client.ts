@@ -63,10 +63,10 @@ export function databaseClient(
     listCharts: (ids) => listStoredCharts(sql, ids),
     diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
     requireVersion: (machineId, version) => requireVersion(sql, machineId, version),
-    actOnInstance: ({ machineId, subject, timeoutMs, ...request }) =>
+    actOnInstance: ({ machineId, subject, seen, timeoutMs, ...request }) =>
       askWorker(
         sql,
-        { ...request, kind: "instance", target: { machineId, subject }, actor },
+        { ...request, kind: "instance", target: { machineId, subject, seen }, actor },
         timeoutMs,
         signal,
       ),
@@ -85,8 +85,8 @@ export function databaseClient(
       ),
     listSources: () => listLetterSources(sql),
     findLetter: (id) => findShownLetter(sql, id),
-    act: ({ letterId, timeoutMs, ...request }) =>
-      askWorker(sql, { ...request, target: { letterId }, actor }, timeoutMs, signal),
+    act: ({ letterId, seen, timeoutMs, ...request }) =>
+      askWorker(sql, { ...request, target: { letterId, seen }, actor }, timeoutMs, signal),
     purge: (purge) => purgeLetters(sql, { ...purge, actor }),
     planErasure: async (target) => planErasure(sql, { ...target, actor }, await findKeys()),
     runErasure: async (request) => runErasure(sql, { ...request, actor }, await findKeys()),

@@ -32,6 +32,7 @@ import type {
   ReplayItemView,
   ReplayJobView,
   RetryGroups,
+  Seen,
   ShownInstance,
   StoredChart,
   SubjectReport,
@@ -47,6 +48,7 @@ export interface InstanceAct {
   readonly subject: string;
   readonly project: string;
   readonly action: InstanceAction;
+  readonly seen?: Seen;
   readonly dryRun: boolean;
   readonly reason?: string;
   readonly timeoutMs: number;
@@ -112,6 +114,7 @@ export interface LetterAct {
   readonly force: boolean;
   readonly edit?: readonly EditStep[];
   readonly answer?: Answer;
+  readonly seen?: Seen;
   readonly reason?: string;
   readonly timeoutMs: number;
 }

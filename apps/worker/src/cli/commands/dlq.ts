@@ -1,6 +1,13 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { parseTagged } from "@sagascope/core/internal/json-text";
-import { ACT_OPTIONS, ANSWER, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import {
+  ACT_OPTIONS,
+  ANSWER,
+  readConsent,
+  readSeen,
+  SEEN_OPTIONS,
+  throwUnlessDone,
+} from "../ask-worker.ts";
 import { awaitReplay } from "../await-outcome.ts";
 import type { LetterAct, OperatorClient, ShownLetter } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -54,6 +61,7 @@ export const dlqReplay = defineCommand({
   options: {
     ...CLIENT_OPTIONS,
     ...ACT_OPTIONS,
+    ...SEEN_OPTIONS,
     force: flag("replay even if the chart changed or only the redacted payload is stored"),
     edit: parsed(
       'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
@@ -72,7 +80,7 @@ export const dlqResolve = defineCommand({
   summary: "Mark a dead letter as resolved without replaying it.",
   usage: "ID [--answer no-effect|kept|undone] [--no-dry-run --yes --reason TEXT] [--wait 30s]",
   arguments: ["ID"],
-  options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS, answer: ANSWER },
+  options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS, ...SEEN_OPTIONS, answer: ANSWER },
   run: (invocation) =>
     act(invocation, { kind: "resolve", force: false, answer: invocation.options.answer }),
 });
@@ -96,11 +104,19 @@ async function findCause(
 
 /** Send the operator command to a worker and print the report. Throws if the command was refused or did not succeed. */
 async function act(
-  invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
+  invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS & typeof SEEN_OPTIONS, "ID">,
   { kind, force, edit, answer }: Pick<LetterAct, "kind" | "force" | "edit" | "answer">,
 ): Promise<void> {
   const { options, args, output, signal } = invocation;
-  const request = { kind, letterId: args.ID, ...readConsent(options), force, edit, answer };
+  const request = {
+    kind,
+    letterId: args.ID,
+    ...readConsent(options),
+    ...readSeen(options),
+    force,
+    edit,
+    answer,
+  };
   await withClient(invocation, async (client) => {
     const before = await getLetter(client, args.ID);
     const deadline = performance.now() + options.wait;

@@ -1,7 +1,14 @@
 import type { InstanceAction } from "@sagascope/core";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { wholeNumberOf } from "../arguments.ts";
-import { ACT_OPTIONS, ANSWER, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import {
+  ACT_OPTIONS,
+  ANSWER,
+  readConsent,
+  readSeen,
+  SEEN_OPTIONS,
+  throwUnlessDone,
+} from "../ask-worker.ts";
 import { awaitAction } from "../await-outcome.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
@@ -15,6 +22,7 @@ const CONSENT = "[--no-dry-run --yes --reason TEXT] [--if-revision N] [--wait 30
 const OPTIONS = {
   ...CLIENT_OPTIONS,
   ...ACT_OPTIONS,
+  ...SEEN_OPTIONS,
   "if-revision": parsed("refuse unless the instance is at this revision", wholeNumberOf),
 };
 /** The size limit for a JSON payload file, equal to the maximum size of an envelope. */
@@ -154,7 +162,7 @@ async function act(
   asked: InstanceAction,
 ): Promise<void> {
   const { options, args, output, signal } = invocation;
-  const consent = readConsent(options);
+  const consent = { ...readConsent(options), ...readSeen(options) };
   const { wait: timeoutMs, "if-revision": ifRevision } = options;
   const action = ifRevision === undefined ? asked : { ...asked, ifRevision };
   await withClient(invocation, async (client) => {

@@ -1,13 +1,15 @@
 import type { PreparedWork } from "../../planner/plan-work.ts";
 import { isItem } from "../../planner/saga/item-groups.ts";
+import { isUnawaitedReply } from "../../planner/saga/plan-reply.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 
 export interface LoadDependencies {
-  readonly store: Pick<LaneStore, "load">;
+  readonly store: Pick<LaneStore, "load" | "findLedger">;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly cache: Pick<InstanceCache, "find">;
@@ -45,7 +47,9 @@ export async function loadUnknown(
   };
   const work: LoadedWork = { instance: instanceOf, receipt: stored.receipt };
   await prepareChartsOf(deps, lanes, work);
-  return { work, fromCache: known, askedInbox };
+  const late = lanesWithLateReplies(prepared, work);
+  const whole = late.length === 0 ? work : await withLedgers(deps, late, work);
+  return { work: whole, fromCache: known, askedInbox };
 }
 
 const NOTHING: LoadedWork = { instance: () => undefined, receipt: () => undefined };
@@ -58,7 +62,31 @@ export async function load(
   const lanes = lanesOf(prepared);
   const work = await deps.store.load(uniqueKeys(lanes), prepared.flatMap(receiptKeyOf));
   await prepareChartsOf(deps, lanes, work);
-  return work;
+  return withLedgers(deps, lanesWithLateReplies(prepared, work), work);
+}
+
+function lanesWithLateReplies(
+  prepared: readonly PreparedWork[],
+  loaded: LoadedWork,
+): readonly InstanceKey[] {
+  return prepared.flatMap(({ work, decoded }) => {
+    const instance = decoded?.kind === "decoded" && loaded.instance(laneOf(work));
+    return instance && isUnawaitedReply(decoded.envelope, instance) ? instance : [];
+  });
+}
+
+async function withLedgers(
+  { store }: LoadDependencies,
+  lanes: readonly InstanceKey[],
+  loaded: LoadedWork,
+): Promise<LoadedWork> {
+  const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
+  for (const lane of lanes) ledgers.set(laneKey(lane), await store.findLedger?.(lane));
+  return {
+    instance: (key) => loaded.instance(key),
+    receipt: (key) => loaded.receipt(key),
+    ledger: (key) => ledgers.get(laneKey(key)),
+  };
 }
 
 async function prepareChartsOf(

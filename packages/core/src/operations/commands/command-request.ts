@@ -1,6 +1,7 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { redactErrorText } from "../../kernel/redaction/redactor.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
+import type { TargetConditions } from "../../ports/records.ts";
 import type { AuditEntry } from "../../ports/step-commit.ts";
 import { OperationRefusedError, ReplayRefusedError } from "../errors.ts";
 import {
@@ -32,7 +33,7 @@ interface Request {
 /** An operator's command on a dead letter. */
 export interface LetterRequest extends Request {
   readonly kind: "replay" | "resolve" | "put-back";
-  readonly target: { readonly letterId: string };
+  readonly target: { readonly letterId: string } & TargetConditions;
   /** Proceed even if the chart's structure or version changed, or only the redacted form is stored. */
   readonly force?: boolean;
   /**
@@ -47,7 +48,7 @@ export interface LetterRequest extends Request {
 /** An operator's command on an instance. */
 export interface InstanceRequest extends Request {
   readonly kind: "instance";
-  readonly target: { readonly machineId: string; readonly subject: string };
+  readonly target: { readonly machineId: string; readonly subject: string } & TargetConditions;
   readonly action: InstanceAction;
 }
 
@@ -75,6 +76,8 @@ export interface CheckedRequest {
 export function checkedRequest(request: CommandRequest): CheckedRequest {
   const { project, dryRun, actor } = request;
   const reason = checkedReason(request);
+  const { seen } = request.target;
+  if (seen !== undefined) readName("seen", "state", seen.state);
   if (request.kind !== "instance") {
     const { kind, target, force = false, edit, answer } = request;
     if (answer !== undefined && kind !== "resolve")
@@ -130,7 +133,9 @@ export function requestedAudit(commandId: string, request: CheckedRequest): read
       target: isLetter ? `dead letter ${target.letterId}` : instanceTarget(target),
       ...(reason === undefined ? {} : { reason }),
       outcome: "requested",
-      detail: isLetter ? { commandId, force } : { commandId, ...target },
+      detail: isLetter
+        ? { commandId, force }
+        : { commandId, machineId: target.machineId, subject: target.subject },
     },
   ];
 }

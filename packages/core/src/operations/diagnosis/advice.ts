@@ -1,5 +1,6 @@
 import { isReservedEventName } from "../../envelope/event-names.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
+import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import type { InstanceRequest, LetterRequest } from "../commands/command-request.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";
 import type { Explanation, ProblemOf } from "./explanation.ts";
@@ -17,6 +18,8 @@ export interface SuggestedAction {
     | "replay"
     | "resolve"
     | "skip"
+    /** Go on without a step after the pivot. */
+    | "pass-over"
     | "send"
     | "send-reply"
     | "abandon-pivot"
@@ -57,7 +60,7 @@ function onLetter(kind: "replay" | "resolve", letterId: string): SuggestedAction
   return { kind, request: { kind, target: { letterId } } };
 }
 
-/** The actions that would help with a problem, best first. */
+/** The actions that would help with a problem, best first. `offer` then drops those that a dry run would refuse. */
 export function actionsOf({ links, at, problem }: Explanation): readonly SuggestedAction[] {
   switch (problem.kind) {
     case "stopped":
@@ -71,7 +74,7 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
         ({ ending, isCompensating }) =>
           !isCompensating && (ending?.kind ?? "completed") === "completed",
       );
-      return unknownOutcomeActions(problem, isWanted);
+      return unknownOutcomeActions(at, problem, isWanted && !problem.isDuplicate);
     }
     case "dead-letter":
       return letterActions(at, problem);
@@ -117,11 +120,12 @@ function sendEach(at: Explanation["at"], events: readonly string[]): readonly Su
 
 function stoppedActions(
   at: Explanation["at"],
-  { call, request, step, pivot, isInDoubt, isCompensation, thrownAt }: ProblemOf<"stopped">,
+  problem: ProblemOf<"stopped">,
 ): readonly SuggestedAction[] {
+  const { call, request, step, pivot, isInDoubt, isCompensation, thrownAt } = problem;
   const ref = call === undefined ? step : call.ref;
   const resume = onInstance("resume", at, { kind: "resume", call: ref });
-  if (isCompensation) return [resume, skipCompensation(at, ref, true)];
+  if (isCompensation) return withRetry(problem, resume, [skipWithAnswer("skip", at, ref)]);
   const confirm =
     request === undefined
       ? onInstance("skip", at, { kind: "skip", call: ref })
@@ -135,49 +139,74 @@ function stoppedActions(
   // A failed child has undone its other steps, so one of them that took effect is no reason to go on.
   const mayBeDone = isInDoubt && (thrownAt === undefined || pivot === "at");
   const canCompensate = step !== undefined && pivot === undefined && at.cancellation === undefined;
-  return [
-    resume,
-    ...(confirm && (mayBeDone || pivot === "after")
+  const confirms =
+    confirm && (mayBeDone || pivot === "after")
       ? [{ ...confirm, onlyIf: "took-effect", needsResult: true } as const]
-      : []),
+      : [];
+  const others = [
     ...(pivot === "at" ? [{ ...abandon, onlyIf: "no-effect" } as const] : []),
+    ...(pivot === "after" ? [skipWithAnswer("pass-over", at, ref)] : []),
     ...(canCompensate ? [onInstance("compensate", at, { kind: "compensate" })] : []),
   ];
+  const isRefused = problem.isRetryRefused && !isInDoubt;
+  return withRetry(
+    problem,
+    resume,
+    isRefused ? [...others, ...confirms] : [...confirms, ...others],
+  );
+}
+
+/** A retry comes first, unless its service has just refused one. */
+function withRetry(
+  { isRetryRefused }: Explanation["problem"],
+  retry: SuggestedAction,
+  others: readonly SuggestedAction[],
+): readonly SuggestedAction[] {
+  return isRetryRefused ? [...others, retry] : [retry, ...others];
 }
 
 function compensationActions(
   at: Position,
   problem: ProblemOf<"compensation-failed">,
 ): readonly SuggestedAction[] {
-  const { letterId, isInDoubt, confirmation, child } = problem;
+  const { letterId, step, confirmation, child } = problem;
   const resume = onInstance("resume", at, { kind: "resume", letterId });
+  const call = COMPENSATION_PREFIX + step;
+  if (child === "hidden") return [];
   if (confirmation !== undefined || child === "settled") return [resume];
-  if (child === "failed") return [onInstance("skip", at, { kind: "skip" })];
-  const skip = skipCompensation(at, undefined, isInDoubt);
-  return child === "remains" ? [skip, resume] : [resume, skip];
+  if (child === "failed") return [onInstance("skip", at, { kind: "skip", call })];
+  const skip = skipWithAnswer("skip", at, call);
+  return child === "remains" ? [skip, resume] : withRetry(problem, resume, [skip]);
 }
 
-function skipCompensation(
+function skipWithAnswer(
+  kind: "skip" | "pass-over",
   at: Position,
   call: string | undefined,
-  isInDoubt: boolean,
 ): SuggestedAction {
-  const answers = ANSWERS.filter((answer) => isInDoubt || answer !== "no-effect");
-  return { ...onInstance("skip", at, { kind: "skip", call }), answers };
+  return { ...onInstance(kind, at, { kind: "skip", call }), answers: ANSWERS };
 }
 
 function unknownOutcomeActions(
-  { letterId, compensation, replayError }: ProblemOf<"unknown-outcome">,
+  at: Explanation["at"],
+  problem: ProblemOf<"unknown-outcome">,
   isWanted: boolean,
 ): readonly SuggestedAction[] {
+  const { letterId, compensation, replayError, isRetryRefused } = problem;
   if (letterId === undefined) return [];
+  if (compensation === "confirmed") {
+    const isGoingOn = at.ending === undefined && !at.isCompensating && !at.cancellation;
+    const cancel = isGoingOn ? [onInstance("compensate", at, { kind: "compensate" })] : [];
+    return [...cancel, onLetter("resolve", letterId)];
+  }
   const resolve = answerLetter(letterId);
   if (compensation === "none" || compensation === "owed") return [resolve];
   // An operator has already decided to undo the step, and another replay repeats that call with its key.
   if (replayError !== undefined && compensation === "available")
-    return [onLetter("replay", letterId), resolve];
+    return withRetry(problem, onLetter("replay", letterId), [resolve]);
   const replay = { ...onLetter("replay", letterId), onlyIf: "took-effect" } as const;
-  return isWanted || compensation === "repeats" ? [resolve, replay] : [replay, resolve];
+  const isUndoFirst = compensation === "available" && !isWanted && !isRetryRefused;
+  return isUndoFirst ? [replay, resolve] : [resolve, replay];
 }
 
 /** The reasons of an event that its instance can no longer take. */

@@ -459,7 +459,7 @@ describe("a wait for a client's event", () => {
       request: {
         kind: "instance",
         target: { machineId, subject: SUBJECT },
-        action: { kind: "send", event },
+        action: { kind: "send", event, ifRevision: 1 },
       },
       ...(machineId === "order" && { needsResult: true }),
     }));

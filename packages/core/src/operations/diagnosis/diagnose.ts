@@ -1,17 +1,28 @@
+import { childSagasOf } from "../../sagas/chart-children.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
+import type { Situation } from "./explanation.ts";
 import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause } from "./letter-causes.ts";
-import { deliveryCause, type Inquiry, locate } from "./own-causes.ts";
+import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
-import { notStarted, situationOf } from "./situation.ts";
+import { childrenOf, notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** A subject's instance in one machine, with its diagnosis. */
 export interface DiagnosedInstance
   extends Omit<
     InstanceFacts,
-    "chart" | "calls" | "timers" | "timerDueAt" | "wakeAt" | "consumed" | "ledger" | "effects"
+    | "chart"
+    | "calls"
+    | "timers"
+    | "timerDueAt"
+    | "wakeAt"
+    | "consumed"
+    | "ledger"
+    | "reading"
+    | "effects"
   > {
   readonly diagnosis: Diagnosis;
 }
@@ -43,10 +54,11 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       wakeAt: _wake,
       consumed: _ids,
       ledger: _ledger,
+      reading: _reading,
       effects: _effects,
       ...shown
     } = instance;
-    return { ...shown, diagnosis: toDiagnosis(found, effectsOf([instance])) };
+    return { ...shown, diagnosis: toDiagnosis(facts, found, effectsOf(facts, [instance])) };
   });
   const causes = own.flatMap(({ found }) => found);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
@@ -55,22 +67,41 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   const all = [
     ...causes,
     ...(isBlocked ? [] : asides(inquiry, sources, letters, causes)),
+    ...sources.flatMap((instance) => lettersBelow(inquiry, instance)),
     ...(own.length > 0 ? [] : queued(facts, subject)),
   ];
   return {
-    diagnosis: all.length === 0 ? undefined : toDiagnosis(all, effectsOf(sources)),
+    diagnosis: all.length === 0 ? undefined : toDiagnosis(facts, all, effectsOf(facts, sources)),
     instances,
     letters,
   };
 }
 
 function effectsOf(
+  facts: SubjectFacts,
   instances: readonly InstanceFacts[],
-): Pick<Diagnosis, "inEffect" | "inEffectCount"> {
+): Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines"> {
+  const below = (one: InstanceFacts) => childrenOf(facts, one).map(({ instance }) => instance);
+  // A machine that is not a saga has no ledger, so the sagas that it has invoked list their own steps.
+  const listing = instances.flatMap((one) => (sagaModelOf(one.chart) ? one : below(one)));
+  const hiddenMachines = facts.isPartial ? hiddenBelow(facts, instances) : [];
   return {
-    inEffect: instances.flatMap(({ effects }) => effects?.listed ?? []),
-    inEffectCount: instances.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
+    inEffect: listing.flatMap(({ effects }) => effects?.listed ?? []),
+    inEffectCount: listing.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
+    ...(hiddenMachines.length > 0 && { hiddenMachines }),
   };
+}
+
+/** The machines that these instances' charts run as children, at any depth, and that were not read. */
+function hiddenBelow({ machines }: SubjectFacts, instances: readonly InstanceFacts[]): string[] {
+  const ids = new Set(instances.flatMap(({ chart }) => childSagasOf(chart)));
+  const hidden: string[] = [];
+  for (const id of ids) {
+    const chart = machines.find(({ machineId }) => machineId === id)?.chart;
+    if (chart === undefined) hidden.push(id);
+    else for (const child of childSagasOf(chart)) ids.add(child);
+  }
+  return hidden;
 }
 
 function inquiryOf(facts: SubjectFacts): Inquiry {
@@ -104,6 +135,9 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
   const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
   const causes = mostUrgent((live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails));
   const [first] = causes;
+  // A resume cannot run a machine's failed saga again until what that saga has left open is settled.
+  if (first?.problem.kind === "dead-letter" && first.problem.source === "state")
+    return mostUrgent([...leftOpenBelow(facts, at, instance), ...causes]);
   if (first === undefined) {
     if (instance.status !== "active") return mostUrgent(endedCauses(facts, at, instance));
     const root = `instance ${instance.machineId}`;
@@ -149,6 +183,30 @@ function asides(
     .filter((letter) => !isInRepair(letter))
     .slice(0, 1)
     .map((letter) => aside(facts, letter));
+}
+
+/** Every open dead letter of an instance's descendants that is not being repaired. */
+function lettersBelow(facts: Inquiry, parent: InstanceFacts): readonly FoundCause[] {
+  const at = situationOf(facts, parent);
+  return childrenOf(facts, parent).flatMap(({ instance: child, ...place }) => {
+    const left = child.status === "active" ? leftOpen(facts, situationOf(facts, child), child) : [];
+    const reported = [...facts.causesOfChild(child), ...left].filter(
+      ({ status, links, problem }) =>
+        status === "blocked" && links.length === 0 && problem.letterId,
+    );
+    const others = facts.letters
+      .filter(isAt(child))
+      .filter(({ reason, source }) => reason !== "unknown_outcome" && source !== "state")
+      .filter(({ effectId }) => !child.calls.some(({ id }) => id === effectId))
+      .map((letter) => aside(facts, letter));
+    return [...reported, ...others, ...lettersBelow(facts, child)].map((cause) =>
+      throughChild(at, place, { ...cause, isAside: true }),
+    );
+  });
+}
+
+function leftOpenBelow(facts: Inquiry, at: Situation, instance: InstanceFacts): FoundCause[] {
+  return leftOpen(facts, at, instance).filter(({ links }) => links.length > 0);
 }
 
 function aside(facts: SubjectFacts, letter: LetterFacts): FoundCause {

@@ -34,6 +34,13 @@ export function summaryOf(causes: readonly Worded[]): string {
   ].join(" ");
 }
 
+/** What a limited role does not see, as text to append to a summary. */
+export function hiddenText(machines: readonly string[] | undefined): string {
+  if (machines === undefined) return "";
+  const names = machines.join(" and ");
+  return ` Your role cannot see the steps of the child saga ${names}. An operator whose role includes ${names} can see and repair them.`;
+}
+
 function sentencesOf(cause: Worded): readonly string[] {
   const { links, deadEnd } = cause;
   const sentences = links.flatMap((link, index) => {
@@ -83,7 +90,7 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
       isLeftInChild(cause) ? "" : `It depends on ${child}.`,
     ];
   if (isLeftInChild(cause)) return [`${name} is ${whereText(at)}.`];
-  const lead = leadOf(name, at, cause.status, cause.links[index - 1]);
+  const lead = leadOf(name, at, cause.isAside ? undefined : cause.status, cause.links[index - 1]);
   const items = progress === undefined ? "" : `${progressText(progress)}, and `;
   return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at)];
 }
@@ -272,11 +279,15 @@ function endedSentences(
   return [`${name} ${ended}, but ${clauseOf(problem)}.`, ...effectSentences(ending)];
 }
 
-function compensationAdvice({ confirmation, child }: ProblemOf<"compensation-failed">): string {
+function compensationAdvice(problem: ProblemOf<"compensation-failed">): string {
+  const { confirmation, child, isRetryRefused } = problem;
+  if (child === "hidden") return "";
   if (confirmation !== undefined) return `Since then, ${confirmation}.`;
   if (child === "failed") return "Skip the compensation.";
   if (child === "remains")
     return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
+  if (isRetryRefused && child === undefined)
+    return "A retry was refused too: skip the compensation and say what became of the step, or fix the cause and resume.";
   return `${child === "settled" ? "Its child saga has been settled since. " : ""}Resume it to finish compensating.`;
 }
 
@@ -293,7 +304,8 @@ function leftInChild(cause: Explanation): readonly string[] {
   if (
     problem.kind !== "unknown-outcome" ||
     problem.step === undefined ||
-    problem.replayError !== undefined
+    problem.replayError !== undefined ||
+    problem.compensation === "confirmed"
   )
     return [`${lead} ${clauseOf(problem)}.`];
   const error = isStated ? "" : because(problem.error);
@@ -303,10 +315,20 @@ function leftInChild(cause: Explanation): readonly string[] {
   ];
 }
 
-function unknownOutcomeAdvice({ compensation }: ProblemOf<"unknown-outcome">): string {
-  return compensation === "none" || compensation === "owed"
-    ? "Check the step in its service, then resolve the dead letter"
-    : "A replay of the dead letter runs the compensation";
+const REPLAY_ADVICE = {
+  available: "A replay of the dead letter runs the compensation",
+  repeats: "A replay of the dead letter runs the compensation",
+  none: "Check the step in its service, then resolve the dead letter",
+  owed: "The saga has yet to run the step's compensation, so settle the dead letter after that",
+  sent: "Its compensation was sent, and the reply resolves the dead letter. If none comes, check the step in its service",
+  confirmed: "Correct that in its service if necessary, then resolve the dead letter",
+} as const satisfies Record<ProblemOf<"unknown-outcome">["compensation"], string>;
+
+function unknownOutcomeAdvice({ compensation, isDuplicate }: ProblemOf<"unknown-outcome">): string {
+  const isSecond = isDuplicate && compensation !== "confirmed";
+  const duplicate =
+    "The step has also run under another key, so this effect would be a duplicate. ";
+  return `${isSecond ? duplicate : ""}${REPLAY_ADVICE[compensation]}`;
 }
 
 /** What a call does, without the names that the builder generates. */

@@ -1,8 +1,10 @@
 import { actionsOf, type SuggestedAction } from "./advice.ts";
-import { summaryOf } from "./diagnosis-text.ts";
+import { hiddenText, summaryOf } from "./diagnosis-text.ts";
 import type { Explanation } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
+import { offer } from "./offer.ts";
 import type { PathLevel } from "./place.ts";
+import type { SubjectFacts } from "./subject-facts.ts";
 
 /**
  * The possible statuses of a diagnosed instance or subject. `blocked`: it needs an operator. `retrying`: work failed
@@ -67,6 +69,8 @@ export interface Diagnosis {
   readonly inEffect: readonly RemainingEffect[];
   /** How many such steps there are, because a long `inEffect` is cut. */
   readonly inEffectCount: number;
+  /** The machines of the family's child sagas that the reader's role excludes. Their steps are not in `inEffect`. */
+  readonly hiddenMachines?: readonly string[];
 }
 
 /** Keep the most urgent causes, one per root. Failed sagas take precedence, then causes earlier in the list. */
@@ -81,23 +85,24 @@ export function mostUrgent(found: readonly FoundCause[]): readonly FoundCause[] 
 
 /** Rank and word the causes that were found, of which there is at least one. */
 export function toDiagnosis(
+  facts: SubjectFacts,
   found: readonly FoundCause[],
-  effects: Pick<Diagnosis, "inEffect" | "inEffectCount">,
+  effects: Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines">,
 ): Diagnosis {
   const causes = mostUrgent(found);
   return {
     status: causes[0]?.status ?? "unknown",
-    summary: summaryOf(causes),
+    summary: summaryOf(causes) + hiddenText(effects.hiddenMachines),
     isAmbiguous: causes.length > 1,
-    causes: causes.map(toCause),
+    causes: causes.map((cause) => toCause(facts, cause)),
     ...effects,
   };
 }
 
-function toCause(found: FoundCause): DiagnosedCause {
+function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
   const { machineId, actions: first = [], ...cause } = found;
   const { letterId } = cause.problem;
-  const actions = [...first, ...actionsOf(cause)];
+  const actions = offer(facts, [...first, ...actionsOf(cause)]);
   return {
     ...cause,
     text: summaryOf([found]),

@@ -1,14 +1,14 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { remainsInEffect } from "../../ports/ledger-standing.ts";
+import { isConfirmed, remainsInEffect } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
-import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
+import { successorOf } from "../ledger/answer-findings.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Situation } from "./explanation.ts";
-import { remainingEffectsOf } from "./in-effect.ts";
 import { letterCause, type OwnCause } from "./letter-causes.ts";
 import { type Inquiry, locate, throughChild } from "./own-causes.ts";
-import { isAt } from "./place.ts";
+import { isAt, type Position } from "./place.ts";
+import { restartActions } from "./restart-advice.ts";
 import { childrenOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -58,8 +58,21 @@ function openInChildren(
       facts
         .causesOfChild(instance)
         .filter(({ status }) => status !== "finished")
-        .map((cause) => throughChild(at, place, cause)),
+        .map((cause) => throughChild(at, place, asDuplicate(parent, instance, cause))),
     );
+}
+
+/** The effects of a child that another child has replaced are duplicates. */
+function asDuplicate(
+  { ledger = [] }: InstanceFacts,
+  child: Position,
+  cause: FoundCause,
+): FoundCause {
+  const entry = ledger.find(({ key }) => key === child.subject);
+  const { problem } = cause;
+  return problem.kind === "unknown-outcome" && entry && successorOf(ledger, entry)
+    ? { ...cause, problem: { ...problem, isDuplicate: true } }
+    : cause;
 }
 
 /** The causes `below`, followed by the instance's unknown outcomes that they do not explain. */
@@ -124,7 +137,8 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
       one.compensation?.error &&
       one.child?.phase === "compensated",
   );
-  const ofChild = isStuck ? "remains" : hasFailed ? "failed" : "settled";
+  const isHidden = facts.isPartial && remaining.some(({ isChildMissing }) => isChildMissing);
+  const ofChild = isHidden ? "hidden" : isStuck ? "remains" : hasFailed ? "failed" : "settled";
   const child = declared?.child === undefined ? undefined : ofChild;
   return {
     status: "blocked",
@@ -137,7 +151,8 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
       key: only?.key,
       error: child === "settled" ? undefined : failure?.failedCompensation?.error,
       letterId: letter?.id,
-      isInDoubt: remaining.some(({ error }) => error !== undefined),
+      isInDoubt: remaining.some((entry) => !isConfirmed(entry) && entry.child === undefined),
+      ...(failure?.isRetryRefused && { isRetryRefused: true }),
       confirmation: letter?.errorName === LATE_COMPENSATION ? letter.error : undefined,
       child,
     },
@@ -155,15 +170,4 @@ function ending(at: Situation, instance: InstanceFacts): OwnCause {
     problem: { kind: "step-failed", step: own?.step, item: own?.item, error, thrownAt },
     actions: instance.isChild ? [] : restartActions(instance),
   };
-}
-
-/** A restart, if it cannot repeat an effect, or else the answers that it lacks. */
-function restartActions(instance: InstanceFacts): readonly SuggestedAction[] {
-  const risks = remainingEffectsOf(instance, instance.ledger ?? []).filter(
-    ({ answer }) => answer === undefined,
-  );
-  if (risks.length === 0) return [onInstance("restart", instance, { kind: "restart" })];
-  return risks.flatMap(({ declared, letterId }) =>
-    declared === "resolved" && letterId !== undefined ? answerLetter(letterId) : [],
-  );
 }

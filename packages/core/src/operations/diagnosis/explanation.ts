@@ -71,6 +71,8 @@ interface ProblemBase extends StepPlace {
   /** The step's idempotency key or request id. */
   readonly key?: string | undefined;
   readonly letterId?: string | undefined;
+  /** Set if an operator has retried the call or replayed its compensation, and the service definitely refused that. */
+  readonly isRetryRefused?: boolean | undefined;
   /** The progress of the `forEach` that the problem is in. */
   readonly progress?: GroupProgress | undefined;
 }
@@ -99,9 +101,11 @@ interface UnknownOutcome {
   readonly replayError?: string | undefined;
   /**
    * What a replay would do: `none` if the step has no compensation, `owed` if the saga has yet to run it itself, and
-   * `repeats` if it has run once already.
+   * `repeats` if it has run once already. `sent`: a replay waits for its reply. `confirmed`: the service has confirmed it.
    */
-  readonly compensation: "available" | "none" | "owed" | "repeats";
+  readonly compensation: "available" | "none" | "owed" | "repeats" | "sent" | "confirmed";
+  /** Set if the step has run again under another key, so that this key's effect would be a second one. */
+  readonly isDuplicate?: true | undefined;
 }
 
 interface CompensationFailed {
@@ -110,8 +114,8 @@ interface CompensationFailed {
   readonly isInDoubt: boolean;
   /** The report that the service has confirmed the compensation since. */
   readonly confirmation?: string | undefined;
-  /** If the step ran a child saga: whether nothing of it remains, it cannot be undone, or it failed and has nothing to undo. */
-  readonly child?: "settled" | "remains" | "failed" | undefined;
+  /** If the step ran a child saga: whether nothing of it remains, it cannot be undone, it failed and has nothing to undo, or the reader's role excludes it. */
+  readonly child?: "settled" | "remains" | "failed" | "hidden" | undefined;
 }
 
 /** An open dead letter that no other kind of problem describes. */

@@ -24,7 +24,10 @@ function remainderSentences(summary: LedgerSummary): readonly string[] {
     ]),
     ...listing("Compensation failed, but may have taken effect", unconfirmed),
     ...listing("Compensation skipped by an operator", skipped),
+    ...listing("Kept by an operator", summary.kept),
+    ...listing("Undone by hand", summary.undoneByHand),
     ...listing("May have taken effect, and not compensated", unknown),
+    ...listing("Not known, because the child saga cannot be read", summary.missing),
     ...listing(
       "Unknown outcome resolved by an operator, without running the compensation",
       resolved,
@@ -32,6 +35,6 @@ function remainderSentences(summary: LedgerSummary): readonly string[] {
   ];
 }
 
-function listing(label: string, steps: readonly string[]): readonly string[] {
+function listing(label: string, steps: readonly string[] = []): readonly string[] {
   return steps.length === 0 ? [] : [`${label}: ${steps.join(", ")}.`];
 }

@@ -1,6 +1,8 @@
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
+  type Disposition,
+  dispositionOf,
   leavesOf,
   remainsInEffect,
   type Standing,
@@ -17,6 +19,7 @@ export interface RemainingEffect extends Position {
   readonly key?: string | undefined;
   /** `in-effect`, `in-doubt` or `unanswered`. */
   readonly standing: Standing;
+  readonly disposition: Disposition;
   readonly declared?: LedgerEntry["declared"];
   readonly answer?: Answer | undefined;
   readonly isIrreversible?: true | undefined;
@@ -50,6 +53,7 @@ export function remainingEffectsOf(
         })),
         key,
         standing: standingOf(entry),
+        disposition: dispositionOf(entry),
         declared,
         answer,
         isIrreversible,

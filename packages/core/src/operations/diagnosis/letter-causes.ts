@@ -1,8 +1,9 @@
-import { isOutcomeReport, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { remainsInEffect } from "../../ports/ledger-standing.ts";
-import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
-import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
+import { allows } from "../findings.ts";
+import { successorOf } from "../ledger/answer-findings.ts";
+import { doubleCompensationFindings } from "../letters/double-compensation.ts";
+import { type LetterEntry, letterEntryOf, whyOwed } from "../letters/letter-entry.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Problem, ProblemOf } from "./explanation.ts";
 import { placeOfCall } from "./situation.ts";
@@ -45,6 +46,7 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
 function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined): Problem {
   const entry = instance?.ledger?.find(({ deadLetterId }) => deadLetterId === letter.id);
   const isReport = letter.hasNoCompensation || isOutcomeReport(letter.errorName);
+  const found = instance?.reading && letterEntryOf(instance.reading, letter.id);
   return {
     kind: "unknown-outcome",
     ...(instance && placeOfCall(instance.chart, letter.ref)),
@@ -53,25 +55,25 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     key: entry?.key,
     error: entry?.error?.message,
     ...(isReport ? { report: letter.error } : { replayError: letter.error }),
-    compensation:
-      letter.hasNoCompensation || letter.errorName === LATE_SUCCESS_AFTER_UNDO
-        ? "none"
-        : replayOf(entry, instance),
+    ...(letter.isRetryRefused && { isRetryRefused: true }),
+    ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
+    compensation: replayOf(letter, found),
   };
 }
 
+/** What the dry run of a replay would find. */
 function replayOf(
-  entry: LedgerEntry | undefined,
-  instance: InstanceFacts | undefined,
+  { errorName, hasNoCompensation }: LetterFacts,
+  found: LetterEntry | undefined,
 ): ProblemOf<"unknown-outcome">["compensation"] {
-  if (entry === undefined || instance === undefined) return "available";
-  const { child, compensation, error, isSuperseded } = entry;
+  if (errorName === LATE_COMPENSATION) return "confirmed";
+  if (hasNoCompensation) return "none";
+  if (found === undefined) return "available";
+  if (whyOwed(found) !== undefined) return "owed";
+  const { child, compensation } = found.entry;
   // A child that has ended without completing has run all the compensations that it has.
   if (child && child.phase !== "completed" && child.ledger.some(remainsInEffect)) return "none";
-  if (compensation !== undefined && compensation.error === undefined) return "repeats";
-  const saga = sagaModelOf(instance.chart);
-  const isCovered =
-    error === undefined || (saga && findStep(saga, entry.step))?.compensation?.isOnFailure;
-  const isUnfinished = instance.status === "active" || hasFailedToCompensate(instance);
-  return isCovered && isUnfinished && !isSuperseded ? "owed" : "available";
+  if (!allows(doubleCompensationFindings(found))) return "none";
+  if (found.letter.isSent) return "sent";
+  return compensation !== undefined && compensation.error === undefined ? "repeats" : "available";
 }

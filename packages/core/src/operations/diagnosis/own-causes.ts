@@ -248,6 +248,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       error: error ?? letter?.error,
       isPaused: letter?.reason === "paused",
       isInDoubt: call.isInDoubt === true,
+      ...(letter?.isRetryRefused && { isRetryRefused: true }),
       pivot: place.isCompensation ? undefined : pivotOf(instance.chart, place.step),
     },
   };

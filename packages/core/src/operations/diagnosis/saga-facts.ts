@@ -1,9 +1,13 @@
 import type { Chart } from "../../charts/chart.ts";
 import { errorChainText } from "../../dead-letters/error-chain.ts";
+import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall } from "../../ports/records.ts";
+import { runOf } from "../../ports/saga-snapshot.ts";
 import { isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
+import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { failureIn, type StepFailure } from "../failures/step-failure.ts";
 import { summarizeLedger } from "../ledger/ledger-summary.ts";
@@ -45,13 +49,37 @@ export function failureFactsOf(
     ...(isOfStep ? shown(first) : {}),
     ...(hasAcceptedCancellation(snapshot) && { isCancelled: true }),
     failedCompensation: shown(last),
+    ...(isRetryRefused(last, snapshotBefore, calls) && { isRetryRefused: true }),
   };
+}
+
+/** A resume renumbers the run with the revision that it writes. */
+function isRetryRefused(
+  { step, type }: StepFailure,
+  snapshotBefore: unknown,
+  calls: FailedSaga["calls"],
+): boolean {
+  const run = runOf(snapshotBefore as JsonValue | undefined);
+  const isResumed = run !== undefined && run.number === run.revision;
+  const own = calls.filter(({ ref }) => groupRefOf(ref) === COMPENSATION_PREFIX + step);
+  return isResumed && isRefusal(own.at(-1)?.errors.at(-1) ?? { name: type });
+}
+
+function isRefusal(error: StoredError | undefined): boolean {
+  return error?.refusal === "definite" || error?.name === "Rejected";
 }
 
 /** The facts that follow from a dead letter's stored errors and work key. */
 export type LetterDetails = Pick<
   LetterFacts,
-  "error" | "errorName" | "thrown" | "ref" | "hasNoCompensation" | "childMachineId" | "isInDoubt"
+  | "error"
+  | "errorName"
+  | "thrown"
+  | "ref"
+  | "hasNoCompensation"
+  | "childMachineId"
+  | "isInDoubt"
+  | "isRetryRefused"
 >;
 
 export function letterDetailsOf(
@@ -59,7 +87,13 @@ export function letterDetailsOf(
     errors,
     title,
     workKey,
-  }: { readonly errors: unknown; readonly title: string; readonly workKey: string },
+    occurrences = 1,
+  }: {
+    readonly errors: unknown;
+    readonly title: string;
+    readonly workKey: string;
+    readonly occurrences?: number;
+  },
   chart: Chart | undefined,
   redactor: Redactor,
 ): LetterDetails {
@@ -72,6 +106,7 @@ export function letterDetailsOf(
     hasNoCompensation: hasNoCompensation(chart, workKey) || undefined,
     childMachineId: childMachineOf(chart, workKey),
     isInDoubt: isInDoubt(errors) || undefined,
+    isRetryRefused: (occurrences > 1 && isRefusal(last)) || undefined,
   };
 }
 
@@ -80,6 +115,7 @@ interface StoredError {
   readonly name?: string;
   readonly message?: unknown;
   readonly code?: unknown;
+  readonly refusal?: unknown;
   readonly causes?: readonly StoredError[];
 }
 

@@ -70,6 +70,7 @@ function pauseCause(
       error: letter?.error,
       isPaused: true,
       isInDoubt: letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true,
+      ...(letter?.isRetryRefused && { isRetryRefused: true }),
       pivot: pivotOf(chart, step),
     },
   };

@@ -80,6 +80,7 @@ function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
     error: _error,
     failedCompensation,
     isCancelled: _is,
+    isRetryRefused: _refused,
     repeatable: _steps,
     ...effects
   } = known ?? {};

@@ -4,6 +4,7 @@ import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
 
@@ -50,7 +51,12 @@ export interface InstanceFacts extends Position {
   readonly isChild?: boolean | undefined;
   /** Set for a saga that has failed or was cancelled, or whose family has a dead letter. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
-  /** What remains in effect of the `ledger` of one of the subject's own instances. A long list is cut. */
+  /** What `ledger` was derived from, for the checks that advice must pass. Not masked, and never shown. */
+  readonly reading?: SagaLedger | undefined;
+  /**
+   * What remains in effect of the `ledger` of one of the subject's own instances, or of a saga that such a machine has invoked.
+   * A long list is cut.
+   */
   readonly effects?:
     | { readonly listed: readonly RemainingEffect[]; readonly count: number }
     | undefined;
@@ -78,6 +84,8 @@ export interface FailureFacts extends LedgerSummary {
   /** Whether the compensation that failed was part of a cancellation. */
   readonly isCancelled?: boolean;
   readonly failedCompensation?: { readonly step: string; readonly error: string };
+  /** Set if an operator has retried the failed compensation, and its service has definitely refused that. */
+  readonly isRetryRefused?: true;
   /** The irreversible steps, and those that run a child saga. An operator can allow a restart to repeat them. */
   readonly repeatable: readonly string[];
 }
@@ -135,6 +143,8 @@ export interface LetterFacts {
   readonly childMachineId?: string | undefined;
   /** Set if any of its errors leaves the outcome unknown. */
   readonly isInDoubt?: boolean | undefined;
+  /** Set if it has failed again, and its service has definitely refused the latest attempt. */
+  readonly isRetryRefused?: boolean | undefined;
   readonly lastSeenAt: Date;
 }
 

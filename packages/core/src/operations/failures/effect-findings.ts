@@ -19,6 +19,7 @@ const REMAINDERS = {
     "Unknown outcome",
     "may have taken effect, and its dead letter was resolved without compensation",
   ],
+  missing: ["Child", "ran a child saga that was erased"],
 } as const satisfies Record<
   Exclude<Remainder, "compensated" | "undoneByHand">,
   readonly [string, string]
@@ -61,6 +62,10 @@ function findingsOf(
   const steps = [...path, entry.step];
   const label = `step '${steps.join(" › ")}'`;
   if (entry.isReadOnly) return [];
+  if (entry.isChildMissing && remainsInEffect(entry) && !awaitsOperator(entry)) {
+    const why = `${label} ${REMAINDERS.missing[1]}, so nothing shows what remains of it: start a new saga under another subject`;
+    return [finding("Child", "refusal", why)];
+  }
   if (child === undefined) return ownFindings(entry, label, mayRepeat, path.length > 0);
   const refuse = (why: string): Finding =>
     finding("Child", "refusal", `the child saga of ${label} ${why}`);

@@ -1,4 +1,3 @@
-import { transitionEventType } from "../../charts/graph.ts";
 import { defaultEventName } from "../../envelope/event-names.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { restartSaga } from "../../planner/saga/restart-saga.ts";
@@ -6,7 +5,6 @@ import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
 import { describeStep } from "../describe-step.ts";
-import { declaresType } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
 import {
   type ActionContext,
@@ -24,18 +22,16 @@ import { ledgerOf } from "../ledger/ledger-of.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { childVersionFindings } from "./child-restart.ts";
-import { type Parent, restartFindings } from "./restart-findings.ts";
+import { consumersOf, parentFinding } from "./restart-consumers.ts";
+import { restartFindings } from "./restart-findings.ts";
 import { failureIn } from "./step-failure.ts";
-
-/** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
-const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
 
 type Restart = ActionContext<RestartAction>;
 
 /** What a restart depends on besides the instance and its open work. */
 export interface RestartFacts {
   readonly past: SagaPast | undefined;
-  readonly parents: readonly Parent[];
+  readonly ofConsumers: readonly Finding[];
   readonly ofChildren: readonly Finding[];
 }
 
@@ -45,9 +41,10 @@ export async function loadRestartFacts(
   { instance, lookup }: Omit<ActionContext, "action">,
 ): Promise<RestartFacts> {
   const past = await deps.commands.findPast?.(instance);
-  const parents = lookup.kind === "found" ? await loadParents(deps, instance, lookup.runtime) : [];
+  const ofConsumers =
+    lookup.kind === "found" ? await consumerFindings(deps, instance, lookup.runtime) : [];
   const ofChildren = await childVersionFindings(deps, past?.children?.values() ?? []);
-  return { past, parents, ofChildren };
+  return { past, ofConsumers, ofChildren };
 }
 
 /**
@@ -57,7 +54,7 @@ export async function loadRestartFacts(
  */
 export function planRestart(
   situation: Restart,
-  { past, parents, ofChildren }: RestartFacts,
+  { past, ofConsumers, ofChildren }: RestartFacts,
 ): InstancePlan {
   const { env, command, action, instance, lookup } = situation;
   const report = reportOf(situation, [
@@ -68,7 +65,7 @@ export function planRestart(
       : lookup.runtime.saga === undefined
         ? [finding("Saga", "refusal", "only a saga can be restarted")]
         : [
-            ...restartFindings(situation, lookup.runtime, past, parents),
+            ...restartFindings(situation, lookup.runtime, past, ofConsumers),
             ...ofChildren,
             ...olderVersionFindings(situation, lookup.runtime),
           ]),
@@ -107,37 +104,30 @@ function olderVersionFindings({ env }: Restart, own: MachineRuntime): readonly F
   return [finding("Older chart", "warning", detail)];
 }
 
-async function loadParents(
+async function consumerFindings(
   { routes, project, lanes, env, prepareCharts }: OperationDependencies,
   { machineId: own, subject }: InstanceRecord,
   { compiled: { chart }, definition }: MachineRuntime,
-): Promise<readonly Parent[]> {
+): Promise<readonly Finding[]> {
   const topic = outboundTopicOf(definition);
-  const completion = transitionEventType(chart.id, "completed");
-  const isTopicKeyed = project?.topics.some((one) => one.name === topic && one.keyFrom);
-  const taken = routes.filter(
-    (route) => route.topic === topic && route.machine !== own && declaresType(chart, route.type),
-  );
-  const keys = [...new Set(taken.map(({ machine }) => machine))].map((machineId) => ({
-    machineId,
-    subject,
-  }));
-  if (keys.length === 0) return [];
-  const loaded = await lanes.load(keys, []);
-  await prepareCharts(keys.flatMap((key) => loaded.instance(key)?.chartId ?? []));
-  return keys.map((key) => {
-    const its = taken.filter(({ machine }) => machine === key.machineId);
-    const isKeyed = isTopicKeyed || its.some(({ keyFrom }) => keyFrom !== undefined);
-    const instance = isKeyed ? undefined : loaded.instance(key);
-    const lookup = instance && env.machines.version(key.machineId, instance.chartId);
-    const ofSuccess = its.filter(({ type }) => !FAILURE_TYPE.test(type));
-    const takesBoth = ofSuccess.length > 0 && ofSuccess.length < its.length;
-    return {
-      machineId: key.machineId,
-      events: ofSuccess.map(({ type, event }) => event ?? defaultEventName(type)),
-      needsResult: takesBoth || its.some(({ type }) => type === completion),
-      instance,
-      runtime: lookup?.kind === "found" ? lookup.runtime : undefined,
-    };
+  const isTopicKeyed = project?.topics.some((one) => one.name === topic && one.keyFrom) === true;
+  const others = routes
+    .filter((route) => route.topic === topic && route.machine !== own)
+    .map(({ type, machine, event, keyFrom }) => ({
+      topic,
+      type,
+      machineId: machine,
+      event: event ?? defaultEventName(type),
+      isKeyed: isTopicKeyed || keyFrom !== undefined,
+    }));
+  const consumers = consumersOf(chart, others).map((one) => ({ ...one, subject }));
+  if (consumers.length === 0) return [];
+  const loaded = await lanes.load(consumers, []);
+  await prepareCharts(consumers.flatMap((key) => loaded.instance(key)?.chartId ?? []));
+  return consumers.map((consumer) => {
+    const instance = loaded.instance(consumer);
+    const lookup = instance && env.machines.version(consumer.machineId, instance.chartId);
+    const known = lookup?.kind === "found" && { chart: lookup.runtime.compiled.chart };
+    return parentFinding(consumer, instance && { ...instance, ...known });
   });
 }

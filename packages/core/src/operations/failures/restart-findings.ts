@@ -1,12 +1,9 @@
-import { matchesEvent } from "../../charts/matches-event.ts";
 import type { CheckName } from "../../dead-letters/check-codes.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
-import { quotedStates } from "../../sagas/saga-labels.ts";
 import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
-import { awaitedEvents } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { ActionContext } from "../instances/action-context.ts";
 import { rerunFindings } from "../instances/family.ts";
@@ -15,18 +12,6 @@ import { ledgerOf } from "../ledger/ledger-of.ts";
 import { summarizeLedger } from "../ledger/ledger-summary.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import { effectFindings } from "./effect-findings.ts";
-
-/** A machine of the project that has routes for a saga's events. */
-export interface Parent {
-  readonly machineId: string;
-  /** The parent chart's names for the saga events that report success. */
-  readonly events: readonly string[];
-  /** Whether the parent consumes the saga's completion, or reacts to both its successes and its failures. */
-  readonly needsResult: boolean;
-  /** The parent's instance with the saga's subject. Undefined if a route takes the key from the event data. */
-  readonly instance: InstanceRecord | undefined;
-  readonly runtime: MachineRuntime | undefined;
-}
 
 type Restart = ActionContext<RestartAction>;
 
@@ -37,7 +22,7 @@ export function restartFindings(
   situation: Restart,
   { saga }: MachineRuntime,
   past: SagaPast | undefined,
-  parents: readonly Parent[],
+  ofConsumers: readonly Finding[],
 ): readonly Finding[] {
   const { instance, action } = situation;
   const notFailed = whyNotFailed(instance);
@@ -61,7 +46,7 @@ export function restartFindings(
     ...effectFindings(saga, ledger, repeat),
     ...rerunFindings(situation.family),
     ...openWorkFindings(situation, saga, ledger),
-    ...parents.map(parentFinding),
+    ...ofConsumers,
     ...awaitFindings(situation, saga),
     finding(
       "Published events",
@@ -117,30 +102,6 @@ function openWorkFindings(
         refuse("Running call", `'${callLabel(src)}' of the failed run has not finished`),
       ),
   ];
-}
-
-/**
- * Check that a parent machine can still accept the saga's result. If the parent has moved on, a successful restart
- * would be wasted.
- */
-function parentFinding(parent: Parent): Finding {
-  const { machineId, instance, runtime, events, needsResult } = parent;
-  if (instance === undefined || !needsResult) {
-    const detail = `machine '${machineId}' consumes this saga's events and is not rewound`;
-    return finding("Parent", "warning", detail);
-  }
-  const where = quotedStates(instance.states, runtime?.saga);
-  if (instance.status !== "active") {
-    const why = `machine '${machineId}' has ended in ${where} and cannot take the saga's result: rewind it first`;
-    return refuse("Parent", why);
-  }
-  const awaited = runtime ? awaitedEvents(runtime.compiled.chart, instance.states) : [];
-  return events.some((event) => awaited.some((key) => matchesEvent(event, key)))
-    ? finding("Parent", "fine", `machine '${machineId}' accepts this saga's events in ${where}`)
-    : refuse(
-        "Parent",
-        `machine '${machineId}' no longer waits for this saga in ${where}: rewind it first`,
-      );
 }
 
 /**

@@ -8,6 +8,7 @@ import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { CommandRecord, InstanceRecord, InstanceWork } from "../../ports/records.ts";
 import { type AuditEntry, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
+import type { CheckedTarget } from "../commands/check-target.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { type Finding, finding, statusText, summarizeFindings } from "../findings.ts";
 import type { Family } from "./family.ts";
@@ -26,6 +27,7 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   readonly family?: Family;
   /** How many other descendants the command resumes too, if `instance` is a descendant of its target. */
   readonly furtherCauses?: number;
+  readonly target?: CheckedTarget;
 }
 
 /** An {@link ActionContext} before its action is chosen. */
@@ -41,10 +43,16 @@ export interface InstancePlan {
 }
 
 /** The checks that apply to every action. */
-export function commonFindings({ command, action, instance }: ActionContext): readonly Finding[] {
+export function commonFindings({
+  command,
+  action,
+  instance,
+  target,
+}: ActionContext): readonly Finding[] {
   const { ifRevision } = action;
   const reason = (command.reason ?? "").trim();
   return [
+    ...(target?.findings ?? []),
     ...(command.dryRun || reason !== ""
       ? []
       : [finding("Reason", "refusal", "a reason is required")]),
@@ -85,7 +93,7 @@ export function versionFinding(lookup: MachineLookup): Finding {
 
 /** An action's initial report, with the given findings. */
 export function reportOf(
-  { env, command, action, instance, lookup, furtherCauses = 0 }: ActionContext,
+  { env, command, action, instance, lookup, target, furtherCauses = 0 }: ActionContext,
   findings: readonly Finding[],
 ): InstanceReport {
   const { machineId, subject } = instance;
@@ -98,6 +106,7 @@ export function reportOf(
   return {
     ...emptyInstanceReport(command, action.kind, env.clock.now()),
     ...(isDescendant && { cause: { machineId, subject } }),
+    ...(target?.seen && { seen: target.seen }),
     ...(lookup.kind === "found" ? { machineVersion: lookup.runtime.version } : {}),
     before: { revision: instance.revision, states: instance.states },
     ...summarizeFindings(
@@ -188,6 +197,7 @@ export function auditOf(
     outcome: report.outcome,
     detail: {
       commandId: command.id,
+      ...(command.parameters.afterChild !== undefined && { isFollowUp: true }),
       machineId,
       subject,
       ...(before === undefined ? {} : { revision: before.revision, from: before.states }),

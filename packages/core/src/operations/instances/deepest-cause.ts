@@ -28,19 +28,26 @@ export function stoppedIn(
   return phase === "failed" || isPaused ? [{ machineId, subject }] : [];
 }
 
-function hasStopped({ isPending, deadLetterId }: LedgerEntry): boolean {
+/** Whether an entry's call or request waits for a resume. */
+export function hasStopped({ isPending, deadLetterId }: LedgerEntry): boolean {
   return isPending === true && deadLetterId !== undefined;
 }
 
-/** The descendants that a resume of this instance acts on. Empty if the failure that it names is the instance's own. */
+/**
+ * The descendants that a resume of this instance acts on. Empty if the failure that it names is the instance's own.
+ *
+ * @param through - only the descendants that this call of the instance leads to
+ */
 export function causesOfResume(
   situation: ActionContext<ResumeAction>,
   { calls, children }: SagaRecords,
+  through?: string,
 ): readonly InstanceKey[] {
   if (situation.action.revision !== undefined) return [];
   const isMeant = meantCalls(situation);
-  const causes = calls.filter(isMeant).flatMap(({ child: key, status }) => {
-    const child = key && children?.get(key.subject);
+  const causes = calls.filter(isMeant).flatMap(({ child: key, status, ref }) => {
+    const isNamed = [undefined, ref, groupRefOf(ref)].includes(through);
+    const child = key && isNamed && children?.get(key.subject);
     return child ? stoppedIn(child, status === "pending") : [];
   });
   return [...new Map(causes.map((key) => [key.subject, key])).values()];

@@ -12,8 +12,8 @@ import type { SagaRecords } from "../../ports/records.ts";
 import { describeStep } from "../describe-step.ts";
 import { stepRefOfLetter } from "../diagnosis/letter-step.ts";
 import { type Finding, finding } from "../findings.ts";
-import { answerFindings } from "../ledger/answer-findings.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
+import { answerFindings, deliveryFindings } from "../ledger/answer-findings.ts";
+import { type SagaLedger, sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import {
   type ActionContext,
   activeFinding,
@@ -50,23 +50,17 @@ export function planAbandonPivot(
   const call = work.calls.find(({ ref, status }) => ref === pivot && status === "dead");
   const request = runtime && findPausedRequest(runtime, instance)?.request;
   const isPaused = call !== undefined || (request !== undefined && request.step === pivot);
-  const ledger = runtime?.saga ? ledgerOf(runtime.saga, instance, records) : [];
-  const child = call && situation.family?.children.get(call.id);
-  const hasSucceeded =
-    child?.isCompleted === true ||
-    ledger.some(
-      (one) => one.step === pivot && one.state === "applied" && one.child === undefined,
-    ) ||
-    call?.errors.some(({ code }) => code === "UNSTORABLE_RESULT" || code === "STEP_FAILED") ===
-      true;
-  const entries = ledger.filter((one) => one.step === pivot && !one.isSuperseded);
+  const read =
+    isPaused && runtime?.saga ? sagaLedgerOf(runtime.saga, instance, records) : undefined;
+  const entries = read ? entriesOfPivot(read) : [];
   const report = reportOf(situation, [
     ...commonFindings(situation),
     activeFinding(situation),
     versionFinding(lookup),
-    pivotFinding(isPaused ? pivot : undefined, hasSucceeded),
+    ...(read
+      ? abandonFindings(read, answer)
+      : [finding("Pivot", "refusal", "the saga is not paused at a pivot")]),
     ...orphanFindings(situation.family, work.calls, "refusal"),
-    ...(isPaused && answer ? abandonAnswerFindings(answer, entries) : []),
   ]);
   if (report.refusals.length > 0 || runtime === undefined) return refusedPlan(command, report);
   const { machineId, subject, snapshot } = instance;
@@ -84,6 +78,32 @@ export function planAbandonPivot(
   const done = { ...report, ...story, outcome: "processed" as const, resolves: cut.letters };
   const detail = { abandonPivot: true, ...(answer && { answer }) };
   return donePlan(command, done, { ...commit, deadLetters }, detail);
+}
+
+/** Check that the pivot at which a saga is paused can be abandoned. */
+export function abandonFindings(read: SagaLedger, answer: Answer | undefined): readonly Finding[] {
+  const { saga, ledger, records } = read;
+  const { pivot } = saga;
+  const entries = entriesOfPivot(read);
+  const hasSucceeded =
+    entries.some(({ child }) => child?.phase === "completed") ||
+    ledger.some((one) => one.step === pivot?.name && one.state === "applied" && !one.child) ||
+    records.calls.some(
+      ({ ref, status, errors }) =>
+        ref === pivot?.name &&
+        status === "dead" &&
+        errors.some(({ code }) => code === "UNSTORABLE_RESULT" || code === "STEP_FAILED"),
+    );
+  const isOpen = answer !== undefined && entries[0]?.error?.name !== "Rejected";
+  return [
+    pivotFinding(pivot?.name, hasSucceeded),
+    ...(answer && !hasSucceeded ? abandonAnswerFindings(answer, entries) : []),
+    ...(isOpen ? deliveryFindings(pivot, entries[0], false) : []),
+  ];
+}
+
+function entriesOfPivot({ saga, ledger }: SagaLedger): readonly LedgerEntry[] {
+  return ledger.filter((one) => one.step === saga.pivot?.name && !one.isSuperseded);
 }
 
 function abandonAnswerFindings(
@@ -121,7 +141,6 @@ export function abandonStep(
 }
 
 function pivotFinding(paused: string | undefined, hasSucceeded: boolean): Finding {
-  if (paused === undefined) return finding("Pivot", "refusal", "the saga is not paused at a pivot");
   if (hasSucceeded)
     return finding(
       "Pivot",

@@ -1,16 +1,22 @@
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { CommandRecord } from "../../ports/records.ts";
+import { type CheckedTarget, checkTarget, roleFindings } from "../commands/check-target.ts";
 import { OperationRefusedError } from "../errors.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
-import { type InstancePlan, refusedPlan, type Situation } from "./action-context.ts";
+import { type InstancePlan, refusedPlan, reportOf, type Situation } from "./action-context.ts";
 import { causesOfResume } from "./deepest-cause.ts";
 import { loadFamily } from "./family.ts";
-import { resumeAfterChild, withFollowUps } from "./family-commands.ts";
+import {
+  failedCallOf,
+  passedSkipFindings,
+  planContinuedParent,
+  resumeAfterChild,
+  withFollowUps,
+} from "./family-commands.ts";
 import {
   type InstanceAction,
   type InstanceActionKind,
   parseInstanceAction,
-  type ResumeAction,
 } from "./instance-action.ts";
 import { emptyInstanceReport } from "./instance-report.ts";
 import { isCallInFlight, planAction } from "./plan-action.ts";
@@ -18,35 +24,55 @@ import { isCallInFlight, planAction } from "./plan-action.ts";
 /**
  * Load the data for a command on an instance, and plan it. Nothing is written.
  *
+ * @param checked - given if the command is for a dead letter, whose target has been checked
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planInstanceCommand(
   deps: OperationDependencies,
   command: CommandRecord,
   kind: InstanceActionKind,
+  checked?: CheckedTarget,
 ): Promise<InstancePlan> {
   const { machineId = "", subject = "" } = command.target;
   const key: InstanceKey = { machineId, subject };
   const action = actionOf(command, kind);
   if (typeof action === "string") return refuse(deps, command, kind, action);
-  const situation = await loadSituation(deps, command, key);
-  if (situation === undefined) {
+  const loaded = await loadSituation(deps, command, key);
+  if (loaded === undefined) {
     return refuse(deps, command, kind, `machine '${machineId}' has no instance '${subject}'`);
   }
   const { afterChild } = command.parameters;
-  if (typeof afterChild === "string") return planAfterChild(deps, situation, afterChild);
-  const [cause, ...further] = await findCauses(deps, situation, action);
+  if (typeof afterChild === "string") return planAfterChild(deps, loaded, afterChild);
+  const target = checked ?? (await checkTarget(deps, command, key, action));
+  const situation = { ...loaded, target };
+  const causes = await findCauses(deps, situation, action);
+  const [cause, ...further] = causes;
   const ofCause = cause && (await loadSituation(deps, command, cause));
-  if (ofCause === undefined)
-    return withFollowUps(situation, await planAction(deps, situation, action), []);
+  if (ofCause === undefined) {
+    const plan =
+      (await planContinuedParent(deps, { ...situation, action })) ??
+      (await planAction(deps, situation, action));
+    return withFollowUps(situation, plan, []);
+  }
+  const refusals = [
+    ...target.findings,
+    ...roleFindings(command, causes),
+    ...(action.kind === "skip"
+      ? passedSkipFindings({ ...situation, action }, ofCause, causes)
+      : []),
+  ];
+  // The report describes the instance that was named, because the operator may not be allowed to see the other.
+  if (refusals.length > 0 && !isCallInFlight(ofCause))
+    return refusedPlan(command, reportOf({ ...situation, action }, refusals));
+  const passed = { ...ofCause, target };
   if (action.kind === "skip") {
     const skip = { kind: action.kind, answer: action.answer };
-    return withFollowUps(ofCause, await planAction(deps, ofCause, skip), []);
+    return withFollowUps(ofCause, await planAction(deps, passed, skip), []);
   }
   const call = ofCause.work.calls.find(({ status }) => status === "dead")?.ref;
   const plan = await planAction(
     deps,
-    { ...ofCause, furtherCauses: further.length },
+    { ...passed, furtherCauses: further.length },
     { kind: "resume", call },
   );
   return withFollowUps(ofCause, plan, further);
@@ -69,7 +95,7 @@ async function loadSituation(
 
 /** The descendants that the action is passed on to. A skip without an answer passes over the instance's own call. */
 async function findCauses(
-  { commands }: OperationDependencies,
+  { commands, lanes }: OperationDependencies,
   situation: Situation,
   action: InstanceAction,
 ): Promise<readonly InstanceKey[]> {
@@ -81,8 +107,15 @@ async function findCauses(
   const isOutdated = (action.ifRevision ?? instance.revision) !== instance.revision;
   if (!(action.kind === "resume" || isAnswer) || hasNoChildren || isOutdated) return [];
   const past = await commands.findPast?.(instance);
-  const resume: ResumeAction = action.kind === "resume" ? action : { kind: "resume" };
-  return past ? causesOfResume({ ...situation, action: resume }, past) : [];
+  if (past === undefined) return [];
+  if (action.kind === "resume") return causesOfResume({ ...situation, action }, past);
+  const resume = { ...situation, action: { kind: "resume" } } as const;
+  const through = causesOfResume(resume, past, action.call);
+  if (through.length > 0 || action.call === undefined) return through;
+  // The call may also be the compensation that has failed in a descendant.
+  const all = causesOfResume(resume, past);
+  const stored = await lanes.load(all, []);
+  return all.filter((one) => failedCallOf(stored.instance(one)) === action.call);
 }
 
 /** A follow-up command that finds nothing to do is not audited. */

@@ -6,13 +6,22 @@ import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { isItem, itemEnded, itemGroupOf } from "../../planner/saga/item-groups.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
-import { withoutCompensated } from "../../planner/saga/saga-events.ts";
-import type { EffectRecord, InstanceWork, OpenCall, SagaRecords } from "../../ports/records.ts";
+import { withoutCompensated, withoutStepEvent } from "../../planner/saga/saga-events.ts";
+import { answersFor } from "../../planner/saga/skip-answers.ts";
+import type {
+  EffectRecord,
+  InstanceWork,
+  LetterRecord,
+  OpenCall,
+  SagaRecords,
+} from "../../ports/records.ts";
 import type { SkipAnswers } from "../../ports/saga-snapshot.ts";
+import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
+import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import {
   type ActionContext,
   activeFinding,
@@ -31,7 +40,7 @@ import { failedChildFindings, orphanFindings } from "./family.ts";
 import type { SkipAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { type EarlierStep, isUndone } from "./plan-rewind.ts";
-import { planSkipAnswer } from "./skip-answer.ts";
+import { checkSkipAnswer, type SkipAnswer } from "./skip-answer.ts";
 
 /**
  * Supply the result of the service call that an instance is waiting for, so that the chart continues as if the service
@@ -47,29 +56,73 @@ export function planSkip(
 ): InstancePlan {
   if (beforeFailure !== undefined) return planFailedSkip(situation, beforeFailure, records);
   const { command, action, instance, lookup, work } = situation;
+  const paused = pausedRequestOf(situation);
   const { call, why } = chooseCall(work, action.call);
-  const { findings, answers } = planSkipAnswer(situation, call?.ref, records);
+  const answer = planAnswer(situation, paused?.ref ?? call?.ref, records);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     activeFinding(situation),
     versionFinding(lookup),
-    callFinding(situation, call, why),
-    ...(call ? consequenceFindings(situation, call) : []),
-    ...findings,
+    ...(paused ? [] : [callFinding(situation, call, why, answer)]),
+    ...(call ? consequenceFindings(situation, call, answer) : []),
+    ...answer.findings,
   ]);
-  if (report.refusals.length > 0 || lookup.kind === "missing" || call === undefined) {
+  const skipped = paused ?? call;
+  if (report.refusals.length > 0 || lookup.kind === "missing" || skipped === undefined) {
     return refusedPlan(command, report);
   }
-  const output = action.output ?? null;
-  if (isItem(call)) return planItemSkip(situation, report, call, output);
-  const cut = cutCalls([call], work.letters, "skipped");
+  if (call && isItem(call)) return planItemSkip(situation, report, call);
+  const cut = call
+    ? cutCalls([call], work.letters, "skipped")
+    : resolveAsSkipped(work.letters.filter(pausedRequestIdOf));
+  const { runtime } = lookup;
   return planResult(situation, report, {
-    runtime: lookup.runtime,
+    runtime,
     snapshot: instance.snapshot,
-    call,
+    call: skipped,
     cut,
-    answers,
+    answer,
   });
+}
+
+/** A skip's answer, with what the snapshot records of it. */
+interface PlannedAnswer extends Omit<SkipAnswer, "entries"> {
+  readonly answers?: SkipAnswers;
+}
+
+function planAnswer(
+  { action: { answer }, instance, lookup }: ActionContext<SkipAction>,
+  ref: string | undefined,
+  records: SagaRecords | undefined,
+): PlannedAnswer {
+  if (answer === undefined || ref === undefined) return { findings: [] };
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  const read = saga && records && sagaLedgerOf(saga, instance, records);
+  const { entries, ...checked } = checkSkipAnswer(read, ref, answer);
+  const revision = instance.revision + 1;
+  const answers = records && answersFor(entries, records, answer, revision, checked.isStepSkipped);
+  return { ...checked, answers };
+}
+
+/** With an answer, a paused request is skipped like a call, as if its service had replied. */
+function pausedRequestOf({
+  action,
+  instance,
+  lookup,
+}: ActionContext<SkipAction>): Skipped["call"] | undefined {
+  if (action.answer === undefined || lookup.kind === "missing") return undefined;
+  const request = findPausedRequest(lookup.runtime, instance)?.request;
+  return request && (action.call ?? request.step) === request.step
+    ? { ref: request.step, src: request.command, reply: request.success }
+    : undefined;
+}
+
+function resolveAsSkipped(open: readonly LetterRecord[]): Skipped["cut"] {
+  const letters = open.map(({ id }) => id);
+  const settlements = letters.map(
+    (letterId) => ({ kind: "letter-resolved", letterId, resolution: "skipped" }) as const,
+  );
+  return { letters, settlements };
 }
 
 /** Pass over a compensation that has failed, so that the saga runs the remaining ones. */
@@ -80,30 +133,22 @@ function planFailedSkip(
 ): InstancePlan {
   const { command, action, work } = situation;
   const call = failed ?? failedRequestOf(situation);
-  const { findings, answers } = planSkipAnswer(situation, call?.ref, records);
+  const answer = planAnswer(situation, call?.ref, records);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     versionFinding(lookup),
     failedCallFinding(call, action),
-    ...findings,
+    ...answer.findings,
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing" || !revision || !call)
     return refusedPlan(command, report);
-  const letters = work.letters
-    .filter((one) => isUndone(one, revision.revision))
-    .map(({ id }) => id);
-  const settlements = letters.map((letterId) => ({
-    kind: "letter-resolved" as const,
-    letterId,
-    resolution: "skipped",
-  }));
-  const cut = { letters, settlements };
+  const cut = resolveAsSkipped(work.letters.filter((one) => isUndone(one, revision.revision)));
   return planResult(situation, report, {
     runtime: lookup.runtime,
     snapshot: revision.snapshot,
     call,
     cut,
-    answers,
+    answer,
   });
 }
 
@@ -147,24 +192,27 @@ interface Skipped {
   readonly snapshot: JsonValue;
   readonly call: Pick<EffectRecord, "ref" | "src"> &
     Partial<Pick<EffectRecord, "causeEventId" | "causeDepth">> & {
-      /** For a compensating command: its success reply. */
+      /** For a request: its success reply. */
       readonly reply?: string | undefined;
     };
   readonly cut: ReturnType<typeof cutCalls>;
-  readonly answers: SkipAnswers | undefined;
+  readonly answer: PlannedAnswer;
 }
 
 function planResult(
   situation: ActionContext<SkipAction>,
   report: InstanceReport,
-  { runtime, snapshot, call, cut, answers }: Skipped,
+  { runtime, snapshot, call, cut, answer: { answers, isStepSkipped } }: Skipped,
 ): InstancePlan {
   const { env, command, action, instance, work } = situation;
   const output = action.output ?? null;
   try {
-    const event = call.reply ? { type: call.reply, payload: {} } : serviceDone(call.ref, output);
+    const payload = (isStepSkipped && action.output) || {};
+    const event = call.reply ? { type: call.reply, payload } : serviceDone(call.ref, output);
     const stepped = stepInstance(runtime.compiled, snapshot, event);
-    const step = withoutCompensated(runtime, stepped, call.ref);
+    const step = isStepSkipped
+      ? withoutStepEvent(runtime, stepped, call.ref, "completed")
+      : withoutCompensated(runtime, stepped, call.ref);
     const { machineId, subject } = instance;
     const story = describeStep(env, machineId, instance, { outcome: "processed", step });
     const own = causeOf(situation, call.reply ?? `done.invoke.${call.ref}`);
@@ -199,15 +247,15 @@ function planResult(
 
 /** Skip one item of a `forEach`. The instance takes no step until the last item has ended. */
 function planItemSkip(
-  { env, command, instance, work }: ActionContext,
+  { env, command, action, instance, work }: ActionContext<SkipAction>,
   report: InstanceReport,
   call: OpenCall,
-  output: JsonValue,
 ): InstancePlan {
+  const { output = null, answer } = action;
   const cut = cutCalls([call], work.letters, "skipped");
   const commit = settleOnly(instance, [
     ...cut.settlements,
-    { kind: "item-supplied", effectId: call.id, output },
+    { kind: "item-supplied", effectId: call.id, output, answer },
     itemEnded(call, "succeeded"),
   ]);
   const done = {
@@ -217,7 +265,11 @@ function planItemSkip(
     resolves: cut.letters,
   };
   const shown = env.capture.redact(output, instance.machineId).value;
-  return donePlan(command, done, commit, { call: call.ref, output: shown });
+  return donePlan(command, done, commit, {
+    call: call.ref,
+    output: shown,
+    ...(answer && { answer }),
+  });
 }
 
 /**
@@ -248,6 +300,7 @@ function callFinding(
   { lookup, instance }: ActionContext,
   call: OpenCall | undefined,
   why: string,
+  { isStepSkipped }: PlannedAnswer,
 ): Finding {
   const paused = lookup.kind === "found" && findPausedRequest(lookup.runtime, instance)?.request;
   if (paused)
@@ -265,6 +318,12 @@ function callFinding(
     const advice = `'${callLabel(call.ref)}' is a forEach that is still running: skip one of its items, or cancel the saga`;
     return finding("Service call", "refusal", advice);
   }
+  if (isStepSkipped && call.status !== "dead")
+    return finding(
+      "Service call",
+      "refusal",
+      `'${callLabel(call.ref)}' has not ended: wait for it`,
+    );
   const state = call.status === "dead" ? "is dead-lettered" : "is open";
   return finding("Service call", "fine", `'${callLabel(call.src)}' ${state}`);
 }
@@ -272,12 +331,13 @@ function callFinding(
 function consequenceFindings(
   { lookup, family }: ActionContext,
   call: OpenCall,
+  { isStepSkipped }: PlannedAnswer,
 ): readonly Finding[] {
   const isPivot = lookup.kind === "found" && lookup.runtime.saga?.pivot?.name === call.ref;
   const detail = `this declares that the pivot '${call.ref}' took effect: the saga then only goes forward, even if it was cancelled`;
   return [
     ...(isPivot ? [finding("Pivot", "warning", detail)] : []),
     ...orphanFindings(family, [call], "warning"),
-    ...failedChildFindings(family, call),
+    ...(isStepSkipped ? [] : failedChildFindings(family, call)),
   ];
 }

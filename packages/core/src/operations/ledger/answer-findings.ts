@@ -1,5 +1,12 @@
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import { awaitsOperator, leavesOf, remainsInEffect } from "../../ports/ledger-standing.ts";
+import {
+  awaitsOperator,
+  isConfirmed,
+  leavesOf,
+  remainsInEffect,
+  standingOf,
+} from "../../ports/ledger-standing.ts";
+import type { ModelStep } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 
 const MEANINGS = {
@@ -11,10 +18,15 @@ const MEANINGS = {
 /** The most keys that a finding names. */
 const NAMED_MAX = 10;
 
-/** Say what an answer records about these entries of one step, and check that nothing in flight can contradict it. */
+/**
+ * Say what an answer records about these entries of one step, and check that the records do not contradict it.
+ *
+ * @param meaning - completes "this records that step 'charge' …"
+ */
 export function answerFindings(
   answer: Answer,
   entries: readonly LedgerEntry[],
+  meaning: string = MEANINGS[answer],
 ): readonly Finding[] {
   const [first] = entries;
   if (first === undefined) return [finding("Answer", "refusal", "no effect is left to answer for")];
@@ -22,11 +34,69 @@ export function answerFindings(
   const more = keys.length > NAMED_MAX ? ` and ${keys.length - NAMED_MAX} more` : "";
   const named = `the answer is for '${keys.slice(0, NAMED_MAX).join("', '")}'${more}`;
   return [
-    finding("Answer", "fine", `this records that step '${first.step}' ${MEANINGS[answer]}`),
+    finding("Answer", "fine", `this records that step '${first.step}' ${meaning}`),
     ...(keys.length === 0 ? [] : [finding("Original call", "fine", named)]),
     ...severalFindings(entries),
-    ...entries.flatMap((entry) => childRefusal(entry, answer) ?? []).slice(0, 1),
+    ...entries
+      .flatMap((entry) => childRefusal(entry, answer) ?? contradiction(entry, answer) ?? [])
+      .slice(0, 1),
   ];
+}
+
+function contradiction(entry: LedgerEntry, answer: Answer): Finding | undefined {
+  const refusal = (why: string): Finding => finding("Evidence", "refusal", why);
+  if (answer !== "no-effect")
+    return entry.state === "refused"
+      ? refusal(`its service refused step '${entry.step}', so it had no effect`)
+      : undefined;
+  const confirmed = leavesOf([entry]).find(
+    (one) => !one.entry.isReadOnly && isConfirmed(one.entry),
+  );
+  return (
+    confirmed &&
+    refusal(
+      `its service has reported that step '${confirmed.entry.step}' succeeded, so it took effect: undo it, or answer that it is kept or was undone`,
+    )
+  );
+}
+
+/**
+ * A warning for each command of a request that has had no reply, because it may still be in a queue.
+ *
+ * @param isUndoOpen - whether a compensating command has had no reply
+ */
+export function deliveryFindings(
+  step: ModelStep | undefined,
+  entry: LedgerEntry | undefined,
+  isUndoOpen: boolean,
+): readonly Finding[] {
+  if (step?.kind !== "request" || entry === undefined) return [];
+  const isOpen = !isConfirmed(entry) && entry.state !== "refused";
+  const commands = [isOpen && step.request, isUndoOpen && step.compensation?.request];
+  return commands.flatMap((request) =>
+    request
+      ? finding(
+          "Open request",
+          "warning",
+          `${request.service} has not replied to '${request.command}', which may still be delivered and would then override this answer: first check that it is in no queue`,
+        )
+      : [],
+  );
+}
+
+/** The entry that has taken the place of this one, and is or may be in effect too. */
+export function successorOf(
+  ledger: readonly LedgerEntry[],
+  { step, item, isSuperseded }: LedgerEntry,
+): LedgerEntry | undefined {
+  return ledger.find(
+    (one) =>
+      isSuperseded &&
+      !one.isSuperseded &&
+      one.step === step &&
+      one.item === item &&
+      (one.isPending || standingOf(one) === "in-effect"),
+  );
 }
 
 function severalFindings(entries: readonly LedgerEntry[]): readonly Finding[] {

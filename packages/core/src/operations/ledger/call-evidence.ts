@@ -53,10 +53,11 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
     const hasResult = step.outcome === "succeeded" || step.outcome === "skipped";
     const letters = lettersByKey.get(key) ?? [];
     const letter = letters.find(({ resolution }) => resolution === null) ?? letters.at(-1);
-    const answer = latestAnswer(letter, records.answers.get(key));
+    const answer = latestAnswer(letter, records.answers.get(key) ?? answerOfItem(calls));
     const reuse = answer && calls.find(({ revision }) => revision > answer.revision);
     const isSince = ({ revision }: PastCall): boolean => revision >= (reuse?.revision ?? 0);
-    const compensations = (compensationsByKey.get(key) ?? []).filter(isSince);
+    const undoings = compensationsByKey.get(key) ?? [];
+    const compensations = undoings.filter(isSince);
     // The compensation of a `forEach` leaves out the items that failed.
     const isCovered = isWholeStep || (isCurrent && calls.at(-1)?.status === "done");
     const dead = [...calls, ...compensations].find(({ status }) => status === "dead");
@@ -76,10 +77,22 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
       isReused: reuse !== undefined,
       blocker: dead && lettersByCall.get(dead.id)?.[0],
       isAnswered: calls.filter(isSince).some(isAnswered),
+      isConfirmed: step.outcome === "succeeded",
+      // With a dead letter, the step itself may have landed later, so `reportLateSuccess` decides.
+      isUndoneLate: letter === undefined && isUndoneSince(undoings, answer),
       isCurrent,
     };
   });
   return found.some(({ isCurrent }) => isCurrent) ? found : [...found, ...withoutCall(records)];
+}
+
+function answerOfItem(calls: readonly PastCall[]): RecordedAnswer | undefined {
+  const { answer, revision = 0 } = calls.findLast((call) => call.answer) ?? {};
+  return answer ? { answer, revision, isStepSkipped: true } : undefined;
+}
+
+function isUndoneSince(undoings: readonly PastCall[], skip: RecordedAnswer | undefined): boolean {
+  return undoings.some((call) => call.hasSucceededLate && call.revision < (skip?.revision ?? 0));
 }
 
 /** The key of the call whose unknown outcome a dead letter reports; undefined for any other dead letter. */
@@ -133,16 +146,18 @@ function withoutCall(records: StepRecords): readonly Evidence[] {
   const own = madeCalls(compensations).filter(({ idempotencyKey }) => idempotencyKey === key);
   const compensation = compensationOf(records, own, true);
   const ofSkip = compensation?.outcome === "skipped" ? records.answers.get(step.name) : undefined;
+  const isConfirmed = hasResult && calls.length === 0;
   // Without a key, an answer is about the run in which it was given.
   const isOfRun = ofSkip !== undefined && own.every(({ revision }) => revision < ofSkip.revision);
   return [
     {
       step: hasResult
-        ? { outcome: calls.length > 0 ? "skipped" : "succeeded", attempts: 0 }
+        ? { outcome: isConfirmed ? "succeeded" : "skipped", attempts: 0 }
         : { outcome: "unknown", attempts: 0, error: errorOfFailure(failure) },
       compensation,
       answer: isOfRun ? latestAnswer(undefined, ofSkip) : undefined,
       isAnswered: hasResult,
+      isConfirmed,
       isCurrent: true,
     },
   ];

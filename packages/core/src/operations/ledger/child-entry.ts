@@ -19,13 +19,23 @@ export function withChild(
   given: ChildLedger,
   { letter, step }: Evidence,
 ): LedgerEntry {
-  const { state: _state, declared: _declared, answer: _answer, ...facts } = own;
+  const { state: _state, declared: _declared, answer: _answer, hasSucceeded: _has, ...facts } = own;
   const child = own.answer === undefined ? given : withAnswer(given, verdictIn(own));
   const verdict: Verdict =
     letter?.resolution === null
       ? { state: "unknown" }
       : verdictOfChild(own, child, step.outcome === "skipped");
   return { ...facts, ...verdict, child };
+}
+
+/**
+ * The entry of a step whose child cannot be read. The parent's records cannot clear it, because a child is also reported as
+ * undone if its operator has kept a step.
+ */
+export function withoutChild(own: LedgerEntry): LedgerEntry {
+  if (own.isPending) return own;
+  const isUnproved = own.state !== "declared" && !remainsInEffect(own) && !own.deadLetterId;
+  return { ...own, ...(isUnproved && { state: "unknown" }), isChildMissing: true };
 }
 
 /** @param isSupplied - whether an operator skipped the step, so that its effect need not be the child's */
@@ -61,7 +71,9 @@ function verdictOfChild(
 function withAnswer(child: ChildLedger, verdict: Verdict): ChildLedger {
   const ledger = child.ledger.map((entry): LedgerEntry => {
     const isOpen = standingOf(entry) !== "cleared" && entry.answer === undefined;
-    const answered = isOpen && !awaitsOperator(entry) ? { ...entry, ...verdict } : entry;
+    const confirmed = entry.state === "applied" && ({ hasSucceeded: true } as const);
+    const answered =
+      isOpen && !awaitsOperator(entry) ? { ...entry, ...verdict, ...confirmed } : entry;
     return entry.child ? { ...answered, child: withAnswer(entry.child, verdict) } : answered;
   });
   return { ...child, ledger };

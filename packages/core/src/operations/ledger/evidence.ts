@@ -19,6 +19,10 @@ export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
   readonly blocker?: PastLetter;
   /** Whether the saga received a result for this key in time. */
   readonly isAnswered: boolean;
+  /** Whether the service has reported the step's success, in time or late. */
+  readonly isConfirmed: boolean;
+  /** Whether a compensation that an operator had skipped has succeeded after all. */
+  readonly isUndoneLate?: boolean;
   readonly isCurrent: boolean;
   /** The operator's latest answer. */
   readonly answer?: GivenAnswer | undefined;
@@ -27,7 +31,9 @@ export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
 }
 
 /** An answer, and the action that gave it. */
-export type GivenAnswer = RecordedAnswer & { readonly declared: "resolved" | "undone" };
+export type GivenAnswer = RecordedAnswer & {
+  readonly declared: NonNullable<LedgerEntry["declared"]>;
+};
 
 export type Verdict = Pick<LedgerEntry, "state" | "declared" | "answer">;
 
@@ -44,7 +50,7 @@ export function latestAnswer(
   const isAnsweredSince = answer && answer !== ofSkip.replaces && !ofSkip.isCompensated;
   return isAnsweredSince
     ? { answer, revision: ofSkip.revision, declared: "resolved" }
-    : { ...ofSkip, declared: "undone" };
+    : { ...ofSkip, declared: ofSkip.isStepSkipped ? "applied" : "undone" };
 }
 
 /** The only place that decides the state of a ledger entry. */
@@ -69,19 +75,22 @@ export function verdictOf(evidence: Evidence): Verdict {
     : { state: "applied" };
 }
 
+/** What a service has reported overrides the answer. */
 function verdictOfAnswer(
-  { step, compensation, isAnswered, isReused }: Evidence,
+  { step, compensation, isAnswered, isConfirmed, isUndoneLate, isReused }: Evidence,
   { answer, declared, isCompensated }: GivenAnswer,
 ): Verdict {
   if (isReused) {
     if (compensation?.outcome === "succeeded") return { state: "undone" };
     if (compensation?.outcome === "skipped") return { state: "declared", declared: "undone" };
-    if (compensation?.outcome === "unknown") return { state: "unknown" };
+    if (compensation?.outcome === "unknown" || isUndoneLate) return { state: "unknown" };
     if (isAnswered) return { state: "applied" };
     if (step.isPending) return { state: "unknown" };
   }
   const wasUndone = answer === "no-effect" && compensation?.outcome === "succeeded";
-  return isCompensated || wasUndone ? { state: "undone" } : { state: "declared", declared, answer };
+  if (isCompensated || wasUndone || isUndoneLate) return { state: "undone" };
+  if (answer === "no-effect" && isConfirmed) return { state: "applied" };
+  return { state: "declared", declared, answer };
 }
 
 /** A failure from a saga's context, as an entry's error. */

@@ -9,7 +9,7 @@ import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../sagas/saga-names.ts";
 import { withInferredOutcomes } from "./call-attempts.ts";
 import { callEvidence, type StepRecords } from "./call-evidence.ts";
-import { withChild } from "./child-entry.ts";
+import { withChild, withoutChild } from "./child-entry.ts";
 import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
 import { requestEvidence } from "./request-evidence.ts";
 import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
@@ -38,6 +38,7 @@ export function ledgerOf(
     ...calls.map(({ step }) => step),
     ...letters.flatMap((letter) => requestOfLetter(letter)?.step ?? []),
   ]);
+  const childSubjects = new Set(calls.flatMap(({ child }) => child?.subject ?? []));
   return [...names].flatMap((name) => {
     const step = findStep(saga, name);
     const progress = progressOf(step ?? { name }, instance);
@@ -60,7 +61,8 @@ export function ledgerOf(
     return [...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
       const entry = entryOf(name, records, evidence);
       const child = children?.get(evidence.key ?? "");
-      return child ? withChild(entry, child, evidence) : entry;
+      if (child !== undefined) return withChild(entry, child, evidence);
+      return children && childSubjects.has(evidence.key ?? "") ? withoutChild(entry) : entry;
     });
   });
 }
@@ -111,11 +113,14 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   const verdict = verdictOf(evidence);
   // A read-only step that failed had no effect, whatever became of its call.
   const isHarmless = records.step?.isReadOnly && verdict.state === "unknown" && !step.isPending;
+  const wasCompensated = evidence.isAnswered && compensation?.outcome === "succeeded";
+  const isOpen = verdict.state === "unknown" || verdict.state === "declared";
   return {
     step: name,
     ...(item !== undefined && { item }),
     ...(key !== undefined && { key }),
     ...(isHarmless ? { state: "assumed" } : verdict),
+    ...(isOpen && evidence.isConfirmed && !wasCompensated && { hasSucceeded: true }),
     ...shownAttempts(step),
     ...(compensation && { compensation: shownAttempts(compensation) }),
     ...(deadLetterId !== undefined && { deadLetterId }),

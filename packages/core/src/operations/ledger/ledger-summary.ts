@@ -1,5 +1,12 @@
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { leavesOf, mostSerious, standingOf } from "../../ports/ledger-standing.ts";
+import {
+  DISPOSITIONS,
+  dispositionOf,
+  leavesOf,
+  mostSerious,
+  remainsInEffect,
+  standingOf,
+} from "../../ports/ledger-standing.ts";
 
 /** The most items that a step's label names. */
 const NAMED_MAX = 10;
@@ -24,6 +31,8 @@ export interface LedgerSummary {
   readonly kept?: readonly string[];
   /** Steps that an operator undid by hand. */
   readonly undoneByHand?: readonly string[];
+  /** Steps whose child saga was erased, or is hidden from the reader. */
+  readonly missing?: readonly string[];
 }
 
 /** What became of an entry's effect. */
@@ -31,24 +40,12 @@ export type Remainder = keyof LedgerSummary;
 
 /** The list of a {@link LedgerSummary} that an entry belongs in; undefined if it has no effect to report. */
 export function remainderOf(entry: LedgerEntry): Remainder | undefined {
-  const { state, declared, answer, compensation, error } = decisiveOf(entry);
-  switch (standingOf(entry)) {
-    case "assumed-cleared":
-      return undefined;
-    case "cleared":
-      if (entry.answer === "undone") return "undoneByHand";
-      if (entry.state !== "undone" || entry.isReadOnly) return undefined;
-      return entry.isSuperseded && entry.deadLetterId === undefined ? undefined : "compensated";
-    case "in-doubt":
-      return state === "unknown" && compensation?.error !== undefined && error === undefined
-        ? "unconfirmed"
-        : "unknown";
-    case "unanswered":
-      return declared === "resolved" ? "resolved" : "skipped";
-    case "in-effect":
-      if (answer === "kept") return "kept";
-      return decisiveOf(entry).isIrreversible ? "irreversible" : "outstanding";
-  }
+  const decisive = remainsInEffect(entry) ? decisiveOf(entry) : entry;
+  const { compensation, error, isIrreversible, isSuperseded, deadLetterId } = decisive;
+  const { remainder } = DISPOSITIONS[dispositionOf(decisive)];
+  if (remainder === "compensated" && isSuperseded && deadLetterId === undefined) return undefined;
+  if (remainder === "unknown" && compensation?.error && !error) return "unconfirmed";
+  return remainder === "outstanding" && isIrreversible ? "irreversible" : remainder;
 }
 
 /** The entry, or for a child that has ended without completing, the child's entry that gives it its standing. */
@@ -86,6 +83,7 @@ export function summarizeLedger(ledger: readonly LedgerEntry[]): Required<Ledger
     unconfirmed,
     kept: labelsOf("kept"),
     undoneByHand: labelsOf("undoneByHand"),
+    missing: labelsOf("missing"),
   };
 }
 

@@ -31,7 +31,8 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
       own.find(({ resolution }) => resolution === null) ??
       own.find(({ undo }) => undo === "undo-late") ??
       own[0];
-    const answer = latestAnswer(letter, key === undefined ? undefined : records.answers.get(key));
+    const recorded = key === undefined ? undefined : records.answers.get(key);
+    const answer = latestAnswer(letter, recorded);
     const isCurrent = key === currentId;
     const step: Attempts = isCurrent ? commandOf(records) : { outcome: ofEarlier, attempts: 1 };
     const isAnswered = step.outcome === "succeeded";
@@ -48,6 +49,8 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
         isCurrent && answer && (firstRevisionOf(records.progress.call) ?? 0) > answer.revision,
       blocker: records.letters.find((one) => key !== undefined && pausedRequestIdOf(one) === key),
       isAnswered,
+      isConfirmed:
+        isAnswered || recorded?.hasSucceeded || own.some(({ undo }) => undo === "undo-late"),
       isCurrent,
     };
   });
@@ -77,7 +80,8 @@ function compensationOf({
   const attempts = countSends(step?.compensation?.request, context);
   const { hasPassedCompensation, isAtCompensation, compensationFailure: failure } = progress;
   const isConfirmedLate =
-    failure !== undefined && letters.some(({ errorName }) => errorName === LATE_COMPENSATION);
+    failure !== undefined &&
+    letters.some(({ source, errorName }) => source === "state" && errorName === LATE_COMPENSATION);
   const isDeclared = progress.call?.compensationReply === "operator";
   if (hasPassedCompensation && isDeclared) return { outcome: "skipped", attempts };
   if (hasPassedCompensation || isConfirmedLate) return { outcome: "succeeded", attempts };

@@ -1,30 +1,29 @@
-import { LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
+import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
-import type { LetterRecord } from "../../ports/records.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type Finding, finding } from "../findings.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
-import { findLetterEntry, type LetterEntry, whyOwed } from "./letter-entry.ts";
+import { type LetterEntry, whyOwed } from "./letter-entry.ts";
 
 /**
  * Check whether replaying an unknown outcome could undo its step twice, or could not undo it. A replay does not share its
  * key with the saga's own compensation, so a service cannot tell that one repeats the other.
  *
- * @param key - the step's idempotency key or request id
  * @param replayKey - the idempotency key of the compensation that the replay would call
  */
-export async function doubleCompensationFindings(
-  deps: OperationDependencies,
-  letter: LetterRecord,
-  key: string,
+export function doubleCompensationFindings(
+  found: LetterEntry | undefined,
   replayKey?: string,
-): Promise<readonly Finding[]> {
-  const found = await findLetterEntry(deps, letter, key);
+): readonly Finding[] {
   if (found === undefined) return [];
-  const { entry, step, hasResult } = found;
+  const { letter, entry, step, hasResult } = found;
+  const { key = "" } = entry;
+  if (letter.errorName === LATE_COMPENSATION) {
+    const detail = `its service has confirmed a compensation of '${step.name}': resolve the dead letter instead`;
+    return [finding("Earlier compensation", "forcible", detail)];
+  }
   const owed = whyOwed(found);
   if (owed !== undefined) {
     const detail = `the saga has yet to compensate '${step.name}' itself, so a replay could undo it twice: ${owed}`;
@@ -37,15 +36,17 @@ export async function doubleCompensationFindings(
   if (entry.child !== undefined) return childFindings(entry);
   const advice =
     "unless the service shows that the step is still in effect, resolve the dead letter instead";
-  const isAnswered = skipAnswersOf(found.instance.snapshot)?.[key]?.answer === "undone";
+  const skip = skipAnswersOf(found.instance.snapshot)?.[key];
+  const isAnswered = skip?.answer === "undone" && !skip.isCompensated;
   if (isAnswered || letter.errorName === LATE_SUCCESS_AFTER_UNDO) {
     const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
-  if (entry.state !== "unknown" || entry.compensation === undefined || entry.isPending) return [];
-  if (entry.compensation.error !== undefined) {
+  const compensation = skip?.isCompensated ? { error: undefined } : entry.compensation;
+  if (entry.state !== "unknown" || compensation === undefined || entry.isPending) return [];
+  if (compensation.error !== undefined) {
     const detail = `a compensation of '${step.name}' failed, but may have taken effect, and a replay calls it under another key: ${advice}`;
-    const hasOtherKey = found.undoKeys.some((one) => one !== replayKey);
+    const hasOtherKey = step.kind === "request" || found.undoKeys.some((one) => one !== replayKey);
     return hasOtherKey ? [finding("Earlier compensation", "warning", detail)] : [];
   }
   // If another attempt gave the result, a service that honours the key did nothing for the late one.
@@ -57,11 +58,11 @@ export async function doubleCompensationFindings(
 function isTakenOver({ instance, entry, step, hasResult }: LetterEntry, key: string): boolean {
   if (instance.status !== "active")
     return instance.phase === "completed" && hasResult && !entry.isSuperseded;
-  const { reusedKeys, isAtStep } = progressOf(step, instance);
+  const { reusedKeys, isAtStep, call } = progressOf(step, instance);
   if (reusedKeys.includes(key)) return true;
   if (!isAtStep) return false;
   return entry.item === undefined
-    ? keyOfStepCall(instance, step.name) === key
+    ? (call?.requestId ?? keyOfStepCall(instance, step.name)) === key
     : entry.isPending === true && entry.compensation === undefined;
 }
 

@@ -29,7 +29,11 @@ export async function findLetterCause(
     const parameters = { ...command.parameters, ...(call === undefined ? {} : { call }) };
     return {
       kind: "resume",
-      command: { ...command, target: { letterId, machineId, subject }, parameters },
+      command: {
+        ...command,
+        target: { ...command.target, letterId, machineId, subject },
+        parameters,
+      },
     };
   };
   const abandoned = abandonedCallOf(letter);

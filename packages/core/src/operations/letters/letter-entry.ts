@@ -1,18 +1,17 @@
-import { parseChart } from "../../charts/parse-chart.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { InstanceRecord, LetterRecord } from "../../ports/records.ts";
+import type { LetterRecord, PastLetter } from "../../ports/records.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
-import { findStep, type ModelStep, sagaModelOf } from "../../sagas/saga-model.ts";
+import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { isAnswered } from "../ledger/call-attempts.ts";
 import { keyOfLetter } from "../ledger/call-evidence.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
+import { loadSagaLedger, type SagaLedger } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 
 /** The ledger entry that an `unknown_outcome` dead letter is about. */
-export interface LetterEntry {
-  readonly instance: InstanceRecord;
+export interface LetterEntry extends SagaLedger {
+  readonly letter: PastLetter;
   readonly entry: LedgerEntry;
   readonly step: ModelStep;
   /** Whether an attempt with the entry's key gave the saga a result. */
@@ -22,35 +21,44 @@ export interface LetterEntry {
 }
 
 /**
- * Undefined if the saga or its step no longer exists. Needs none of the saga's code.
+ * {@link letterEntryOf} for a dead letter's saga as it is now.
  *
- * @param key - the step's idempotency key or request id, if it is known
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function findLetterEntry(
-  { lanes, commands, charts }: OperationDependencies,
-  letter: LetterRecord,
-  key = requestOfLetter(letter)?.ofStep,
+  deps: OperationDependencies,
+  { id, consumer: machineId, subject }: LetterRecord,
+  key?: string,
 ): Promise<LetterEntry | undefined> {
-  const lane = { machineId: letter.consumer, subject: letter.subject };
-  const instance = (await lanes.load([lane], [])).instance(lane);
-  const past = instance && (await commands.findPast?.(instance));
-  const stored = instance && (await charts.findChart(instance.chartId));
-  const saga = stored && sagaModelOf(parseChart(stored.chart));
-  if (saga === undefined || instance === undefined || past === undefined) return undefined;
-  const sought = key ?? keyOfLetter(past.calls, letter);
-  const entry = ledgerOf(saga, instance, past).find(
-    (one) => sought !== undefined && one.key === sought,
-  );
+  const saga = await loadSagaLedger(deps, { machineId, subject });
+  return saga && letterEntryOf(saga, id, key);
+}
+
+/**
+ * Undefined if the dead letter is not that of an unknown outcome, or if its step no longer exists.
+ *
+ * @param key - the step's idempotency key or request id, if it is known
+ */
+export function letterEntryOf(
+  read: SagaLedger,
+  letterId: string,
+  key?: string,
+): LetterEntry | undefined {
+  const { saga, instance, records, ledger } = read;
+  const { calls, letters } = records;
+  const letter = letters.find(({ id }) => id === letterId);
+  const sought = letter && (key ?? requestOfLetter(letter)?.ofStep ?? keyOfLetter(calls, letter));
+  const entry = ledger.find((one) => sought !== undefined && one.key === sought);
   const step = entry && findStep(saga, entry.step);
-  if (entry === undefined || step === undefined) return undefined;
-  const hasResult = past.calls.some(
-    (call) => call.idempotencyKey === entry.key && isAnswered(call),
-  );
-  const undoKeys = past.calls
+  if (letter === undefined || entry === undefined || step === undefined) return undefined;
+  const hasResult =
+    step.kind === "request"
+      ? !entry.isSuperseded && progressOf(step, instance).result !== undefined
+      : calls.some((call) => call.idempotencyKey === entry.key && isAnswered(call));
+  const undoKeys = calls
     .filter(({ stepIdempotencyKey }) => stepIdempotencyKey === entry.key)
     .map(({ idempotencyKey }) => idempotencyKey);
-  return { instance, entry, step, hasResult, undoKeys };
+  return { ...read, letter, entry, step, hasResult, undoKeys };
 }
 
 /** What to do first, if the saga has yet to run the entry's compensation itself. */

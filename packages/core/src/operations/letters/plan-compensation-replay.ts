@@ -13,6 +13,7 @@ import { type Finding, finding } from "../findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
+import { findLetterEntry } from "./letter-entry.ts";
 
 /** A call that may have taken effect, and the compensation of its step. */
 interface CompensationTarget {
@@ -41,12 +42,8 @@ export async function planCompensationReplay(
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
-  const twice = await doubleCompensationFindings(
-    deps,
-    letter,
-    undoing.call.idempotencyKey,
-    replayKeyOf(undoing),
-  );
+  const found = await findLetterEntry(deps, letter, undoing.call.idempotencyKey);
+  const twice = doubleCompensationFindings(found, replayKeyOf(undoing));
   return {
     findings: [...findings, ...twice, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
     facts: key,
@@ -182,7 +179,11 @@ function compensationCall(
         : { input, context, forEach: { ...forEach, result: lateOutput } }),
       ...childFieldOf(runtime, src),
       stepIdempotencyKey: call.idempotencyKey,
-      replays: { workKey: letter.workKey, occurrences: letter.occurrences },
+      replays: {
+        workKey: letter.workKey,
+        occurrences: letter.occurrences,
+        ...(call.hasSucceededLate && { isAfterSuccess: true }),
+      },
     },
     idempotencyKey: replayKeyOf(target),
     causeEventId,

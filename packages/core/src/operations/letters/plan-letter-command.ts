@@ -11,6 +11,7 @@ import { decodeForPlan } from "../../planner/work/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
+import { type CheckedTarget, checkTarget, roleFindings } from "../commands/check-target.ts";
 import { checkRestartOfCall } from "../failures/child-restart.ts";
 import { finding } from "../findings.ts";
 import type { InstancePlan } from "../instances/action-context.ts";
@@ -51,20 +52,33 @@ export async function planLetterCommand(
     const unknown = { id: letterId, subject: "", consumer: "" };
     return conclude(deps.env, command, unknown, refuse(`no dead letter with id '${letterId}'`));
   }
+  const own = { machineId: letter.consumer, subject: letter.subject };
+  const target =
+    letter.source === "effect" || letter.source === "state"
+      ? await checkTarget(deps, command, own, letter.id)
+      : { findings: [] };
   const cause =
     command.kind === "replay" ? await findLetterCause(deps, command, letter) : undefined;
-  if (cause?.kind === "resume") return planInstanceCommand(deps, cause.command, "resume");
+  if (cause?.kind === "resume") return planInstanceCommand(deps, cause.command, "resume", target);
   if (cause !== undefined) {
     const { consumer: machineId, subject } = cause.letter;
+    const hidden = roleFindings(command, [{ machineId, subject }]);
+    if (hidden.length > 0) return conclude(deps.env, command, letter, { findings: hidden });
     const ofCause = await planReplay(deps, command, cause.letter);
     const facts = { ...ofCause.facts, cause: { machineId, subject } };
-    return conclude(deps.env, command, cause.letter, { ...ofCause, facts });
+    return conclude(deps.env, command, cause.letter, withTarget({ ...ofCause, facts }, target));
   }
   const proposal =
     command.kind === "resolve"
       ? await planResolution(deps, command, letter, await findParentCommand(deps, letter))
       : await planReplay(deps, command, letter);
-  return conclude(deps.env, command, letter, proposal);
+  return conclude(deps.env, command, letter, withTarget(proposal, target));
+}
+
+function withTarget(proposal: Proposal, { findings, seen }: CheckedTarget): Proposal {
+  if (findings.length === 0 && seen === undefined) return proposal;
+  const facts = { ...proposal.facts, ...(seen && { seen }) };
+  return { ...proposal, facts, findings: [...findings, ...proposal.findings] };
 }
 
 function refuse(why: string): Proposal {

@@ -19,6 +19,7 @@ import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
+import { findLetterEntry } from "./letter-entry.ts";
 import { compensationReplayFindings, noCompensationText } from "./plan-compensation-replay.ts";
 
 /** A compensating command, ready to publish. */
@@ -61,7 +62,7 @@ export async function planRequestReplay(
   if (typeof undoing === "string") return { findings, facts: key };
 
   const { runtime, instance, request, data } = undoing;
-  findings.push(...(await doubleCompensationFindings(deps, letter, id.ofStep)));
+  findings.push(...doubleCompensationFindings(await findLetterEntry(deps, letter)));
   // A compensation without a reply is complete once it is published.
   const undo = { key: id.ofStep, workKey: letter.workKey };
   const undone =
@@ -83,12 +84,14 @@ export async function planRequestReplay(
     correlationId: instance.correlationId,
   };
   const hasReply = request.success !== undefined;
+  const reopens = hasReply && letter.resolvedAt !== undefined;
+  const occurrence = letter.occurrences + Number(reopens);
   const perform = (): Performed => ({
     resolves: hasReply ? undefined : { resolution: "compensated" },
     writes: {
       events: eventsOf(env, runtime, key.subject, undefined, [outgoing, ...compensated], cause),
-      deadLetters:
-        hasReply && letter.resolvedAt !== undefined ? reopened(env, undoing, id, letter) : [],
+      settlements: hasReply ? [{ kind: "letter-sent", letterId: letter.id, occurrence }] : [],
+      deadLetters: reopens ? reopened(env, undoing, id, letter) : [],
     },
     audit: { detail: attributes },
   });

@@ -1,4 +1,5 @@
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import {
   ANSWER_RESOLUTIONS,
   ANSWERS,
@@ -7,10 +8,10 @@ import {
   MANUAL_RESOLUTIONS,
 } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
-import { runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { findStepCall, firstRevisionOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { type Finding, finding } from "../findings.ts";
-import { answerFindings } from "../ledger/answer-findings.ts";
+import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { Proposal } from "./conclude.ts";
 import { findLetterEntry, type LetterEntry, whyOwed } from "./letter-entry.ts";
@@ -28,11 +29,18 @@ export async function planResolution(
   ofParent: UndeliveredCommand | undefined,
 ): Promise<Proposal> {
   const answer = ANSWERS.find((one) => one === parameters.answer);
-  const resolving = answer ? undefined : reasonTextsOf(letter.reason).resolving;
+  const isOfStep = (abandonedCallOf(letter) ?? requestOfLetter(letter)) !== undefined;
+  const isUndone = isOfStep && letter.errorName === LATE_COMPENSATION;
+  const resolving = answer || isUndone ? undefined : reasonTextsOf(letter.reason).resolving;
   const { findings, settlements } = releaseParent(ofParent);
-  const resolution = answer ? ANSWER_RESOLUTIONS[answer] : "resolved";
+  const found = answer && isOfStep ? await findLetterEntry(deps, letter) : undefined;
+  // An answer holds only until its key is used again, so this one would not reach the ledger.
+  const isOutdated = answer === "undone" && found !== undefined && isCalledSince(found);
+  const manual = answer ? ANSWER_RESOLUTIONS[answer] : "resolved";
+  const resolution = isUndone || isOutdated ? "compensated" : manual;
+  const checks = answer === undefined ? [] : checkAnswer(letter, isOfStep, found, answer);
   return {
-    findings: [...findings, ...(answer ? await checkAnswer(deps, letter, answer) : [])],
+    findings: [...findings, ...checks],
     prepare: ({ warnings }) => ({
       prediction: {
         outcome: "processed",
@@ -40,7 +48,7 @@ export async function planResolution(
       },
       perform: () => ({
         // An answer does not cover a late success that is reported after the dead letter was read.
-        resolves: { resolution, ...(answer && { occurrences: letter.occurrences }) },
+        resolves: { resolution, ...((answer || isUndone) && { occurrences: letter.occurrences }) },
         writes: { settlements },
         audit: { outcome: "resolved", ...(answer && { detail: { answer } }) },
       }),
@@ -48,38 +56,56 @@ export async function planResolution(
   };
 }
 
-async function checkAnswer(
-  deps: OperationDependencies,
+function checkAnswer(
   letter: LetterRecord,
+  isOfStep: boolean,
+  found: LetterEntry | undefined,
   answer: Answer,
-): Promise<readonly Finding[]> {
-  const refuse = (why: string): readonly Finding[] => [finding("Answer", "refusal", why)];
-  if ((abandonedCallOf(letter) ?? requestOfLetter(letter)) === undefined)
+): readonly Finding[] {
+  if (!isOfStep)
     return refuse(
       "only the dead letter of an unknown outcome takes an answer: resolve this one without",
     );
   if (letter.resolvedAt !== undefined && !MANUAL_RESOLUTIONS.includes(letter.resolution ?? ""))
     return refuse(`the dead letter is settled already (${letter.resolution})`);
-  const found = await findLetterEntry(deps, letter);
-  if (found === undefined)
-    return [finding("Answer", "fine", "the answer is recorded on the dead letter")];
-  const { entry } = found;
+  return found === undefined
+    ? [finding("Answer", "fine", "the answer is recorded on the dead letter")]
+    : letterAnswerFindings(found, answer);
+}
+
+function refuse(why: string): readonly Finding[] {
+  return [finding("Answer", "refusal", why)];
+}
+
+/** Check an answer to the dead letter of an unknown outcome. */
+export function letterAnswerFindings(found: LetterEntry, answer: Answer): readonly Finding[] {
+  const { letter, entry, step, ledger } = found;
+  if (letter.errorName === LATE_COMPENSATION) {
+    const fact = `its service has confirmed the compensation of step '${entry.step}'`;
+    return [finding("Evidence", answer === "undone" ? "fine" : "refusal", fact)];
+  }
   if (entry.isPending) return refuse(`a call of step '${entry.step}' has not ended: wait for it`);
   const owed = whyOwed(found);
   if (owed !== undefined)
     return refuse(`the saga has yet to compensate '${entry.step}' itself: ${owed}`);
-  const earlier = answerOfResolution(letter.resolution);
-  if (answer !== "kept" && reliesOnKeptKey(found, letter))
+  if (answer !== "kept" && reliesOnKeptKey(found))
     return refuse(
       `the saga was restarted with the kept key of step '${entry.step}', so this answer can no longer change`,
     );
+  const earlier = answerOfResolution(letter.resolution);
   if (answer === earlier && entry.declared === "undone" && (entry.answer ?? answer) !== answer)
     return refuse(`a later skip of the compensation of '${entry.step}' has replaced this answer`);
-  return answerFindings(answer, [entry]);
+  const successor = answer === "kept" && successorOf(ledger, entry);
+  const twice = `step '${entry.step}' has also run under another key, so this keeps a duplicate`;
+  return [
+    ...answerFindings(answer, [entry]),
+    ...(successor ? [finding("Duplicate", "warning", twice)] : []),
+    ...deliveryFindings(step, entry, letter.isSent === true),
+  ];
 }
 
 /** Whether a restart has chosen the entry's key by the answer `kept`, and the saga may go on from that effect, or has. */
-function reliesOnKeptKey({ instance, entry }: LetterEntry, letter: LetterRecord): boolean {
+function reliesOnKeptKey({ instance, entry, letter }: LetterEntry): boolean {
   const { status, phase, snapshot } = instance;
   const ofLetter = answerOfResolution(letter.resolution);
   const ofSkip = skipAnswersOf(snapshot)?.[entry.key ?? ""];
@@ -89,4 +115,10 @@ function reliesOnKeptKey({ instance, entry }: LetterEntry, letter: LetterRecord)
   return (
     status === "active" || entry.answer === undefined || (phase === "completed" && isRestarted)
   );
+}
+
+/** Whether the saga has had a result for the entry's key since the dead letter's latest occurrence. */
+function isCalledSince({ instance, entry, letter, hasResult }: LetterEntry): boolean {
+  const calledAt = firstRevisionOf(findStepCall(instance.snapshot, entry.step)) ?? 0;
+  return hasResult && !entry.isSuperseded && calledAt > (letter.revision ?? calledAt);
 }

@@ -1,6 +1,7 @@
 import type { TakenTransition } from "../../charts/markers.ts";
 import type { ContextChange } from "../../instances/context-diff.ts";
 import type { JsonValue } from "../../kernel/json.ts";
+import type { Seen } from "../../ports/records.ts";
 import type { EditChange } from "./letter-edit.ts";
 
 /** The outcome of a replay, or its predicted outcome in a dry run. */
@@ -70,6 +71,8 @@ export interface OperationReport {
   readonly subject: string;
   /** The descendant that the command acted on, if the cause was there. The fields below then describe that saga. */
   readonly cause?: { readonly machineId: string; readonly subject: string };
+  /** For the dry run of a saga's repair: pass this as the target's `seen`, to apply it only to the same facts. */
+  readonly seen?: Seen;
   readonly before?: { readonly revision: number; readonly states: readonly string[] };
   readonly after?: {
     readonly states: readonly string[];

@@ -5,13 +5,16 @@ import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import { findStepCall } from "../../ports/saga-snapshot.ts";
+import { findStepCall, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type RequestLetterKey, resolveRequestLetter } from "../../ports/saga-work-keys.ts";
-import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { type EventWrite, type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import { parseRequestId, REQUEST_ID, type RequestId } from "../../sagas/request-id.ts";
 import { findStep } from "../../sagas/saga-model.ts";
+import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import { eventsOf } from "../build-step-commit.ts";
 import { causationDepthOf } from "../causation-depth.ts";
 import { type Handling, refusedPlan } from "../failures/failure-plans.ts";
@@ -21,7 +24,8 @@ import type { Plan } from "../plan.ts";
 import { stateLetter } from "../state-letter.ts";
 import { laneOfDelivery } from "../work/delivery-work.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
-import { type Evidence, reportUnknownOutcome } from "./report-unknown-outcome.ts";
+import { judgeLateCompensation, judgeLateRefusal, judgeLateSuccess } from "./late-answers.ts";
+import { type Judgement, reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { compensatedByReplay } from "./saga-events.ts";
 
 type ResolvedHandling = Handling & {
@@ -36,6 +40,8 @@ interface Reply {
   readonly request: ChartRequest;
   readonly id: RequestId;
   readonly event: MachineEvent;
+  /** The request's entry, if the ledger lists it and was loaded. */
+  readonly entry: LedgerEntry | undefined;
 }
 
 /**
@@ -50,7 +56,7 @@ export function planUnawaitedReply(
   const {
     runtime,
     envelope,
-    work: { instance },
+    work: { instance, ledger },
   } = handling;
   const answered = requestsOf(runtime.compiled.chart).filter(
     ({ success, failure }) => event.type === success || event.type === failure,
@@ -75,16 +81,17 @@ export function planUnawaitedReply(
       "corrupt",
       `does not answer the command that its '${REQUEST_ID}' names`,
     );
-  const reply = { handling, instance, request, id, event };
+  const entry = ledger?.find(({ key }) => key === id.ofStep);
+  const reply = { handling, instance, request, id, event, entry };
   if (id.undo !== undefined && id.undo !== "undo")
     return planReplayedUndo(reply, { ...id, undo: id.undo });
-  if (findStepCall(instance.snapshot, id.step)?.requestId !== id.ofStep)
+  if (!isCurrent(instance, id) && entry === undefined)
     return refuse(
       handling,
       "unused_event",
       "answers a request of another instance, or one that a rewind replaced",
     );
-  if (isWaitingFor(instance, request)) return undefined;
+  if (isCurrent(instance, id) && isWaitingFor(instance, request)) return undefined;
   return request.isCompensation ? planAfterCompensation(reply) : planAfterStep(reply);
 }
 
@@ -106,6 +113,21 @@ export function isAwaitedSuccess(
   );
 }
 
+/** Whether an envelope replies to a request of this saga that it does not wait for. Its plan then needs the saga's ledger. */
+export function isUnawaitedReply({ extensions }: Envelope, instance: InstanceRecord): boolean {
+  const id = parseRequestId(extensions[REQUEST_ID]);
+  if (id?.machineId !== instance.machineId) return false;
+  const group = id.undo === undefined ? SAGA_STATES.steps : SAGA_STATES.compensating;
+  const isAtRequest =
+    instance.status === "active" &&
+    instance.states.some((state) => state.startsWith(`${group}.${id.step}.`));
+  return !(isAtRequest && isCurrent(instance, id) && (id.undo ?? "undo") === "undo");
+}
+
+function isCurrent({ snapshot }: InstanceRecord, { step, ofStep }: RequestId): boolean {
+  return findStepCall(snapshot, step)?.requestId === ofStep;
+}
+
 function isWaitingFor({ status, states }: InstanceRecord, request: ChartRequest): boolean {
   return (
     status === "active" && states.some((one) => one === request.waiting || one === request.paused)
@@ -113,14 +135,18 @@ function isWaitingFor({ status, states }: InstanceRecord, request: ChartRequest)
 }
 
 /**
- * Plan a reply to a compensation that is no longer awaited, because it has succeeded or has ended the saga in
- * `compensationFailed`. In the latter case, a late success updates the saga's dead letter. It also reopens the dead
- * letter if it was resolved, because the operator may have undone the step a second time.
+ * Plan a reply to the saga's own compensation that is no longer awaited. If that compensation has ended the saga in
+ * `compensationFailed`, a late success updates the saga's dead letter. It also reopens the dead letter if it was
+ * resolved, because the operator may have undone the step a second time.
  */
-function planAfterCompensation({ handling, instance, request, event }: Reply): Plan {
+function planAfterCompensation(reply: Reply): Plan {
+  const { handling, instance, request, id, event, entry } = reply;
   const { env, runtime, envelope, settlements } = handling;
-  if (event.type !== request.success || failedCompensationOf(runtime, instance) !== request)
-    return settled(handling, "ignored");
+  if (event.type !== request.success) return settled(handling, "ignored");
+  if (!isCurrent(instance, id) || failedCompensationOf(runtime, instance) !== request)
+    return wasSkipped(instance, id) && entry?.state !== "undone"
+      ? planLateCompensation(reply)
+      : settled(handling, "ignored");
   const { step, service, command } = request;
   const update = {
     name: LATE_COMPENSATION,
@@ -134,19 +160,37 @@ function planAfterCompensation({ handling, instance, request, event }: Reply): P
   return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
 }
 
+/** Whether an operator passed over the request's compensation. If not, a further confirmation is only a duplicate. */
+function wasSkipped(instance: InstanceRecord, id: RequestId): boolean {
+  const skip = skipAnswersOf(instance.snapshot)?.[id.ofStep];
+  if (skip !== undefined) return !skip.isCompensated;
+  const call = isCurrent(instance, id) ? findStepCall(instance.snapshot, id.step) : undefined;
+  return call?.compensationReply === "operator";
+}
+
+function planLateCompensation(reply: Reply): Plan {
+  const { handling, instance, id, entry } = reply;
+  const judged = entry && judgeLateCompensation(instance, entry, id.undo === "undo-late");
+  if (!entry || !judged) return settled(handling, "ignored");
+  const undo = isConfirmed(entry) ? "undo-late" : "undo-unconfirmed";
+  return reported(reply, { ...id, undo }, judged);
+}
+
 /**
- * Plan a reply to a step that has already ended. If the step has a result, the reply must match it. Otherwise the reply
- * reveals the step's unknown outcome.
+ * Plan a reply to a step that has already ended, in this run or an earlier one. If the step has a result, the reply must
+ * match it. Otherwise the reply reveals the step's unknown outcome.
  */
 function planAfterStep(reply: Reply): Plan {
-  const { handling, instance, request, id, event } = reply;
+  const { handling, instance, request, id, event, entry } = reply;
   const { step, command, success } = request;
   const { results } = (instance.snapshot as { readonly context: { readonly results: JsonObject } })
     .context;
-  if (Object.hasOwn(results, step)) {
+  const skip = skipAnswersOf(instance.snapshot)?.[id.ofStep];
+  const hasResult = isCurrent(instance, id) && Object.hasOwn(results, step) && !skip?.isStepSkipped;
+  if (hasResult || skip?.hasSucceeded) {
     const isSame =
       event.type === success &&
-      canonicalJson(event.payload ?? null) === canonicalJson(results[step] ?? null);
+      (!hasResult || canonicalJson(event.payload ?? null) === canonicalJson(results[step] ?? null));
     if (isSame) return settled(handling, "duplicate");
     return refuse(
       handling,
@@ -155,16 +199,20 @@ function planAfterStep(reply: Reply): Plan {
     );
   }
   const unconfirmed = { ...id, undo: "undo-unconfirmed" } as const;
-  // A failure reply resolves the timeout's dead letter. The dead letter of a late success has a different key, so it
-  // stays open.
-  if (event.type !== success)
-    return settled(handling, "processed", [resolveRequestLetter(unconfirmed, "failure reply")]);
+  if (event.type !== success) {
+    const judged = judgeLateRefusal(entry);
+    // A failure reply resolves the timeout's dead letter. The dead letter of a late success has a different key, so it
+    // stays open.
+    return judged
+      ? reported(reply, unconfirmed, judged)
+      : settled(handling, "processed", [resolveRequestLetter(unconfirmed, "failure reply")]);
+  }
   const { saga } = handling.runtime;
   if (saga && findStep(saga, step)?.isReadOnly) return settled(handling, "ignored");
   // A dead letter keeps its first envelope, so the timeout's dead letter is replaced by a new one that holds this
   // result.
   const replaced = resolveRequestLetter(unconfirmed, "superseded");
-  return reported(reply, { ...id, undo: "undo-late" }, { kind: "late" }, [replaced]);
+  return reported(reply, { ...id, undo: "undo-late" }, judgeLateSuccess(entry), [replaced]);
 }
 
 /**
@@ -172,43 +220,50 @@ function planAfterStep(reply: Reply): Plan {
  * letter; a failure adds an occurrence to it.
  */
 function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
-  const { handling, instance, request, event } = reply;
-  if (event.type === request.success) {
-    const { env, runtime, envelope, work, settlements } = handling;
-    const { subject, correlationId } = instance;
-    const cause = {
-      causeEventId: envelope.id,
-      causeDepth: causationDepthOf(envelope),
-      correlationId,
-    };
-    const outgoing = compensatedByReplay(runtime, work.undoneStep);
-    const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
-    const done = [...settlements.done, resolveRequestLetter(key, "compensated")];
-    return { outcome: "processed", commit: settleOnly(instance, done, { events }) };
+  const { handling, instance, request, event, entry } = reply;
+  if (event.type !== request.success) {
+    const why = `${request.service} replied '${event.type}' to '${request.command}'`;
+    return reported(reply, key, { evidence: { kind: "undo-rejected", why } });
   }
-  const why = `${request.service} replied '${event.type}' to '${request.command}'`;
-  return reported(reply, key, { kind: "undo-rejected", why }, []);
+  if (entry !== undefined && !awaitsOperator(entry)) return planLateCompensation(reply);
+  const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
+  return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
+}
+
+/** The `.compensated` event of a step that this reply leaves without any effect. */
+function undone({ handling, instance }: Reply): readonly EventWrite[] {
+  const { env, runtime, envelope, work } = handling;
+  const { subject, correlationId } = instance;
+  const cause = {
+    causeEventId: envelope.id,
+    causeDepth: causationDepthOf(envelope),
+    correlationId,
+  };
+  const outgoing = compensatedByReplay(runtime, work.undoneStep);
+  return eventsOf(env, runtime, subject, undefined, outgoing, cause);
 }
 
 function reported(
-  { handling, instance, request }: Reply,
+  reply: Reply,
   key: RequestLetterKey,
-  evidence: Evidence,
-  more: readonly Settlement[],
+  judgement: Judgement,
+  more: readonly Settlement[] = [],
 ): Plan {
+  const { handling, instance, request, event } = reply;
   const { env, runtime, envelope, work, settlements } = handling;
   const text = work.delivery.envelope;
+  const isResult = !request.isCompensation && event.type === request.success;
   const cause = {
     eventType: request.command,
     envelopeId: envelope.id,
-    ...(request.isCompensation
-      ? {}
-      : { envelope: { decoded: envelope, wire: wireOf(text), text } }),
+    ...(isResult && { envelope: { decoded: envelope, wire: wireOf(text), text } }),
   };
-  const outcome = { request: { ...key, step: request.step }, cause, evidence };
+  const outcome = { request: { ...key, step: request.step }, cause, ...judgement };
   const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
-  const error = deadLetters[0]?.errors[0];
   const commit = settleOnly(instance, [...settlements.done, ...more], { deadLetters });
+  if (judgement.resolution !== undefined)
+    return { outcome: "processed", commit: { ...commit, events: undone(reply) } };
+  const error = deadLetters[0]?.errors[0];
   return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
 }
 

@@ -1,6 +1,6 @@
 import type { LetterFacts } from "../../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import { LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
+import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
@@ -20,20 +20,32 @@ export type Evidence =
   | { readonly kind: "late-after-undo" }
   /** One attempt gave the result, and another succeeded after the compensation had started. */
   | { readonly kind: "overtaken" }
+  /** Its service refused it, although an operator had answered that it took effect. */
+  | { readonly kind: "late-refusal" }
+  /** Its compensation was confirmed late; see `judgeLateCompensation`. */
+  | { readonly kind: "undone-late" | "undone-twice" | "undone-after-restart" | "undone-unordered" }
   /** A replay has sent its compensating command, which is not confirmed or was rejected. */
   | { readonly kind: "undo-sent" | "undo-rejected"; readonly why: string };
 
+/** What to write in a step's dead letter. */
+export interface Judgement {
+  readonly evidence: Evidence;
+  /** Set if the evidence settles the step, so that the dead letter is only its record. */
+  readonly resolution?: string;
+}
+
 /** A call or request that may have taken effect, although its saga neither keeps nor compensates it. */
-export type UnknownOutcome = { readonly evidence: Evidence } & (
-  | {
-      /** `revision` is that of the first attempt with the call's idempotency key, and `attempts` counts them all. */
-      readonly call: Pick<EffectRecord, "ref" | "src" | "revision" | "attempts" | "causeEventId">;
-    }
-  | {
-      readonly request: RequestLetterKey & { readonly step: string };
-      readonly cause: Pick<LetterFacts, "eventType" | "envelopeId" | "envelope">;
-    }
-);
+export type UnknownOutcome = Judgement &
+  (
+    | {
+        /** `revision` is that of the first attempt with the call's idempotency key, and `attempts` counts them all. */
+        readonly call: Pick<EffectRecord, "ref" | "src" | "revision" | "attempts" | "causeEventId">;
+      }
+    | {
+        readonly request: RequestLetterKey & { readonly step: string };
+        readonly cause: Pick<LetterFacts, "eventType" | "envelopeId" | "envelope">;
+      }
+  );
 
 /**
  * The dead letter of an unknown outcome, or none if the step is `readOnly`. Reporting the same call again reopens its
@@ -53,7 +65,9 @@ export function reportUnknownOutcome(
   const at = env.clock.now().toISOString();
   const errors = [{ ...errorOf(ref, step, outcome.evidence), at, attempt: facts.attempts, source }];
   const kind = { source: "effect", reason: "unknown_outcome" } as const;
-  return [instanceLetter(env, runtime, { ...position, ...facts, ...kind, errors })];
+  const letter = instanceLetter(env, runtime, { ...position, ...facts, ...kind, errors });
+  const { resolution } = outcome;
+  return [resolution === undefined ? letter : { ...letter, resolution }];
 }
 
 function factsOf(
@@ -101,6 +115,25 @@ function errorOf(
       return error(
         "LateSuccess",
         "may have taken effect again: an earlier attempt succeeded after the compensation had started",
+      );
+    case "late-refusal":
+      return error("UnknownOutcome", "was refused after an operator had settled it");
+    case "undone-late":
+      return error(LATE_COMPENSATION, "is compensated: its service confirmed that late");
+    case "undone-twice":
+      return error(
+        LATE_COMPENSATION,
+        "may have been undone twice: its service confirmed a compensation late, after the step had been undone in another way",
+      );
+    case "undone-after-restart":
+      return error(
+        LATE_COMPENSATION,
+        "is no longer in effect: its service confirmed a compensation late, after the saga was restarted and relied on the step being kept",
+      );
+    case "undone-unordered":
+      return error(
+        "UnknownOutcome",
+        "may or may not be in effect: its service has confirmed both the step and a compensation, in an unknown order",
       );
     case "undo-sent":
       return error("UnknownOutcome", `may have taken effect, and ${evidence.why}`);

@@ -52,18 +52,24 @@ export function restartSaga(
   return { step, commit };
 }
 
-/** The requests that have an operator's answer or a dead letter, and that the saga has compensated since. */
+/**
+ * The compensated requests that the ledger must still list after the restart: those with an operator's answer or a dead
+ * letter, and those whose reply may yet arrive.
+ */
 function compensatedRequests(
   saga: SagaModel,
   { snapshot, revision }: InstanceRecord,
   ledger: readonly LedgerEntry[],
 ): SkipAnswers | undefined {
   const answers = skipAnswersOf(snapshot) ?? {};
+  const { results } = (snapshot as { readonly context: { readonly results?: JsonObject } }).context;
   const compensated = ledger.flatMap(({ step, key = "", state, deadLetterId, isSuperseded }) => {
-    const isListed = deadLetterId !== undefined || Object.hasOwn(answers, key);
+    const hasSucceeded = Object.hasOwn(results ?? {}, step);
+    const isListed = deadLetterId !== undefined || Object.hasOwn(answers, key) || !hasSucceeded;
     const isRequest = findStep(saga, step)?.kind === "request";
+    const answer = { answer: "undone", revision: revision + 1, isCompensated: true } as const;
     return isRequest && isListed && state === "undone" && !isSuperseded
-      ? [[key, { answer: "undone", revision: revision + 1, isCompensated: true }] as const]
+      ? [[key, { ...answer, ...(hasSucceeded && { hasSucceeded }) }] as const]
       : [];
   });
   return compensated.length === 0 ? undefined : Object.fromEntries(compensated);

@@ -49,12 +49,21 @@ export function compensatedByReplay(
 
 /** The step without the `.compensated` event of the compensation whose call has this ref. */
 export function withoutCompensated(
-  { saga, compiled }: MachineRuntime,
+  runtime: MachineRuntime,
   step: StepResult,
   ref: string,
 ): StepResult {
-  const name = saga?.compensations.find((one) => one.ref === ref)?.step;
-  if (name === undefined) return step;
-  const type = stepEventType(compiled.id, name, "compensated");
+  const name = runtime.saga?.compensations.find((one) => one.ref === ref)?.step;
+  return name === undefined ? step : withoutStepEvent(runtime, step, name, "compensated");
+}
+
+/** The step without an event that would report what has not happened. */
+export function withoutStepEvent(
+  { compiled }: MachineRuntime,
+  step: StepResult,
+  name: string,
+  what: "completed" | "compensated",
+): StepResult {
+  const type = stepEventType(compiled.id, name, what);
   return { ...step, publications: step.publications.filter((one) => one.type !== type) };
 }

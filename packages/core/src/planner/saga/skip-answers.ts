@@ -1,7 +1,9 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { type Answer, answerOfResolution, type LedgerEntry } from "../../ports/ledger-entry.ts";
+import { isConfirmed } from "../../ports/ledger-standing.ts";
 import type { SagaRecords } from "../../ports/records.ts";
 import { type SkipAnswers, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { parseRequestId } from "../../sagas/request-id.ts";
 
 /** One answer for each of these entries, given in the step that writes `revision`. */
 export function answersFor(
@@ -9,12 +11,19 @@ export function answersFor(
   { letters }: SagaRecords,
   answer: Answer,
   revision: number,
+  isStepSkipped = false,
 ): SkipAnswers {
   const resolutions = new Map(letters.map(({ id, resolution }) => [id, resolution]));
   return Object.fromEntries(
-    entries.map(({ step, key = step, deadLetterId = "" }) => {
+    entries.map((entry) => {
+      const { step, key = step, deadLetterId = "" } = entry;
       const replaces = answerOfResolution(resolutions.get(deadLetterId));
-      return [key, { answer, revision, ...(replaces && { replaces }) }];
+      const facts = {
+        ...(replaces && { replaces }),
+        ...(isConfirmed(entry) && parseRequestId(key) && ({ hasSucceeded: true } as const)),
+        ...(isStepSkipped && { isStepSkipped }),
+      };
+      return [key, { answer, revision, ...facts }];
     }),
   );
 }

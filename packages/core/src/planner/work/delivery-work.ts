@@ -2,6 +2,7 @@ import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import type { ReceiptKey } from "../../ports/engine-store.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { DeliveryRecord, InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 
@@ -31,6 +32,8 @@ export interface DeliveryWork {
   readonly receipt: { readonly fingerprint: string } | undefined;
   /** The key used both to look up `receipt` and to write the new receipt. */
   readonly dedup: Dedup;
+  /** See `LoadedWork.ledger`. */
+  readonly ledger?: readonly LedgerEntry[] | undefined;
   /** See `PreparedWork.undoneStep`. */
   readonly undoneStep?: string;
   /** Attempts before dead-lettering. Defaults to the machine definition's limit. A replay sets it to 1. */

@@ -3,6 +3,7 @@ import type { JsonObject } from "../../kernel/json.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { Answer } from "../../ports/ledger-entry.ts";
 import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
 import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
@@ -131,6 +132,7 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
   readonly items?: GroupProgress & {
     readonly next?: number | undefined;
     readonly isSupplied?: true;
+    readonly answer?: Answer | undefined;
   };
   readonly progress?: string;
 }
@@ -190,6 +192,7 @@ export interface LetterRow extends NewDeadLetter {
   readonly capturedAtMs: number;
   readonly lastSeenAtMs: number;
   readonly occurrences: number;
+  readonly sentOccurrence?: number;
   readonly resolvedAtMs: number | undefined;
   readonly resolution: string | undefined;
 }

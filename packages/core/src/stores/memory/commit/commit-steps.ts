@@ -28,7 +28,12 @@ import {
 import { settleItems } from "./settle-items.ts";
 import { writeEffects } from "./write-effects.ts";
 import { isUnchanged, writeHistory, writeInstance } from "./write-instance.ts";
-import { resolveLetter, resolveLettersOfEffect, writeLetter } from "./write-letters.ts";
+import {
+  markLetterSent,
+  resolveLetter,
+  resolveLettersOfEffect,
+  writeLetter,
+} from "./write-letters.ts";
 import { writeReceipt } from "./write-receipt.ts";
 import { endFiredTimer, writeTimers } from "./write-timers.ts";
 
@@ -79,6 +84,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   for (const concluded of ofKind(all, "command-concluded")) concludeCommand(db, concluded);
   for (const one of ofKind(all, "resume-requested")) requestResume(db, project, one);
   for (const letter of ofKind(all, "letter-resolved")) resolveLetter(db, letter);
+  for (const sent of ofKind(all, "letter-sent")) markLetterSent(db, sent);
   for (const resolved of ofKind(all, "letters-of-effect-resolved")) {
     resolveLettersOfEffect(db, project, resolved);
   }

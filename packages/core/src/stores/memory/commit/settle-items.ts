@@ -72,10 +72,10 @@ function stopItems(
   for (const row of openItemsOf(db, group)) withdrawEffect(db, row);
 }
 
-function supplyResult(db: MemoryDatabase, { effectId, output }: Of<"item-supplied">): void {
+function supplyResult(db: MemoryDatabase, { effectId, output, answer }: Of<"item-supplied">): void {
   const row = db.effects.get(effectId);
   if (row === undefined) return;
-  const items = { ...row.items, isSupplied: true as const };
+  const items = { ...row.items, isSupplied: true as const, ...(answer && { answer }) };
   putEffect(db, { ...row, items, status: "done", output: JSON.stringify(output) });
 }
 

@@ -34,8 +34,8 @@ export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
     ...(added.length > 0 && { deliveryIds: [...added, ...known] }),
     errors,
     lastSeenAtMs: db.nowMs(),
-    resolvedAtMs: undefined,
-    resolution: undefined,
+    resolvedAtMs: letter.resolution === undefined ? undefined : db.nowMs(),
+    resolution: letter.resolution,
   };
   if (before === undefined) {
     db.letters.put(key, { ...letter, ...seen, capturedAtMs: db.nowMs(), occurrences: 1 });
@@ -136,6 +136,15 @@ export function resolveLetter(
   const row = db.letters.rows().find(({ id }) => id === resolved.letterId);
   if (row && MANUAL_RESOLUTIONS.includes(row.resolution ?? ""))
     db.letters.put(letterKey(row), { ...row, resolution });
+}
+
+/** Record that a replay has published a compensating command. */
+export function markLetterSent(
+  db: MemoryDatabase,
+  { letterId, occurrence }: { readonly letterId: string; readonly occurrence: number },
+): void {
+  const row = db.letters.rows().find(({ id }) => id === letterId);
+  if (row) db.letters.put(letterKey(row), { ...row, sentOccurrence: occurrence });
 }
 
 /** Resolve the dead letter of a service call that succeeded on retry, or that an operator cancelled. */

@@ -1,7 +1,7 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
-import { ledgerOf } from "../../../operations/ledger/ledger-of.ts";
+import { type SagaLedger, sagaLedgerOf } from "../../../operations/ledger/saga-ledger.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
@@ -10,6 +10,7 @@ import { type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../../sagas/saga-names.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
+import { toLetterRecord } from "../operations/to-letter-record.ts";
 import { keyOf } from "../table.ts";
 import { loadWork } from "./load-work.ts";
 
@@ -22,12 +23,15 @@ function modelOf(row: { readonly chart: unknown }): SagaModel | undefined {
 }
 
 /** A saga with its unmasked ledger; undefined if the instance does not exist or is not a saga. */
-export function readLedger(db: MemoryDatabase, key: InstanceKey): SagaReading | undefined {
+export function readLedger(
+  db: MemoryDatabase,
+  key: InstanceKey,
+): (SagaReading & SagaLedger) | undefined {
   const instance = loadWork(db, [key], []).instance(key);
   const stored = db.charts.rows().find(({ id }) => id === instance?.chartId);
   const saga = stored && modelOf(stored);
   return (
-    instance && saga && { instance, ledger: ledgerOf(saga, instance, findSagaRecords(db, key)) }
+    instance && saga && { ...sagaLedgerOf(saga, instance, findSagaRecords(db, key)), instance }
   );
 }
 
@@ -53,6 +57,7 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
         ...record,
         hasSucceededLate,
         isSupplied: row.items?.isSupplied === true,
+        answer: row.items?.answer ?? null,
         status: row.status,
         stepIdempotencyKey: call.stepIdempotencyKey,
         child: awaitedChildOf(call.progress),
@@ -69,9 +74,11 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
         (source === "effect" && resolvedAtMs === undefined),
     )
     .sort((first, second) => first.lastSeenAtMs - second.lastSeenAtMs)
-    .map(({ id, workKey, source, errors, effectId = null, resolution = null, revision = null }) => {
-      const errorName = source === "state" ? (errors.at(-1)?.name ?? null) : null;
-      return { id, workKey, source, effectId, errorName, resolution, revision };
+    .map((row) => {
+      const { id, workKey, source, effectId = null, resolution = null, revision = null } = row;
+      const errorName = toLetterRecord(row).errorName ?? null;
+      const isSent = row.sentOccurrence === row.occurrences;
+      return { id, workKey, source, effectId, errorName, isSent, resolution, revision };
     });
   const keys = new Map(calls.flatMap(({ child }) => (child ? [[child.subject, child]] : [])));
   const children = [...keys.values()].flatMap((key) => {

@@ -1,6 +1,7 @@
 import type { JsonValue } from "../../../kernel/json.ts";
-import type { CommandStore } from "../../../ports/engine-store.ts";
-import type { CommandRecord, RevisionRecord } from "../../../ports/records.ts";
+import { instanceTarget } from "../../../operations/commands/command-request.ts";
+import type { CommandStore, InstanceKey } from "../../../ports/engine-store.ts";
+import type { CommandRecord, PastAction, RevisionRecord } from "../../../ports/records.ts";
 import { finishCommand } from "../commit/finish-commands.ts";
 import { memoryImportedLetters } from "../dead-letters/memory-imported-letters.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
@@ -55,6 +56,7 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
     },
     findCalls: async (key, refs, upToRevision) => findCalls(db, key, refs, upToRevision),
     findPast: async (key) => findPast(db, key),
+    listLastActions: async (keys) => listLastActions(db, keys),
 
     finishCommand: async (commandId, status, result) => {
       db.transaction(() =>
@@ -62,6 +64,27 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
       );
     },
   };
+}
+
+function listLastActions(db: MemoryDatabase, keys: readonly InstanceKey[]): readonly PastAction[] {
+  const letters = db.letters
+    .rows()
+    .filter((row) =>
+      keys.some((key) => key.subject === row.subject && key.machineId === row.consumer),
+    )
+    .map(({ id }) => `dead letter ${id}`);
+  const targets = new Set([...keys.map(instanceTarget), ...letters]);
+  return db.audit
+    .rows()
+    .filter(({ target, outcome }) => targets.has(target) && outcome !== "refused")
+    .flatMap(({ target, actor, action, at, outcome, detail }) => {
+      const { commandId, force, isFollowUp = false } = JSON.parse(detail);
+      const isRequest = letters.includes(target) ? force !== undefined : outcome === "requested";
+      return isRequest || commandId === undefined
+        ? []
+        : { commandId, actor, action, at, isFollowUp };
+    })
+    .reverse();
 }
 
 /** Commands that are unclaimed or whose claim has expired, oldest first. */

@@ -32,7 +32,7 @@ export function createChangeNotification(): ChangeNotification {
       for (const settlement of settlements) {
         if ("commandId" in settlement) note(names.c, settlement.commandId);
         const { kind } = settlement;
-        if (kind === "letter-resolved" || kind === "letters-of-effect-resolved") flags.d = 1;
+        if ("letterId" in settlement || kind === "letters-of-effect-resolved") flags.d = 1;
       }
       if (deadLetters.length > 0) flags.d = 1;
       if (audit.length > 0) flags.a = 1;

@@ -22,7 +22,12 @@ import {
 import { settleItems } from "./settle-items.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { writeCounts } from "./write-counts.ts";
-import { resolveLetters, resolveLettersOfEffects, writeDeadLetters } from "./write-dead-letters.ts";
+import {
+  markLettersSent,
+  resolveLetters,
+  resolveLettersOfEffects,
+  writeDeadLetters,
+} from "./write-dead-letters.ts";
 import { requestedEffects, writeEffects } from "./write-effects.ts";
 import { writeHistory } from "./write-history.ts";
 import {
@@ -96,6 +101,7 @@ function settleCauses(
     ...concludeCommands(ofKind("command-concluded")),
     ...requestResumes(project, ofKind("resume-requested")),
     ...(ofKind("letter-resolved").length === 0 ? [] : resolveLetters(commits)),
+    ...markLettersSent(ofKind("letter-sent")),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
   ];
 }

@@ -85,7 +85,7 @@ const STOP_GROUP = `
     FOR NO KEY UPDATE SKIP LOCKED))`;
 
 const SUPPLY_RESULT = `
-  UPDATE sagascope.effect SET status = 'done', output = $2::json, items = coalesce(items, '{}') || '{"isSupplied": true}'
+  UPDATE sagascope.effect SET status = 'done', output = $2::json, items = coalesce(items, '{}') || $3::jsonb
   WHERE id = $1`;
 
 /**
@@ -129,7 +129,12 @@ function statementsOf(settlement: ItemSettlement): readonly Statement[] {
       ];
     }
     case "item-supplied": {
-      const values = [settlement.effectId, JSON.stringify(settlement.output)];
+      const { effectId, output, answer } = settlement;
+      const values = [
+        effectId,
+        JSON.stringify(output),
+        JSON.stringify({ isSupplied: true, answer }),
+      ];
       return [{ operation: "end an item", text: SUPPLY_RESULT, values }];
     }
   }

@@ -100,18 +100,27 @@ const RESOLVE_LETTERS = `
   FROM unnest($1::text[], $2::text[], $3::int[], $4::text[]) AS s (id, resolution, occurrences, command_id)
   WHERE l.id = s.id AND (${CLOSES} OR ${IS_REVISED} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
 
-const RESOLVE_LETTERS_OF_EFFECTS = `
+const RESOLVE_BY_WORK_KEY = `
   UPDATE sagascope.dead_letter l SET resolved_at = clock_timestamp(), resolution = s.resolution
   FROM unnest($1::text[], $2::text[]) AS s (work_key, resolution)
   WHERE l.work_key = s.work_key AND l.project = $3 AND l.resolved_at IS NULL`;
 
+/** Leaves `sent_at` empty, because that marks the replay of an imported message. */
+const MARK_SENT = "UPDATE sagascope.dead_letter SET sent_occurrence = $2 WHERE id = $1";
+
 /** The statements that write dead letters, one each, because dead letters are rare compared with steps. */
 export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly Statement[] {
-  return letters.map((letter) => ({
-    operation: "write dead letter",
-    text: WRITE_LETTER,
-    values: valuesOf(letter),
-  }));
+  return letters.flatMap((letter) => {
+    const { workKey, resolution, project } = letter;
+    const written = {
+      operation: "write dead letter",
+      text: WRITE_LETTER,
+      values: valuesOf(letter),
+    };
+    if (resolution === undefined) return written;
+    const values = [[workKey], [resolution], project];
+    return [written, { operation: "resolve dead letters", text: RESOLVE_BY_WORK_KEY, values }];
+  });
 }
 
 function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
@@ -171,6 +180,17 @@ export function resolveLetters(commits: readonly StepCommit[]): readonly Stateme
   return [{ operation: "resolve dead letters", text: RESOLVE_LETTERS, values }];
 }
 
+/** Record the replays that have published a compensating command. */
+export function markLettersSent(
+  sent: readonly SettlementOf<"letter-sent">[],
+): readonly Statement[] {
+  return sent.map(({ letterId, occurrence }) => ({
+    operation: "mark a dead letter as sent",
+    text: MARK_SENT,
+    values: [letterId, occurrence],
+  }));
+}
+
 /** Resolve the dead letters of service calls that have since succeeded or been ended by an operator. */
 export function resolveLettersOfEffects(
   project: string,
@@ -185,7 +205,7 @@ export function resolveLettersOfEffects(
   return [
     {
       operation: "resolve dead letters of service calls",
-      text: RESOLVE_LETTERS_OF_EFFECTS,
+      text: RESOLVE_BY_WORK_KEY,
       values,
     },
   ];

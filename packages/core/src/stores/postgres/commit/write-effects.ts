@@ -95,9 +95,9 @@ function dropEarlierContext({ commit, effect }: RequestedEffect): readonly State
  */
 function linkCommand({ commit, effect }: RequestedEffect): readonly Statement[] {
   const { revision, ref, commandId, replay } = effect;
-  if (commandId === undefined) return [];
+  if (commandId === undefined && replay === undefined) return [];
   const origin = replay === undefined ? null : JSON.stringify(replay);
-  const values = [commit.machineId, commit.subject, revision, ref, commandId, origin];
+  const values = [commit.machineId, commit.subject, revision, ref, commandId ?? null, origin];
   return [{ operation: "link a service call to its command", text: LINK_COMMAND, values }];
 }
 
@@ -158,8 +158,7 @@ function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRe
     deaths: 0,
     errors: [],
     ...(chartId === undefined ? {} : { chartId }),
-    ...(effect.commandId === undefined
-      ? {}
-      : { commandId: effect.commandId, replay: effect.replay }),
+    ...(effect.commandId === undefined ? {} : { commandId: effect.commandId }),
+    ...(effect.replay === undefined ? {} : { replay: effect.replay }),
   };
 }

@@ -1,6 +1,7 @@
 import type { Chart } from "../../../charts/chart.ts";
 import { chartGraph } from "../../../charts/graph.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
+import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import type { Sql } from "../sql.ts";
 
@@ -18,7 +19,7 @@ const CHARTS =
 
 interface Traits {
   readonly isSaga: boolean;
-  /** Whether it is a saga with a step that runs a child. */
+  /** Whether it runs child sagas. */
   readonly isParent: boolean;
   /**
    * The states in which no event has a transition. Undefined if the root state has an event transition, which applies
@@ -68,7 +69,7 @@ function traitsOf(chart: Chart): Traits {
     path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
   return {
     isSaga: sagaModelOf(chart) !== undefined,
-    isParent: sagaModelOf(chart)?.steps.some(({ child }) => child !== undefined) === true,
+    isParent: childSagasOf(chart).length > 0,
     deadEnds: sources.has("")
       ? undefined
       : [...parents.keys()].filter((path) => !takesEvents(path)),

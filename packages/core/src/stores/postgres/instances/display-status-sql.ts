@@ -99,7 +99,7 @@ const hasUnknownOutcome = (row: string): string => `
 
 /**
  * A condition on a row `i` of `sagascope.instance`: it or a descendant has an open unknown outcome, or a descendant has not
- * finished compensating. Descendants are looked for only if the chart has a step that runs a child.
+ * finished compensating. Descendants are looked for only if the chart runs child sagas.
  */
 export const isInDoubtSql = (traits: string): string => `
   (${hasUnknownOutcome("i")} OR CASE WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN EXISTS (

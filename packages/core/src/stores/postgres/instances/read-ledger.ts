@@ -1,5 +1,5 @@
 import type { SagaReading } from "../../../client/client-store.ts";
-import { ledgerOf } from "../../../operations/ledger/ledger-of.ts";
+import { type SagaLedger, sagaLedgerOf } from "../../../operations/ledger/saga-ledger.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { ChildLedger } from "../../../ports/ledger-entry.ts";
 import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
@@ -33,11 +33,13 @@ const FIND_PAST = `
 type Row = SagaReading["instance"] &
   InstanceKey & { readonly records: SagaRecordsRow; readonly version: ChartVersion };
 
+type Reading = SagaReading & SagaLedger & InstanceKey;
+
 /** A saga with its family's unmasked ledger; undefined if the instance does not exist or is not a saga. */
 export async function readLedger(
   sql: Sql,
   { machineId, subject }: InstanceKey,
-): Promise<SagaReading | undefined> {
+): Promise<Reading | undefined> {
   const rows = await sql.query<Row>("read ledger", READ, [machineId, subject]);
   return (await readingsOf(sql, rows))[0];
 }
@@ -46,7 +48,7 @@ export async function readLedger(
 export async function readLedgers(
   sql: Sql,
   keys: readonly InstanceKey[],
-): Promise<readonly (SagaReading & InstanceKey)[]> {
+): Promise<readonly Reading[]> {
   if (keys.length === 0) return [];
   const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
   return readingsOf(sql, await sql.query<Row>("read child ledgers", READ_MANY, values));
@@ -65,10 +67,7 @@ export async function readSagaRecords(sql: Sql, row: SagaRecordsRow): Promise<Sa
   return { ...toSagaRecords(row), children: await readChildren(sql, [row]) };
 }
 
-async function readingsOf(
-  sql: Sql,
-  rows: readonly Row[],
-): Promise<readonly (SagaReading & InstanceKey)[]> {
+async function readingsOf(sql: Sql, rows: readonly Row[]): Promise<readonly Reading[]> {
   const charts = await readCharts(sql, [
     ...new Map(rows.map(({ version }) => [version.id, version])).values(),
   ]);
@@ -76,12 +75,13 @@ async function readingsOf(
     sql,
     rows.map(({ records }) => records),
   );
-  return rows.flatMap(({ machineId, subject, records, version, ...instance }) => {
+  return rows.flatMap(({ records: row, version, ...instance }) => {
     const chart = charts.get(version.id)?.chart;
     const saga = chart && sagaModelOf(chart);
     if (saga === undefined) return [];
-    const ledger = ledgerOf(saga, instance, { ...toSagaRecords(records), children });
-    return { machineId, subject, instance, ledger };
+    const { machineId, subject } = instance;
+    const records = { ...toSagaRecords(row), children };
+    return { ...sagaLedgerOf(saga, instance, records), machineId, subject, instance };
   });
 }
 

@@ -1,7 +1,7 @@
 import type { DisplayStatus, Remains } from "../../../kernel/display-status.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../../ports/ledger-entry.ts";
-import { leavesOf, remainsInEffect } from "../../../ports/ledger-standing.ts";
+import { DISPOSITIONS, dispositionOf, leavesOf } from "../../../ports/ledger-standing.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
@@ -70,8 +70,7 @@ function nameOf({ machineId, subject }: InstanceKey): string {
 /** A resolution without an answer declares that nothing remains, whereas a skip without one leaves the effect. */
 function hasAcceptedEffect(ledger: readonly LedgerEntry[]): boolean {
   return leavesOf(ledger).some(
-    ({ entry }) =>
-      remainsInEffect(entry) && (entry.answer === "kept" || entry.declared === "undone"),
+    ({ entry }) => "isLeftByOperator" in DISPOSITIONS[dispositionOf(entry)],
   );
 }
 

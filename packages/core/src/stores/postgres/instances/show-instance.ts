@@ -2,6 +2,7 @@ import { isSaga } from "../../../client/instance-outcome.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
+import { withLettersOfCauses } from "../../../ports/ledger-standing.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { findInstance, type InstanceView } from "./find-instance.ts";
@@ -27,6 +28,8 @@ export async function findShownInstance(
   return {
     ...instance,
     context: redactor.redact(maskKeptErrors(context, snapshot)).value,
-    ...(saga && { ledger: maskLedger(saga.ledger, redactor, saga.instance.snapshot) }),
+    ...(saga && {
+      ledger: maskLedger(withLettersOfCauses(saga.ledger), redactor, saga.instance.snapshot),
+    }),
   };
 }

@@ -24,7 +24,7 @@ const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
 /** A replayed compensation is stored as an action. */
 const CALLS = `
   SELECT e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
-         e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied",
+         e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer,
          CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call, ${childOfCall("e")} AS child
   FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status <> 'waiting' AND (e.kind = 'invoke' OR ${IS_COMPENSATION})
@@ -33,7 +33,8 @@ const CALLS = `
 /** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
   SELECT l.id, l.work_key AS "workKey", l.source, l.revision, l.effect_id::text AS "effectId",
-         CASE WHEN l.source = 'state' THEN l.errors -> -1 ->> 'name' END AS "errorName",
+         CASE WHEN l.source = 'state' OR l.reason = 'unknown_outcome' THEN l.errors -> -1 ->> 'name' END AS "errorName",
+         (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent",
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
   WHERE l.subject = i.subject AND l.consumer = i.machine_id AND (l.resolved_at IS NULL OR l.resolved_at >= i.started_at)

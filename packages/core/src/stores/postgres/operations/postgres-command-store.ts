@@ -10,6 +10,7 @@ import type { SqlPool } from "../sql.ts";
 import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
 import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
+import { listLastActions } from "./list-last-actions.ts";
 
 /** Maximum dead letters per statement, when concurrent requests for dead letters are batched. */
 const LETTERS_PER_READ_MAX = 200;
@@ -48,6 +49,7 @@ export function postgresCommandStore(
     findRevision: (key, revision) => findRevision(sql, key, revision),
     findCalls: (key, refs, upToRevision) => findCalls(sql, key, refs, upToRevision),
     findPast: (key) => findPast(sql, key),
+    listLastActions: (keys) => listLastActions(sql, keys),
 
     finishCommand: async (commandId, status, result) => {
       await sql.query("finish command", FINISH_COMMAND, [

@@ -34,19 +34,25 @@ export interface FailedRow {
   readonly calls: readonly Pick<PastCall, "ref" | "errors">[];
 }
 
+/** How a saga belongs to the subject that is diagnosed. */
+interface Role extends Pick<SubjectFacts, "letters"> {
+  readonly isOwn: boolean;
+  /** Whether one of the subject's machines has invoked it. Such a machine has no ledger that would list its steps. */
+  readonly isInvoked: boolean;
+}
+
 /**
  * Add a saga's ledger, failure and remaining effects, all masked. Reading a ledger loads every call of the family, so
  * that is done only if something has gone wrong.
  */
 export async function withSagaFacts(
   sql: Sql,
-  { subject, letters }: Pick<SubjectFacts, "subject" | "letters">,
+  { letters, isOwn, isInvoked }: Role,
   instance: InstanceFacts,
   failed: FailedRow | null,
   redaction: DisplayRedaction,
 ): Promise<InstanceFacts> {
   const saga = sagaModelOf(instance.chart);
-  const isOwn = instance.subject === subject;
   const isTroubled =
     failed !== null ||
     instance.status === "cancelled" ||
@@ -68,7 +74,8 @@ export async function withSagaFacts(
     ...(instance.status === "cancelled" ? { cancellation: failure } : { failure }),
     isChild: parentOf(reading.instance.snapshot) && true,
     ledger: maskLedger(ledger, redactor, reading.instance.snapshot),
-    effects: isOwn ? await readEffects(sql, instance, ledger, redaction) : undefined,
+    reading,
+    effects: isOwn || isInvoked ? await readEffects(sql, instance, ledger, redaction) : undefined,
   };
 }
 

@@ -1,6 +1,7 @@
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
+import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import {
   type LetterDetails,
   lastErrorText,
@@ -18,6 +19,7 @@ import type {
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
+import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
@@ -52,6 +54,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "cancellation"
       | "isChild"
       | "ledger"
+      | "reading"
       | "effects"
     >
   > & {
@@ -67,6 +70,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
   readonly letters: readonly (WithErrors<Omit<LetterFacts, keyof LetterDetails>> & {
     readonly title: string;
     readonly workKey: string;
+    readonly occurrences: number;
   })[];
   readonly deliveries: readonly WithErrors<DeliveryFacts>[];
   readonly routes: readonly (Omit<RouteFacts, "event"> & { readonly event: string | null })[];
@@ -93,10 +97,10 @@ export async function readSubjectFacts(
     const own = row.instances.find((one) => one.machineId === machineId && one.subject === subject);
     return own && versions.get(own.chartId)?.chart;
   };
-  const letters = row.letters.map(({ errors, title, workKey, ...letter }) => ({
+  const letters = row.letters.map(({ errors, title, workKey, occurrences, ...letter }) => ({
     ...letter,
     ...letterDetailsOf(
-      { errors, title, workKey },
+      { errors, title, workKey, occurrences },
       chartOf(letter),
       redaction.of(letter.machineId ?? undefined),
     ),
@@ -106,12 +110,19 @@ export async function readSubjectFacts(
     reason: letter.reason ?? undefined,
     lastSeenAt: new Date(letter.lastSeenAt),
   }));
+  const isSaga = (at: Position): boolean => {
+    const chart = chartOf(at);
+    return chart !== undefined && sagaModelOf(chart) !== undefined;
+  };
   const instances: InstanceFacts[] = [];
   for (const { chartId, failed, ...stored } of row.instances) {
     const version = versions.get(chartId);
     if (version === undefined) continue;
     const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
-    instances.push(await withSagaFacts(sql, { subject, letters }, instance, failed, redaction));
+    const parent = children.find(({ child }) => isAt(child)(instance))?.parent;
+    const isInvoked = parent?.subject === subject && !isSaga(parent);
+    const shown = { letters, isOwn: instance.subject === subject, isInvoked };
+    instances.push(await withSagaFacts(sql, shown, instance, failed, redaction));
   }
   return {
     subject,
@@ -148,8 +159,7 @@ async function hasChildren(sql: Sql, { instances, versions }: Row): Promise<bool
   const charts = await readCharts(sql, versions);
   return instances.some(({ chartId, calls }) => {
     const chart = charts.get(chartId)?.chart;
-    const steps = (chart && sagaModelOf(chart))?.steps ?? [];
-    return [...calls, ...steps].some(({ child }) => child);
+    return calls.some(({ child }) => child) || (chart && childSagasOf(chart).length > 0);
   });
 }
 

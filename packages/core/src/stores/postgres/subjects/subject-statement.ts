@@ -77,7 +77,7 @@ const INSTANCES = `
 const LETTERS = `
   SELECT l.* FROM subjects s CROSS JOIN LATERAL (
     SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
-           work_key AS "workKey", revision, reason, attempts, errors, cause_title AS title, last_seen_at AS "lastSeenAt"
+           work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt"
     FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
     ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l`;
 

@@ -1,0 +1,77 @@
+// Advice is offered only if its dry run would allow it. The checks here are the dry run's own functions.
+
+import { whyTooLate } from "../../instances/cancel-saga.ts";
+import type { Answer } from "../../ports/ledger-entry.ts";
+import { seenOf, targetsOf } from "../commands/seen-facts.ts";
+import { allows } from "../findings.ts";
+import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
+import { checkSkipAnswer } from "../instances/skip-answer.ts";
+import { letterEntryOf } from "../letters/letter-entry.ts";
+import { letterAnswerFindings } from "../letters/plan-resolution.ts";
+import { type SuggestedAction, type SuggestedRequest, withAnswer } from "./advice.ts";
+import { isAt } from "./place.ts";
+import { allowsRestart } from "./restart-advice.ts";
+import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** The actions and answers that are allowed, each bound to the facts on which it is offered. */
+export function offer(
+  facts: SubjectFacts,
+  actions: readonly SuggestedAction[],
+): readonly SuggestedAction[] {
+  return actions.flatMap((action) => {
+    const { request } = action;
+    const instance = instanceOf(facts, request);
+    if (instance === undefined) return action;
+    const isAllowed = (answer?: Answer): boolean =>
+      passes(facts, instance, answer ? withAnswer(action, answer) : request);
+    const answers = action.answers?.filter(isAllowed);
+    if (answers ? answers.length === 0 : !isAllowed()) return [];
+    return { ...action, ...(answers && { answers }), request: bound(instance, request) };
+  });
+}
+
+function instanceOf(
+  { instances }: SubjectFacts,
+  request: SuggestedRequest,
+): InstanceFacts | undefined {
+  if (request.kind === "instance") return instances.find(isAt(request.target));
+  const { letterId } = request.target;
+  return instances.find(({ reading }) =>
+    reading?.records.letters.some(({ id }) => id === letterId),
+  );
+}
+
+function passes(facts: SubjectFacts, instance: InstanceFacts, request: SuggestedRequest): boolean {
+  const { reading } = instance;
+  if (request.kind === "instance" && request.action.kind === "restart")
+    return allowsRestart(facts, instance, request.action.repeat ?? []);
+  if (reading === undefined) return true;
+  const targets = targetsOf(reading, repairOf(request));
+  if (facts.isPartial && targets.some(({ isChildMissing }) => isChildMissing)) return false;
+  if (request.kind !== "instance") {
+    const found = letterEntryOf(reading, request.target.letterId);
+    return !found || !request.answer || allows(letterAnswerFindings(found, request.answer));
+  }
+  const { action } = request;
+  if (action.kind === "skip" && action.answer && action.call)
+    return allows(checkSkipAnswer(reading, action.call, action.answer).findings);
+  if (action.kind !== "compensate") return true;
+  return action.abandonPivot
+    ? allows(abandonFindings(reading, action.answer))
+    : whyTooLate(reading.saga, reading.instance.snapshot) === undefined;
+}
+
+function bound({ reading, revision }: InstanceFacts, request: SuggestedRequest): SuggestedRequest {
+  const seen = reading && seenOf(reading, repairOf(request));
+  if (request.kind !== "instance")
+    return seen ? { ...request, target: { ...request.target, seen } } : request;
+  const { target, action } = request;
+  if (seen !== undefined) return { ...request, target: { ...target, seen } };
+  // A second event or result would complete the next step that waits for one.
+  const isRepeatable = action.kind !== "send" && action.kind !== "skip";
+  return isRepeatable ? request : { ...request, action: { ...action, ifRevision: revision } };
+}
+
+function repairOf(request: SuggestedRequest): Parameters<typeof seenOf>[1] {
+  return request.kind === "instance" ? request.action : request.target.letterId;
+}

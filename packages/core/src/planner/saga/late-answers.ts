@@ -1,0 +1,67 @@
+// What a service says overrides what an operator said. These rules are the same for calls and requests.
+
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { awaitsOperator, isConfirmed, standingOf } from "../../ports/ledger-standing.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import {
+  findStepCall,
+  firstRevisionOf,
+  reusedKeysOf,
+  runOf,
+  skipAnswersOf,
+} from "../../ports/saga-snapshot.ts";
+import type { Judgement } from "./report-unknown-outcome.ts";
+
+/** A step's success that its saga no longer waited for. Reopening a dead letter discards its answer, which a replay needs to know of. */
+export function judgeLateSuccess(entry: LedgerEntry | undefined): Judgement {
+  return { evidence: { kind: entry?.answer === "undone" ? "late-after-undo" : "late" } };
+}
+
+/** A step's refusal that its saga no longer waited for. Undefined unless an operator has settled the step differently. */
+export function judgeLateRefusal(entry: LedgerEntry | undefined): Judgement | undefined {
+  if (entry?.state !== "declared" || entry.answer === "no-effect" || isConfirmed(entry))
+    return undefined;
+  // The refusal may answer a further copy of a command whose first copy the operator saw take effect.
+  const evidence = { kind: "late-refusal" } as const;
+  return entry.answer === undefined ? { evidence, resolution: "failure reply" } : { evidence };
+}
+
+/**
+ * A compensation's success that nothing waited for any more. Undefined if the ledger already shows all that is known.
+ *
+ * @param wasSentAfterSuccess - whether the compensation was sent in the knowledge of the step's late success
+ */
+export function judgeLateCompensation(
+  instance: InstanceRecord,
+  entry: LedgerEntry,
+  wasSentAfterSuccess: boolean,
+): Judgement | undefined {
+  const { state, key = "", deadLetterId } = entry;
+  if (state === "undone" && deadLetterId !== undefined) return undefined;
+  const skip = skipAnswersOf(instance.snapshot)?.[key];
+  const answer = entry.answer ?? (deadLetterId === undefined ? skip?.answer : undefined);
+  if (answer === "undone") return { evidence: { kind: "undone-twice" } };
+  // A compensation that ran before the step landed did nothing.
+  if (isConfirmed(entry) && deadLetterId !== undefined && !wasSentAfterSuccess) {
+    const isDecided = standingOf(entry) !== "cleared" && !awaitsOperator(entry);
+    return isDecided ? { evidence: { kind: "undone-unordered" } } : undefined;
+  }
+  if (isReliedOn(instance, entry, skip?.revision))
+    return { evidence: { kind: state === "undone" ? "undone-twice" : "undone-after-restart" } };
+  return state === "undone"
+    ? undefined
+    : { evidence: { kind: "undone-late" }, resolution: "compensated" };
+}
+
+/** Whether a restart has carried the entry's key over, so that the service's stored result stands for an effect. */
+function isReliedOn(
+  { status, snapshot }: InstanceRecord,
+  { step, key = "", state, isSuperseded, isPending, compensation }: LedgerEntry,
+  skippedAt = Number.POSITIVE_INFINITY,
+): boolean {
+  if (reusedKeysOf(runOf(snapshot), step)?.includes(key)) return status === "active";
+  if (isSuperseded) return false;
+  const isCalledAgain = (firstRevisionOf(findStepCall(snapshot, step)) ?? 0) > skippedAt;
+  const isInUse = state === "applied" || (isPending === true && compensation === undefined);
+  return isCalledAgain || isInUse;
+}
