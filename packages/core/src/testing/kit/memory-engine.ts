@@ -138,7 +138,7 @@ type Unaddressed = "project" | "actor" | "target";
 
 /** An operator request without the fields that the engine fills in. */
 export type MemoryRequest =
-  | (Omit<LetterRequest, Unaddressed> & { readonly letterId: string })
+  | (Omit<LetterRequest, Unaddressed> & LetterRequest["target"])
   | (Omit<InstanceRequest, Unaddressed | "kind"> & InstanceRequest["target"]);
 
 /**
@@ -258,12 +258,15 @@ export function createMemoryEngine(
 }
 
 function toCommandRequest(request: MemoryRequest, project: string): CommandRequest {
+  const { seen, machines } = request;
+  const conditions = { ...(seen && { seen }), ...(machines && { machines }) };
   if ("letterId" in request) {
     const { letterId, ...rest } = request;
-    return { ...rest, project, target: { letterId }, actor: "test" };
+    return { ...rest, project, target: { letterId, ...conditions }, actor: "test" };
   }
   const { machineId, subject, ...rest } = request;
-  return { ...rest, kind: "instance", project, target: { machineId, subject }, actor: "test" };
+  const target = { machineId, subject, ...conditions };
+  return { ...rest, kind: "instance", project, target, actor: "test" };
 }
 
 /** Return and clear the ids of the events that no consumer matched since the last call. */

@@ -105,12 +105,16 @@ export const isInDoubtSql = (traits: string): string => `
   (${hasUnknownOutcome("i")} OR CASE WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN EXISTS (
     SELECT FROM (${descendantsOf("i")}) d WHERE d.phase IN ('failed', 'compensating') OR ${hasUnknownOutcome("d")}) ELSE false END)`;
 
-const UNCOMPENSATED_CHILDREN = `
-  SELECT link.parent ->> 'machineId', link.parent ->> 'subject' FROM (
+/** @param phases - a SQL list */
+const parentsOfChildrenIn = (phases: string): string => `
+  SELECT link.parent ->> 'machineId' AS machine_id, link.parent ->> 'subject' AS subject FROM (
     SELECT ${parentOfRow("c")} AS parent FROM sagascope.instance c
     WHERE c.chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
-      AND c.status IN ('active', 'done') AND c.phase IN ('failed', 'compensating') AND ${mayBeChild("c")} OFFSET 0) link
+      AND c.status IN ('active', 'done') AND c.phase IN (${phases}) AND ${mayBeChild("c")} OFFSET 0) link
   WHERE link.parent IS NOT NULL`;
+
+/** A query for `machine_id` and `subject` of every instance with a descendant whose compensation has failed. */
+export const ABOVE_FAILED_CHILDREN: string = withAncestors(parentsOfChildrenIn("'failed'"));
 
 /** A query for `machine_id` and `subject` of every instance with an open unknown outcome of its own. */
 export const UNKNOWN_OUTCOME_OWNERS = `
@@ -118,7 +122,7 @@ export const UNKNOWN_OUTCOME_OWNERS = `
 
 /** A query for `machine_id` and `subject` of every instance that may have the status `outcome_unknown` or `in_doubt`. */
 export const UNKNOWN_OUTCOME_KEYS: string = withAncestors(
-  `${UNKNOWN_OUTCOME_OWNERS} UNION ${UNCOMPENSATED_CHILDREN}`,
+  `${UNKNOWN_OUTCOME_OWNERS} UNION ${parentsOfChildrenIn("'failed', 'compensating'")}`,
 );
 
 /**

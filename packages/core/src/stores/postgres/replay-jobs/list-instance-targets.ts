@@ -6,6 +6,7 @@ import {
 } from "../../../operations/jobs/bulk-action.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import { ABOVE_FAILED_CHILDREN } from "../instances/display-status-sql.ts";
 import { findRetryGroup } from "../retries/list-retry-groups.ts";
 import { RETRYING_KEYS } from "../retries/retry-sql.ts";
 import type { Sql } from "../sql.ts";
@@ -36,7 +37,8 @@ const LIST_TARGETS = `
   SELECT i.subject, i.revision FROM sagascope.instance i
   WHERE i.chart_id = ANY (ARRAY(
       SELECT id FROM sagascope.machine_version WHERE machine_id = $1 AND ($2::text IS NULL OR version = $2)))
-    AND ($10 OR i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed'))
+    AND ($10 OR i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed')
+         OR ($3 AND i.subject IN (SELECT subject FROM (${ABOVE_FAILED_CHILDREN}) k WHERE k.machine_id = $1)))
     AND ((NOT $10 AND $11::text IS NULL) OR i.subject IN (
       SELECT f.subject FROM sagascope.saga_failure f
       WHERE f.machine_id = $1 AND ($11::text IS NULL OR f.fingerprint = $11)))

@@ -1,0 +1,211 @@
+import { describe, expect, it } from "vitest";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { createBank } from "./family-shop.ts";
+import { HOUR_MS } from "./forward-shop.ts";
+import { CHARGE, startIncident } from "./incident-shop.ts";
+
+const DAY_MS = 24 * HOUR_MS;
+
+/** An order that is charged, cannot be shipped, and whose refund does not answer until `refund` is called. */
+async function withLateRefund(kind: "request" | "call" | "item") {
+  const bank = createBank({ ship: "refused" });
+  const { invoke, compensate } = bank.step("charge");
+  const slow = {
+    invoke,
+    compensateTimeoutMs: 1_000,
+    async compensate(call: Parameters<typeof compensate>[0]): Promise<void> {
+      await shop.engine.clock.sleep(DAY_MS);
+      await compensate(call);
+    },
+  };
+  const saga = sagaBuilder("order").waitFor("approval", { event: "APPROVED" });
+  const charged =
+    kind === "request"
+      ? saga.request("charge", CHARGE)
+      : kind === "call"
+        ? saga.step("charge", slow)
+        : saga.forEach("charge", { items: () => ["ada"], ...slow });
+  const order = (charged as typeof saga).step("ship", bank.step("ship")).machine();
+  const shop = await startIncident(bank, [order], new Set(["charge"]));
+  const approve = async () => {
+    await shop.engine.client.send("order", "o-1", { type: "APPROVED" });
+    await shop.engine.advance(HOUR_MS);
+  };
+  await approve();
+  expect(await shop.summary()).toMatchObject({ state: "compensationFailed" });
+  bank.faults.clear();
+  const refund = () => (kind === "request" ? shop.work() : shop.engine.advance(DAY_MS));
+  return { bank, approve, refund, ...shop };
+}
+
+describe.each(["request", "call", "item"] as const)("the late refund of a %s", (kind) => {
+  it("overrides the answer kept, so that a restart charges again", async () => {
+    const { bank, approve, refund, run, summary } = await withLateRefund(kind);
+    await run("skip", { answer: "kept" });
+    await refund();
+    expect(await summary()).toMatchObject({
+      entries: ["charge: undone", "ship: refused"],
+      letters: 0,
+    });
+    await run("restart");
+    await approve();
+    expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+    expect(bank.books()).toEqual(["charge", "ship"]);
+  });
+
+  it("is reported if the restarted order has shipped on the kept charge", async () => {
+    const { bank, approve, refund, run, summary, diagnose, kinds } = await withLateRefund(kind);
+    await run("skip", { answer: "kept" });
+    await run("restart");
+    await approve();
+    await refund();
+    expect(bank.books()).toEqual(["ship"]);
+    expect(await summary()).toMatchObject({ state: "completed", letters: 1 });
+    expect(diagnose().summary).toContain("is no longer in effect");
+    expect(kinds()).toEqual(["resolve"]);
+    await run("resolve");
+    expect(await summary()).toMatchObject({
+      entries: expect.arrayContaining(["charge: undone"]),
+      letters: 0,
+    });
+  });
+
+  it("lets the operator cancel a restarted order that has not shipped yet", async () => {
+    const { bank, refund, run, summary, kinds } = await withLateRefund(kind);
+    await run("skip", { answer: "kept" });
+    await run("restart");
+    await refund();
+    expect(kinds()).toEqual(["compensate", "resolve"]);
+    await run("compensate");
+    await run("resolve");
+    expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
+    expect(bank.books()).toEqual([]);
+  });
+
+  it("is reported if the charge was also refunded by hand", async () => {
+    const { refund, run, diagnose } = await withLateRefund(kind);
+    await run("skip", { answer: "undone" });
+    await refund();
+    expect(diagnose().summary).toContain("may have been undone twice");
+  });
+});
+
+describe("a charge command that waits in a queue", () => {
+  async function withQueuedCharge(options: object = {}) {
+    const bank = createBank();
+    const compensate = { ...CHARGE.compensate };
+    const order = sagaBuilder("order").request("charge", { ...CHARGE, compensate, ...options });
+    return { bank, ...(await startIncident(bank, [order.machine()])) };
+  }
+
+  it("makes the dry run of an answer warn that it may still be delivered", async () => {
+    const { run } = await withQueuedCharge();
+    expect((await run("resolve", { answer: "no-effect", dryRun: true })).warnings).toEqual([
+      expect.stringContaining("has not replied to 'charge', which may still be delivered"),
+    ]);
+  });
+
+  it("is called a duplicate if it succeeds after a restart, and the advice refunds it", async () => {
+    const { bank, run, prompt, work, diagnose, kinds, summary } = await withQueuedCharge();
+    await run("resolve", { answer: "no-effect" });
+    prompt.add("charge").add("refund");
+    await run("restart");
+    await work();
+    expect(bank.books()).toEqual(["charge", "charge"]);
+    expect(diagnose().summary).toContain("would be a duplicate");
+    expect(kinds()).toEqual(["replay", "resolve"]);
+    await run("replay");
+    expect(await summary()).toEqual({
+      state: "completed",
+      entries: ["charge: undone", "charge: applied"],
+      letters: 0,
+    });
+    expect(bank.books()).toEqual(["charge"]);
+  });
+
+  it("is reported if it succeeds after its own compensation and a restart", async () => {
+    const { run, prompt, queue, work, summary } = await withQueuedCharge({
+      compensateOnFailure: true,
+    });
+    const held = queue.splice(0, 1);
+    await work();
+    await run("resume");
+    prompt.add("charge");
+    await run("restart");
+    await work(held);
+    expect(await summary()).toEqual({
+      state: "completed",
+      entries: ["charge: unknown", "charge: applied"],
+      letters: 1,
+    });
+  });
+
+  it("leaves nothing open if it is declined after a restart", async () => {
+    const { bank, run, prompt, work, summary } = await withQueuedCharge();
+    await run("resolve", { answer: "no-effect" });
+    prompt.add("charge");
+    await run("restart");
+    bank.faults.set("charge", "refused");
+    await work();
+    expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+  });
+
+  it("reopens its dead letter if it is declined after the answer kept", async () => {
+    const { bank, run, work, summary } = await withQueuedCharge();
+    await run("resolve", { answer: "kept" });
+    bank.faults.set("charge", "refused");
+    await work();
+    expect(await summary()).toMatchObject({ entries: ["charge: unknown"], letters: 1 });
+  });
+
+  it("takes no answer that denies its late success", async () => {
+    const { run, work, advice } = await withQueuedCharge();
+    await work();
+    expect(advice("resolve").answers).toEqual(["kept", "undone"]);
+    expect((await run("resolve", { answer: "no-effect" })).refusals).toEqual([
+      expect.stringContaining("its service has reported that step 'charge' succeeded"),
+    ]);
+  });
+
+  it("is not advised a second refund while the first is on its way, and that refund overrides kept", async () => {
+    const { run, work, kinds, diagnose, summary } = await withQueuedCharge();
+    await work();
+    await run("replay");
+    expect(kinds()).toEqual(["resolve", "replay"]);
+    expect(diagnose().summary).toContain("Its compensation was sent");
+    expect((await run("resolve", { answer: "kept" })).warnings).toEqual([
+      expect.stringContaining("has not replied to 'refund'"),
+    ]);
+    await work();
+    expect(await summary()).toMatchObject({ entries: ["charge: undone"], letters: 0 });
+  });
+});
+
+it("a duplicate reply from before a restart changes nothing", async () => {
+  const { approve, queue, work, run, summary } = await withLateRefund("request");
+  await run("skip", { answer: "kept" });
+  const refunds = queue.splice(0);
+  await work(refunds);
+  await run("restart");
+  await approve();
+  await work(refunds);
+  expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+});
+
+it("a call takes no answer that denies its late success", async () => {
+  const bank = createBank();
+  const { invoke, compensate } = bank.step("charge");
+  const order = sagaBuilder("order")
+    .sleep("start", { durationMs: 2 * HOUR_MS })
+    .step("charge", {
+      invoke: (call): Promise<object> => shop.engine.clock.sleep(HOUR_MS).then(() => invoke(call)),
+      compensate,
+      timeoutMs: 1_000,
+    });
+  const shop = await startIncident(bank, [order.machine()]);
+  await shop.engine.advance(DAY_MS);
+  expect(await shop.run("resolve", { answer: "no-effect" })).toMatchObject({
+    outcome: "refused",
+    checks: expect.arrayContaining([expect.objectContaining({ code: "evidence", ok: false })]),
+  });
+});
