@@ -24,10 +24,17 @@ A command that takes \`--console\` gives the same result and exit code through a
 
 /** Options that many commands have, taken from one command that has them all. */
 const SHARED = Object.fromEntries(
-  ["console", "dry-run", "no-dry-run", "yes", "reason", "if-revision", "wait"].map((name) => [
-    name,
-    COMMANDS["instances terminate"]?.options[name],
-  ]),
+  [
+    "console",
+    "dry-run",
+    "no-dry-run",
+    "yes",
+    "reason",
+    "if-revision",
+    "if-entry",
+    "if-state",
+    "wait",
+  ].map((name) => [name, COMMANDS["instances terminate"]?.options[name]]),
 );
 const isShared = ([name, { help }]: [string, { help: string }]) => SHARED[name]?.help === help;
 
