@@ -2,7 +2,6 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import {
   startWorker,
   type WorkerProcess,
@@ -15,13 +14,15 @@ import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test
 import project from "./format-4/project.ts";
 import {
   expectLosslessMigration,
+  expectRefusedRestart,
+  FOR_REAL,
+  listEffects,
   restoreDatabase,
   runCommand,
   SETTINGS,
 } from "./released-database.ts";
 
 const SOON = { timeout: 50_000 };
-const FOR_REAL = ["--no-dry-run", "--yes", "--reason", "after the upgrade"];
 const BOOKED_TRIP = ["charge", "confirm", "hold", "open", "receipt"];
 const SHIPPED_ORDER = ["charge", "notify", "ship"];
 
@@ -49,17 +50,7 @@ const cli = (...argv: string[]) => runCommand(database, argv);
 const resultOf = (machine: string, subject: string) =>
   client.result(machine, subject, { timeoutMs: SOON.timeout });
 const paymentOf = (trip: string) => `booking/trip/${trip}/book/1/pay/1`;
-
-/** What is in effect for an order, before and after the upgrade. Providers apply a key once, even if it was undone. */
-function effectsOf(order: string): string[] {
-  const calls = readFileSync(books, "utf8")
-    .split(/\r?\n/)
-    .map((line) => line.split(" "))
-    .filter(([owner]) => owner === order);
-  const undone = new Set(calls.map((call) => call[4]));
-  const applied = calls.filter(([, , key, undoes]) => undoes === undefined && !undone.has(key));
-  return [...new Map(applied.map(([, name = "", key]) => [key, name])).values()].toSorted();
-}
+const effectsOf = (order: string) => listEffects(books, order);
 
 async function letterOf(subject: string): Promise<string> {
   return (await rows("SELECT id FROM sagascope.dead_letter WHERE subject = $1", subject))[0].id;
@@ -78,12 +69,6 @@ async function openLettersOf(trip: string): Promise<string[]> {
 async function restart(machine: string, subject: string): Promise<void> {
   await cli("instances", "restart", `${machine}/${subject}`, ...FOR_REAL);
   await resultOf(machine, subject);
-}
-
-async function expectRefusedRestart(key: string): Promise<void> {
-  const env = { ...SETTINGS, DATABASE_URL: database.url };
-  const run = await runHere(env, ["instances", "restart", key, "--json", ...FOR_REAL]);
-  expect(JSON.parse(run.stdout)).toMatchObject({ outcome: "refused" });
 }
 
 describe("after upgrading a database written by an older Sagascope version (format 4)", () => {
@@ -160,7 +145,7 @@ describe("after upgrading a database written by an older Sagascope version (form
 
   it("one resume at the root refunds a grandchild's charge and settles its three dead letters", async () => {
     expect(await openLettersOf("stuck")).toHaveLength(3);
-    await expectRefusedRestart("trip/stuck");
+    await expectRefusedRestart(database, "trip/stuck");
 
     await cli("instances", "resume", "trip/stuck", ...FOR_REAL);
     await expect.poll(() => client.get("trip", "stuck"), SOON).toMatchObject({ value: "failed" });
@@ -174,7 +159,7 @@ describe("after upgrading a database written by an older Sagascope version (form
     "replaying the root's unknown outcome of '%s' refunds the grandchild's charge, once",
     async (trip) => {
       expect(await openLettersOf(trip)).toHaveLength(3);
-      await expectRefusedRestart(`trip/${trip}`);
+      await expectRefusedRestart(database, `trip/${trip}`);
 
       await cli("dlq", "replay", await letterOf(trip), ...FOR_REAL);
       await expect.poll(() => effectsOf(trip), SOON).toEqual([]);
@@ -195,7 +180,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   );
 
   it("a resolved unknown outcome restarts once an operator answers that its charge stands", async () => {
-    await expectRefusedRestart("order/resolved");
+    await expectRefusedRestart(database, "order/resolved");
     await cli("dlq", "resolve", await letterOf("resolved"), "--answer", "kept", ...FOR_REAL);
     await restart("order", "resolved");
     expect(effectsOf("resolved")).toEqual(SHIPPED_ORDER);
@@ -210,7 +195,7 @@ describe("after upgrading a database written by an older Sagascope version (form
       expect((await client.get(machine, subject))?.ledger).toContainEqual(
         expect.objectContaining({ step, state: "declared", declared: "undone" }),
       );
-      await expectRefusedRestart(`${machine}/${subject}`);
+      await expectRefusedRestart(database, `${machine}/${subject}`);
       expect(effectsOf(subject)).toEqual(["charge"]);
     },
   );
