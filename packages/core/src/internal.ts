@@ -292,7 +292,12 @@ export {
   UNKNOWN_OUTCOME_KEYS,
   UNKNOWN_OUTCOME_OWNERS,
 } from "./stores/postgres/instances/display-status-sql.ts";
-export { descendantsOf, hasKey, parentOfRow } from "./stores/postgres/instances/family-sql.ts";
+export {
+  childOfCall,
+  descendantsOf,
+  hasKey,
+  parentOfRow,
+} from "./stores/postgres/instances/family-sql.ts";
 export {
   type InstanceSummary,
   type ListedInstance,

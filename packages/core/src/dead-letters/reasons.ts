@@ -132,3 +132,4 @@ export function adviceOf(reason: string, inDoubt: PauseInDoubt | undefined): Rea
 }
 
 export { type CheckCode, checkCodeOf } from "./check-codes.ts";
+export { LATE_COMPENSATION } from "./saga-errors.ts";

@@ -1,7 +1,9 @@
 import type { CommandReport } from "@sagascope/core";
 import { findCommand, type RepairResult, readRepairResult } from "@sagascope/core/internal";
-import { type CommandView, fromPg } from "@sagascope/core/postgres";
+import { awaitCommand, type CommandView, fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
+import type { Actor } from "../access/actor.ts";
+import { narrowDatabase } from "../access/narrow-database.ts";
 import { CommandNotFoundError } from "../reads/dead-letters/errors.ts";
 
 /** An operator command and its progress. While the command is pending, the client tracks it by its id. */
@@ -40,8 +42,19 @@ export async function readCommand<Report extends CommandReport>(
   return answerOf(pool, id, command);
 }
 
+/** Wait briefly for a command's result. Its repair is judged on what the actor may see, as when the client polls. */
+export async function awaitAnswer<Report extends CommandReport>(
+  pool: pg.Pool,
+  { machines }: Actor,
+  id: string,
+  timeoutMs: number,
+): Promise<CommandAnswer<Report>> {
+  const command = await awaitCommand(fromPg(pool), id, { timeoutMs });
+  return answerOf(machines ? narrowDatabase(pool, machines).pool : pool, id, command);
+}
+
 /** @throws {CommandNotFoundError} if there is no such command */
-export async function answerOf<Report extends CommandReport>(
+async function answerOf<Report extends CommandReport>(
   pool: pg.Pool,
   id: string,
   command: CommandView | undefined,

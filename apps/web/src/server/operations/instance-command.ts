@@ -1,10 +1,11 @@
 import type { InstanceAction, InstanceReport } from "@sagascope/core";
-import { awaitCommand, fromPg, fromPgPool, requestCommand } from "@sagascope/core/postgres";
+import type { Seen } from "@sagascope/core/internal";
+import { fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 import { InstanceNotFoundError } from "../reads/errors.ts";
-import { answerOf, type CommandAnswer, readCommand, WAIT_MS } from "./command-answer.ts";
+import { awaitAnswer, type CommandAnswer, readCommand, WAIT_MS } from "./command-answer.ts";
 
 export type InstanceAnswer = CommandAnswer<InstanceReport>;
 
@@ -12,6 +13,7 @@ export interface InstanceOrder {
   readonly machineId: string;
   readonly subject: string;
   readonly action: InstanceAction;
+  readonly seen?: Seen | undefined;
   readonly dryRun: boolean;
   readonly reason?: string;
 }
@@ -25,7 +27,7 @@ export interface InstanceOrder {
 export async function runInstanceCommand(
   db: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
   actor: Actor,
-  { machineId, subject, ...order }: InstanceOrder,
+  { machineId, subject, seen, ...order }: InstanceOrder,
   waitMs = WAIT_MS,
 ): Promise<InstanceAnswer> {
   const instance = await db.prisma.instance.findUnique({
@@ -37,10 +39,10 @@ export async function runInstanceCommand(
     ...order,
     kind: "instance",
     project: instance.project,
-    target: { machineId, subject },
+    target: { machineId, subject, seen, machines: actor.machines },
     actor: actor.email,
   });
-  return answerOf(db.pool, id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
+  return awaitAnswer(db.pool, actor, id, waitMs);
 }
 
 /** @throws {CommandNotFoundError} */

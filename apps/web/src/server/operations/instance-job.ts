@@ -19,6 +19,7 @@ import { fromPgPool } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
+import { requireVisibleChildren } from "../access/hidden-children.ts";
 import type { DatabaseHandles } from "../access/narrow-database.ts";
 import { isExportTruncated } from "../export/export-instances.ts";
 import { KEYS_MAX } from "../reads/attention/attention-keys.ts";
@@ -101,6 +102,7 @@ export async function startInstanceJob(
   const sql = fromPgPool(pool);
   const selection = await findInstanceSelection(sql, request.selectionId);
   if (selection === undefined) throw new SelectionNotFoundError(request.selectionId);
+  await requireVisibleChildren(pool, actor, request.selectionId);
   return getJob(
     pool,
     await startReplayJob(sql, {

@@ -1,8 +1,7 @@
 import type { ReplayReport } from "@sagascope/core";
+import type { Seen } from "@sagascope/core/internal";
 import {
-  awaitCommand,
   type LetterRequest as CoreRequest,
-  fromPg,
   fromPgPool,
   requestCommand,
 } from "@sagascope/core/postgres";
@@ -10,7 +9,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 import { DeadLetterNotFoundError } from "../reads/dead-letters/errors.ts";
-import { answerOf, type CommandAnswer, readCommand, WAIT_MS } from "./command-answer.ts";
+import { awaitAnswer, type CommandAnswer, readCommand, WAIT_MS } from "./command-answer.ts";
 
 export type LetterAnswer = CommandAnswer<ReplayReport>;
 
@@ -19,6 +18,7 @@ export type LetterRequest = Pick<
   "kind" | "dryRun" | "force" | "reason" | "edit" | "answer"
 > & {
   readonly letterId: string;
+  readonly seen?: Seen | undefined;
 };
 
 /**
@@ -30,7 +30,7 @@ export type LetterRequest = Pick<
 export async function runLetterCommand(
   db: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
   actor: Actor,
-  { letterId, ...request }: LetterRequest,
+  { letterId, seen, ...request }: LetterRequest,
   waitMs = WAIT_MS,
 ): Promise<LetterAnswer> {
   const letter = await db.prisma.deadLetter.findUnique({
@@ -41,10 +41,10 @@ export async function runLetterCommand(
   const id = await requestCommand(fromPgPool(db.pool), {
     ...request,
     project: letter.project,
-    target: { letterId },
+    target: { letterId, seen, machines: actor.machines },
     actor: actor.email,
   });
-  return answerOf(db.pool, id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
+  return awaitAnswer(db.pool, actor, id, waitMs);
 }
 
 /** @throws {CommandNotFoundError} */

@@ -24,6 +24,7 @@ import {
 } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
+import { requireVisibleChildren } from "../access/hidden-children.ts";
 import { ReplayJobNotFoundError, SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
 import { type LetterFilter, searchOf } from "../reads/dead-letters/letter-filter.ts";
 
@@ -78,6 +79,7 @@ export async function startJob(
   request: Omit<JobRequest & ApprovalRequester, "actor">,
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
+  await requireVisibleChildren(pool, actor, request.selectionId);
   const id = await startReplayJob(sql, {
     ...request,
     kind: "replay",

@@ -23,3 +23,8 @@ export const optionalReason = reasonText.optional();
 
 /** What an operator found out about a step. */
 export const optionalAnswer = z.enum(ANSWERS).optional();
+
+/** The facts on which an action was offered. The worker refuses the action if they have changed. */
+export const optionalSeen = z
+  .object({ entry: z.string().min(1).max(4_096).optional(), state: name })
+  .optional();

@@ -20,7 +20,14 @@ import { listFacets } from "../../reads/dead-letters/list-facets.ts";
 import { listLetterHistory } from "../../reads/dead-letters/list-letter-history.ts";
 import { listLetters } from "../../reads/dead-letters/list-letters.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
-import { filterText, id, optionalAnswer, optionalReason, reason } from "../input-schemas.ts";
+import {
+  filterText,
+  id,
+  optionalAnswer,
+  optionalReason,
+  optionalSeen,
+  reason,
+} from "../input-schemas.ts";
 
 const PAGE_MAX = 100;
 const GROUPS_MAX = 1_000;
@@ -29,6 +36,7 @@ const NAME_MAX = 200;
 const NOTE_MAX = 4_000;
 
 const idInput = z.object({ id });
+const commandInput = idInput.extend({ seen: optionalSeen });
 
 /** Dead letters given by id or by a frozen selection. */
 const targetInput = z.union([
@@ -84,24 +92,26 @@ export const deadLettersRouter = router({
 
   /** Report what a replay would do now, without changing anything. */
   dryRun: protectedProcedure("dryRun")
-    .input(idInput.extend({ force: z.boolean().default(false) }))
+    .input(commandInput.extend({ force: z.boolean().default(false) }))
     .mutation(({ ctx, input }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "replay",
         dryRun: true,
         letterId: input.id,
+        seen: input.seen,
         force: input.force,
       }),
     ),
 
   /** Process the dead letter's original again, once. */
   replay: protectedProcedure("replay")
-    .input(idInput.extend({ reason, force: z.boolean().default(false) }))
+    .input(commandInput.extend({ reason, force: z.boolean().default(false) }))
     .mutation(({ ctx, input }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "replay",
         dryRun: false,
         letterId: input.id,
+        seen: input.seen,
         reason: input.reason,
         force: input.force,
       }),
@@ -110,7 +120,7 @@ export const deadLettersRouter = router({
   /** Return an imported message to the queue it came from. A dry run by default. */
   putBack: protectedProcedure("replay")
     .input(
-      idInput.extend({
+      commandInput.extend({
         dryRun: z.boolean().default(true),
         reason: optionalReason,
         force: z.boolean().default(false),
@@ -209,7 +219,7 @@ export const deadLettersRouter = router({
   /** Replay with edited data, as a new envelope caused by the original. A dry run by default. */
   editAndReplay: protectedProcedure("replayEdited")
     .input(
-      idInput.extend({
+      commandInput.extend({
         edit: z.array(z.unknown()).min(1).max(100),
         dryRun: z.boolean().default(true),
         reason: optionalReason,
@@ -235,20 +245,21 @@ export const deadLettersRouter = router({
    * and close the dead letter.
    */
   dryRunResolve: protectedProcedure("resolve")
-    .input(idInput.extend({ answer: optionalAnswer }))
-    .mutation(({ ctx, input: { id: letterId, answer } }) =>
-      runLetterCommand(ctx, ctx.actor, { kind: "resolve", dryRun: true, letterId, answer }),
+    .input(commandInput.extend({ answer: optionalAnswer }))
+    .mutation(({ ctx, input: { id: letterId, ...request } }) =>
+      runLetterCommand(ctx, ctx.actor, { kind: "resolve", dryRun: true, letterId, ...request }),
     ),
 
   /** Close a dead letter without a replay, because it was handled another way. */
   resolve: protectedProcedure("resolve")
-    .input(idInput.extend({ reason, answer: optionalAnswer }))
+    .input(commandInput.extend({ reason, answer: optionalAnswer }))
     .mutation(({ ctx, input }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "resolve",
         answer: input.answer,
         dryRun: false,
         letterId: input.id,
+        seen: input.seen,
         reason: input.reason,
       }),
     ),

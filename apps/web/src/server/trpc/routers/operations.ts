@@ -3,7 +3,14 @@ import { EVENT_BYTES_MAX } from "../../ingest/check-envelopes.ts";
 import { getInstanceCommand, runInstanceCommand } from "../../operations/instance-command.ts";
 import { startInstance } from "../../operations/start-instance.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
-import { id, name, optionalAnswer, optionalReason, reason } from "../input-schemas.ts";
+import {
+  id,
+  name,
+  optionalAnswer,
+  optionalReason,
+  optionalSeen,
+  reason,
+} from "../input-schemas.ts";
 
 const STEPS_MAX = 1_000;
 
@@ -20,6 +27,7 @@ const orderInput = z.object({
   reason: optionalReason,
   /** The revision that the operator saw. The action is refused if the instance has changed since. */
   ifRevision: revision.optional(),
+  seen: optionalSeen,
 });
 
 /**
