@@ -72,48 +72,48 @@ const claim = sagaBuilder<{ fault: string; password: string }>("claim")
 /** By subject: each step's status, compensation and effects, and then the banner. */
 const EXPECTED = {
   completed: [
-    "done applied, done readOnly, skipped, done applied, done applied",
+    "done applied, done read-only, skipped, done applied, done applied",
     "claim completed.",
   ],
 
   retrying: [
-    "done applied, retrying readOnly, pending, pending, pending",
+    "done applied, retrying read-only, pending, pending, pending",
     "claim is retrying score (down).",
   ],
   exhausted: [
-    "done applied, done readOnly, skipped, done applied, failed pending",
+    "done applied, done read-only, skipped, done applied, failed pending",
     "claim has no attempts left for mail (down), and fails when the last backoff ends.",
   ],
   branch: [
-    "done undone, failed readOnly, notRun, notRun, notRun",
+    "done undone, failed read-only, notRun, notRun, notRun",
     "claim failed at step score (fraud).",
   ],
   sleeping: [
-    "done applied, done readOnly, waiting, pending, pending",
+    "done applied, done read-only, waiting, pending, pending",
     "claim is sleeping at step rest.",
   ],
   cancelled: [
-    "done undone, done readOnly, stopped, notRun, notRun",
+    "done undone, done read-only, stopped, notRun, notRun",
     "claim was cancelled (a test).",
   ],
   terminated: [
-    "done applied, done readOnly, stopped, notRun, notRun",
+    "done applied, done read-only, stopped, notRun, notRun",
     "claim was terminated without compensation.",
   ],
   closed: [
-    "done undone, done readOnly, skipped, failed undone refused, notRun",
+    "done undone, done read-only, skipped, failed undone refused, notRun",
     "claim failed at step pay[1] (closed).",
   ],
   lost: [
-    "done undone, done readOnly, skipped, failed unknown undone, notRun",
+    "done undone, done read-only, skipped, failed unknown undone, notRun",
     "pay[1] may have taken effect (hang up).",
   ],
   undoRetrying: [
-    "done retrying pending, done readOnly, skipped, failed undone refused, notRun",
+    "done retrying pending, done read-only, skipped, failed undone refused, notRun",
     "claim is retrying the compensation of hold (down).",
   ],
   undoFailed: [
-    "done failed applied, done readOnly, skipped, failed undone refused, notRun",
+    "done failed applied, done read-only, skipped, failed undone refused, notRun",
     "Undoing hold failed (settled). claim failed at step pay[1] (closed).",
   ],
 } as const;

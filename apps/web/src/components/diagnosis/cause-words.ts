@@ -26,6 +26,23 @@ export function isInSaga({ at }: Cause): boolean {
   return at.steps !== undefined;
 }
 
+/** Whether only an operator who can see a child saga can find or repair the cause. */
+export function isHidden(
+  { problem, status, actions, letterId }: Cause,
+  hiddenMachines: readonly string[] = [],
+): boolean {
+  if (problem.kind === "awaits-child") return hiddenMachines.includes(problem.child.machineId);
+  if (problem.kind === "compensation-failed" && problem.child === "hidden") return true;
+  const isRefused = status === "blocked" && letterId !== undefined && actions.length === 0;
+  return isRefused && hiddenMachines.length > 0;
+}
+
+/** What a limited role cannot see of a family, and who can. */
+export function hiddenText(machines: readonly string[]): string {
+  const names = machines.join(" and ");
+  return `Part of this saga is hidden: your role cannot see the steps of ${names}, which may be in effect. An operator whose role includes ${names} can see and repair them.`;
+}
+
 /**
  * A cause in one short sentence, without times, which the step list shows. A problem outside a saga's steps, such as a
  * missing worker or route, has the same words as in the CLI.
@@ -94,14 +111,13 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
     case "compensation-failed":
       if (problem.confirmation !== undefined)
         return `Undoing ${stepName(problem)} was confirmed only after it had failed`;
+      if (problem.child === "hidden")
+        return `Undoing ${stepName(problem)} failed in a child saga that your role cannot see`;
       return problem.child === "settled"
         ? `Undoing ${stepName(problem)} failed, but its child saga has been settled since`
         : `Undoing ${stepName(problem)} failed${error}`;
-    case "unknown-outcome": {
-      const replay =
-        problem.replayError && `, and undoing it failed${because(problem.replayError)}`;
-      return problem.step && `${stepName(problem)} may have taken effect${error}${replay ?? ""}`;
-    }
+    case "unknown-outcome":
+      return problem.step && unknownOutcomeText(problem);
     case "stopped":
       return problem.step && stoppedText(name, problem);
     case "retries": {
@@ -134,6 +150,21 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
     default:
       return undefined;
   }
+}
+
+function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
+  const { compensation, isDuplicate, error, replayError } = problem;
+  const step = stepName(problem);
+  if (compensation === "confirmed")
+    return `The service confirmed late that it undid ${step}, after an operator had answered for that step`;
+  const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
+  return [
+    `${step} may have taken effect${because(error)}${replay}`,
+    isDuplicate && "It has also run under another key, so this effect would be a duplicate",
+    compensation === "sent" && "Its compensation was sent, and the service has not replied yet",
+  ]
+    .filter(Boolean)
+    .join(". ");
 }
 
 function stoppedText(name: string, problem: ProblemOf<"stopped">): string {

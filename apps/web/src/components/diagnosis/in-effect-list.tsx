@@ -2,25 +2,34 @@ import type { Diagnosis, RemainingEffect } from "@sagascope/core/internal";
 import { useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatCount } from "@/lib/format-number.ts";
-import type { Effect } from "@/server/reads/sagas/saga-run.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
 import { effectStyle } from "../saga/step-styles.ts";
-import { pathText, stepName } from "./cause-words.ts";
+import { hiddenText, pathText, stepName } from "./cause-words.ts";
 
 const SHOWN_AT_FIRST = 3;
 
 /** The steps of a family that are or may be in effect: those in doubt, and then the latest first. */
-export function InEffectList({
-  inEffect,
-  inEffectCount,
-}: Pick<Diagnosis, "inEffect" | "inEffectCount">) {
+export function InEffectList(
+  props: Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines">,
+) {
+  const { inEffect, hiddenMachines } = props;
+  if (hiddenMachines === undefined) return <Effects {...props} />;
+  return (
+    <>
+      {inEffect.length > 0 && <Effects {...props} />}
+      <p className="py-1 text-12 text-ink-2 wrap-anywhere">{hiddenText(hiddenMachines)}</p>
+    </>
+  );
+}
+
+function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEffectCount">) {
   const [showsAll, setShowsAll] = useState(false);
   if (inEffect.length === 0) return <div className="text-ink-2">Nothing.</div>;
   const ordered = [
-    ...inEffect.filter((one) => effectOf(one) !== "applied"),
-    ...inEffect.filter((one) => effectOf(one) === "applied").toReversed(),
+    ...inEffect.filter((one) => one.disposition !== "applied"),
+    ...inEffect.filter((one) => one.disposition === "applied").toReversed(),
   ];
   const shown = showsAll ? ordered : ordered.slice(0, SHOWN_AT_FIRST);
   return (
@@ -62,15 +71,14 @@ function Row({
   readonly effect: RemainingEffect;
   readonly className: string;
 }) {
-  const { path, key, result, isIrreversible } = effect;
-  const kind = effectOf(effect);
-  const { label, tone, meaning } = effectStyle(kind, false);
+  const { path, key, result, isIrreversible, disposition } = effect;
+  const { label, tone, meaning } = effectStyle(disposition, false);
   return (
     <li className={cx("text-12 wrap-anywhere", className)}>
       <div className="flex flex-wrap items-center gap-x-2">
         <b className="text-13 font-strong">{stepName(effect)}</b>{" "}
         {path.length > 1 && <span className="text-ink-2">in {pathText(path)}</span>}{" "}
-        {kind !== "applied" && (
+        {disposition !== "applied" && (
           <Chip tone={tone} title={meaning}>
             {label}
           </Chip>
@@ -89,11 +97,4 @@ function Row({
       </div>
     </li>
   );
-}
-
-function effectOf({ standing, declared, answer }: RemainingEffect): Effect {
-  if (standing === "in-doubt") return "unknown";
-  if (standing === "unanswered") return declared === "undone" ? "declaredUndone" : "resolved";
-  if (answer === "kept") return "kept";
-  return declared === "applied" ? "declaredApplied" : "applied";
 }

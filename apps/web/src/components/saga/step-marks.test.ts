@@ -18,12 +18,13 @@ function runOf(step: Partial<StepRun>): SagaRun {
 }
 
 it.each([
-  ["declaredUndone", "Undo skipped", "Compensation skipped"],
+  ["compensation-skipped", "Undo skipped", "Compensation skipped"],
   ["resolved", "Marked resolved", "Outcome unconfirmed"],
-  ["declaredApplied", "Declared done", "Outcome unconfirmed"],
+  ["step-skipped", "Declared done", "Outcome unconfirmed"],
   ["applied", "Done", "Not fully undone"],
+  ["child-missing", "Child not visible", "Child not visible"],
   ["kept", "Kept", undefined],
-  ["undoneByHand", "Undone by hand", undefined],
+  ["undone-by-hand", "Undone by hand", undefined],
   ["undone", "Undone", undefined],
 ] as const)("says only what is known about an item that is %s", (effect, label, caveat) => {
   const run = runOf({

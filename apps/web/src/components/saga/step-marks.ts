@@ -17,7 +17,7 @@ export interface StepMark extends Style {
 export type StepMarks = ReadonlyMap<string, StepMark>;
 
 /** The effects that an operator settled without an answer. */
-const DECLARED = ["declaredUndone", "resolved", "declaredApplied"] as const;
+const DECLARED = ["compensation-skipped", "resolved", "step-skipped"] as const;
 
 function hasEffect({ effects }: StepRun, ...wanted: Effect[]): boolean {
   return effects.some(({ effect }) => wanted.includes(effect));
@@ -52,8 +52,9 @@ export function caveatOf({ steps, isAbandoned }: SagaRun): string | undefined {
   const has = (...effects: Effect[]): boolean => steps.some((step) => hasEffect(step, ...effects));
   if (!isAbandoned)
     return steps.some(({ tolerated }) => tolerated) ? "With item errors" : undefined;
-  if (has("declaredUndone")) return "Compensation skipped";
+  if (has("compensation-skipped")) return "Compensation skipped";
   if (has("applied")) return "Not fully undone";
+  if (has("child-missing")) return effectStyle("child-missing", true).label;
   return has("unknown", ...DECLARED) ? "Outcome unconfirmed" : undefined;
 }
 
@@ -73,7 +74,7 @@ function markOf(step: StepRun): StepMark {
     isProminent: isProminent(step),
     isReached: status !== "pending" && status !== "notRun",
     compensationTone:
-      compensation || hasEffect(step, "declaredUndone")
+      compensation || hasEffect(step, "compensation-skipped")
         ? style.tone
         : isUndone
           ? "violet"
@@ -91,12 +92,16 @@ function styleOf(step: StepRun, isUndone: boolean): Style {
     return { label: "Undone", tone: "violet", glyph: "st-compensated" };
   if (["done", "failed", "stopped"].includes(step.status) && hasEffect(step, "unknown"))
     return { label: "Unknown", tone: "red", glyph: "alert" };
-  const declared = [...DECLARED, "kept" as const, "undoneByHand" as const].find((effect) =>
+  if (hasEffect(step, "child-missing") && step.status === "done") {
+    const { label, tone } = effectStyle("child-missing", false);
+    return { label, tone, glyph: "alert" };
+  }
+  const declared = [...DECLARED, "kept" as const, "undone-by-hand" as const].find((effect) =>
     hasEffect(step, effect),
   );
   if ((step.status === "done" && declared) || declared === "kept") {
     const { label, tone } = effectStyle(declared, false);
-    return { label, tone, glyph: declared === "undoneByHand" ? "st-compensated" : "alert" };
+    return { label, tone, glyph: declared === "undone-by-hand" ? "st-compensated" : "alert" };
   }
   return statusStyle(step);
 }

@@ -27,7 +27,9 @@ const STATUSES: Record<StepStatus, Style> = {
 };
 
 /** The status of a step or, once that has begun and until it succeeds, of its compensation. */
-export function statusStyle({ status, compensation, tolerated, hasTimedOut }: StepRun): Style {
+export function statusStyle(step: StepRun): Style {
+  const { status, compensation, tolerated, hasTimedOut, isPassedOver } = step;
+  if (isPassedOver) return { label: "Passed over", tone: "amber", glyph: "right" };
   if (hasTimedOut) return { label: "Timed out", tone: "plain", glyph: "st-overdue" };
   if (compensation === undefined)
     return tolerated
@@ -45,18 +47,23 @@ interface EffectStyle extends Omit<Style, "glyph"> {
 
 const EFFECTS: Record<Effect, EffectStyle> = {
   unknown: { label: "Unknown", tone: "red", meaning: "It may be in effect." },
+  "child-missing": {
+    label: "Child not visible",
+    tone: "amber",
+    meaning: "Its child saga was erased, or your role cannot see it. Its steps may be in effect.",
+  },
   applied: { label: "In effect", tone: "green", meaning: "It took effect and was not undone." },
   pending: {
     label: "Not yet known",
     tone: "plain",
     meaning: "It may be in effect. The step or its compensation has not ended.",
   },
-  declaredApplied: {
+  "step-skipped": {
     label: "Declared done",
     tone: "amber",
     meaning: "An operator skipped the step. No service confirmed it.",
   },
-  declaredUndone: {
+  "compensation-skipped": {
     label: "Undo skipped",
     tone: "amber",
     meaning: "An operator skipped the compensation, so the saga did not undo it.",
@@ -71,12 +78,12 @@ const EFFECTS: Record<Effect, EffectStyle> = {
     tone: "amber",
     meaning: "An operator found that it took effect, and kept it.",
   },
-  undoneByHand: {
+  "undone-by-hand": {
     label: "Undone by hand",
     tone: "violet",
     meaning: "An operator undid it in its service.",
   },
-  declaredNone: {
+  "no-effect": {
     label: "No effect found",
     tone: "plain",
     meaning: "An operator found that it had no effect.",
@@ -88,7 +95,7 @@ const EFFECTS: Record<Effect, EffectStyle> = {
     meaning: "It failed, but its error is no evidence that it had no effect.",
   },
   refused: { label: "No effect", tone: "faint", meaning: "Every attempt was refused." },
-  readOnly: { label: "Read-only", tone: "faint", meaning: "It is declared to change nothing." },
+  "read-only": { label: "Read-only", tone: "faint", meaning: "It is declared to change nothing." },
 };
 
 /** An effect that stands is good news only while the saga can still complete. */

@@ -5,8 +5,8 @@ import { compareRuns } from "./compare-runs.ts";
 const step = (name: string, status: StepStatus, effect: Effect, more = {}) =>
   ({ name, status, effects: [{ effect, count: 1 }], ...more }) as unknown as StepRun;
 const checks = (screenMs: number, taxMs: number) => [
-  step("screen", "done", "readOnly", { durationMs: screenMs }),
-  step("tax", "done", "readOnly", { durationMs: taxMs, attempts: taxMs }),
+  step("screen", "done", "read-only", { durationMs: screenMs }),
+  step("tax", "done", "read-only", { durationMs: taxMs, attempts: taxMs }),
 ];
 const completed = [step("reserve", "done", "applied"), step("book", "done", "applied")];
 const refused = step("book", "failed", "refused");

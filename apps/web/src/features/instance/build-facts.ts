@@ -1,9 +1,24 @@
+import type { Remainder } from "@sagascope/core/internal";
 import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 import { pastTimers } from "./build-past-timers.ts";
 import { type Call, lastErrorOf, type Moment, stateOfCall } from "./instance.ts";
 import { restartOf } from "./restart-of.ts";
 
 type Undoing = "undone" | "byHand" | "kept" | "skipped" | "incomplete";
+
+/** Every disposition with an effect to report has a remainder, so a new one cannot be drawn as undone by omission. */
+const UNDOINGS: Record<Remainder, Undoing> = {
+  compensated: "undone",
+  undoneByHand: "byHand",
+  kept: "kept",
+  skipped: "skipped",
+  irreversible: "incomplete",
+  outstanding: "incomplete",
+  unknown: "incomplete",
+  unconfirmed: "incomplete",
+  resolved: "incomplete",
+  missing: "incomplete",
+};
 
 /** The data needed to draw an instance on its chart, as of the viewed step. */
 export interface ChartFacts {
@@ -70,9 +85,9 @@ function undoingsOf({ stepRemainders, phase }: Moment["instance"]): ChartFacts["
   return new Map(
     stepRemainders.flatMap(({ compensationState, remainders, isInEffect }): [string, Undoing][] => {
       if (compensationState === undefined || remainders.length === 0) return [];
-      if (!isInEffect)
-        return [[compensationState, remainders.includes("undoneByHand") ? "byHand" : "undone"]];
-      const only = remainders.length === 1 ? remainders[0] : undefined;
+      const all = remainders.map((remainder) => UNDOINGS[remainder]);
+      if (!isInEffect) return [[compensationState, all.includes("byHand") ? "byHand" : "undone"]];
+      const only = all.length === 1 ? all[0] : undefined;
       return [[compensationState, only === "skipped" || only === "kept" ? only : "incomplete"]];
     }),
   );

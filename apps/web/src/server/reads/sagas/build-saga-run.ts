@@ -82,13 +82,19 @@ function contextOf({ instance }: RunRecords): JsonObject {
 function outcomeOf({
   step,
   progress: { result },
-}: StepFacts): Pick<StepRun, "tolerated" | "endedBy" | "hasTimedOut"> {
+  entries,
+}: StepFacts): Pick<StepRun, "tolerated" | "endedBy" | "hasTimedOut" | "isPassedOver"> {
   if (hasTimedOut(step, result)) return { hasTimedOut: true };
   if (step.kind === "wait" && step.namesEvent)
     return { endedBy: step.events.find((event) => event === Object(result).event) };
+  if (entries.length > 0 && entries.every(isAnsweredSkip)) return { isPassedOver: true };
   if (step.tolerate === undefined || !Array.isArray(result)) return {};
   const errors = result.filter((item) => ["failed", "unknown"].includes(Object(item).status));
   return { tolerated: errors.length || undefined };
+}
+
+function isAnsweredSkip({ declared, answer }: LedgerEntry): boolean {
+  return declared === "applied" && answer !== undefined;
 }
 
 /** How often a request's command was sent, if it was sent again; otherwise 0. */

@@ -1,3 +1,4 @@
+import type { Disposition } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
 import type { RelatedInstance } from "../instances/related-instances.ts";
 
@@ -15,21 +16,8 @@ export type StepStatus =
   | "failed"
   | "stopped";
 
-/** A ledger entry's standing, split by how it is known. `pending`: unknown until a call or reply ends. */
-export type Effect =
-  | "unknown"
-  | "applied"
-  | "pending"
-  | "declaredApplied"
-  | "declaredUndone"
-  | "resolved"
-  | "kept"
-  | "undoneByHand"
-  | "declaredNone"
-  | "undone"
-  | "assumed"
-  | "refused"
-  | "readOnly";
+/** What became of a ledger entry. `pending`: unknown until a call or reply ends. */
+export type Effect = Disposition | "pending";
 
 /** A step or its compensation. */
 export interface Activity {
@@ -74,6 +62,8 @@ export interface StepRun extends Activity, StepTiming {
   readonly endedBy?: string | undefined;
   /** Set for a wait that continued after its timeout. */
   readonly hasTimedOut?: true | undefined;
+  /** Set if an operator let the saga continue without this step. */
+  readonly isPassedOver?: true | undefined;
   /** The child sagas that the step ran, those with a problem first. A long list is cut. */
   readonly children?: readonly ChildRun[] | undefined;
   readonly childCount?: number | undefined;

@@ -10,18 +10,23 @@ const entry = (fields: Partial<LedgerEntry>): LedgerEntry => ({
 });
 
 it.each([
-  ["undone", undefined, "declaredUndone"],
+  ["undone", undefined, "compensation-skipped"],
   ["undone", "kept", "kept"],
-  ["undone", "undone", "undoneByHand"],
+  ["undone", "undone", "undone-by-hand"],
   ["resolved", undefined, "resolved"],
-  ["resolved", "no-effect", "declaredNone"],
-  ["applied", undefined, "declaredApplied"],
+  ["resolved", "no-effect", "no-effect"],
+  ["applied", "no-effect", "no-effect"],
+  ["applied", undefined, "step-skipped"],
 ] as const)(
   "an entry that is declared %s with the answer %s is shown as %s",
   (declared, answer, effect) => {
     expect(effectOf(entry({ state: "declared", declared, answer }))).toBe(effect);
   },
 );
+
+it("does not take a child that cannot be read for an unknown outcome, or for undone", () => {
+  expect(effectOf(entry({ state: "unknown", isChildMissing: true }))).toBe("child-missing");
+});
 
 it("lists the items whose children have a problem first, at any depth", () => {
   const child = (phase: "completed" | "failed" | "compensated", ...ledger: LedgerEntry[]) => ({

@@ -1,43 +1,30 @@
 import type { LedgerEntry } from "@sagascope/core";
-import { leavesOf, remainsInEffect, standingOf } from "@sagascope/core/internal";
+import { dispositionOf, leavesOf, remainsInEffect } from "@sagascope/core/internal";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { Effect, StepRun } from "./saga-run.ts";
 
-const ANSWERED = { kept: "kept", undone: "undoneByHand", "no-effect": "declaredNone" } as const;
-
 /** Most urgent first. */
-const EFFECTS: readonly Effect[] = [
-  "unknown",
-  "applied",
-  "pending",
-  "declaredApplied",
-  "declaredUndone",
-  "resolved",
-  "kept",
-  "undoneByHand",
-  "undone",
-  "declaredNone",
-  "assumed",
-  "refused",
-  "readOnly",
-];
+const ORDER: Record<Effect, number> = {
+  unknown: 0,
+  "child-missing": 1,
+  applied: 2,
+  pending: 3,
+  "step-skipped": 4,
+  "compensation-skipped": 5,
+  resolved: 6,
+  kept: 7,
+  "undone-by-hand": 8,
+  undone: 9,
+  "no-effect": 10,
+  assumed: 11,
+  refused: 12,
+  "read-only": 13,
+};
 
 export function effectOf(entry: LedgerEntry): Effect {
-  const { state, declared, answer, isPending, deadLetterId, isReadOnly } = entry;
-  if (isReadOnly) return "readOnly";
-  if (state === "declared" && answer !== undefined) return ANSWERED[answer];
-  switch (standingOf(entry)) {
-    case "in-doubt":
-      return isPending && deadLetterId === undefined ? "pending" : "unknown";
-    case "unanswered":
-      return declared === "undone" ? "declaredUndone" : "resolved";
-    case "in-effect":
-      return state === "declared" ? "declaredApplied" : "applied";
-    case "assumed-cleared":
-      return "assumed";
-    case "cleared":
-      return state === "undone" ? "undone" : "refused";
-  }
+  const disposition = dispositionOf(entry);
+  const isOpen = entry.isPending && entry.deadLetterId === undefined;
+  return disposition === "unknown" && isOpen ? "pending" : disposition;
 }
 
 /** The rank of an entry that has no error, in itself or in its child. */
@@ -64,8 +51,7 @@ export function problemsFirst(entries: readonly LedgerEntry[]): readonly LedgerE
 /** Count a step's entries by effect. A superseded key counts only while it may be in effect. */
 export function countEffects(entries: readonly LedgerEntry[]): StepRun["effects"] {
   const counted = entries.filter((entry) => !entry.isSuperseded || remainsInEffect(entry));
-  const groups = groupBy(counted, effectOf);
-  return EFFECTS.map((effect) => ({ effect, count: groups.get(effect)?.length ?? 0 })).filter(
-    ({ count }) => count > 0,
-  );
+  return [...groupBy(counted, effectOf)]
+    .map(([effect, { length }]) => ({ effect, count: length }))
+    .sort((one, other) => ORDER[one.effect] - ORDER[other.effect]);
 }
