@@ -74,7 +74,7 @@ test.beforeAll(async ({ browser }) => {
     { cwd: ROOT, env: { ...process.env, BANK_DIR: path.join(folder.dir, "bank") } },
   );
   const { url, welcomeUrl } = JSON.parse(await stack.waitFor(/\{.*welcomeUrl.*\}/));
-  page = await browser.newPage({ baseURL: url, storageState: undefined });
+  page = await (await browser.newContext({ baseURL: url, storageState: undefined })).newPage();
   const token = new URL(welcomeUrl).searchParams.get("token");
   const options = { headers: { origin: url }, failOnStatusCode: true };
   await page.request.post("/api/trpc/welcome.createAdmin", {
@@ -88,7 +88,7 @@ test.beforeAll(async ({ browser }) => {
 });
 
 test.afterAll(async () => {
-  await page?.close();
+  await page?.context().close();
   await folder.remove();
 });
 
@@ -122,6 +122,9 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
 
   await page.getByRole("link", { name: "Open order" }).click();
   await expect(diagnosis()).toBeVisible();
+  await expect(form().getByRole("radio").last()).toHaveAccessibleName("Retry the compensation");
+  await expect(form().getByRole("radio", { checked: true })).toHaveCount(0);
+  await form().getByLabel("Retry the compensation").check();
   setFaults({ "undo payment": "refused" });
   await confirm("Resume 1 instance");
   await expect(form()).toContainText(
@@ -132,6 +135,30 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(form()).toContainText("Succeeded: retrying the compensation of captureCustomer");
   await expect(diagnosis()).toContainText("No step is still in effect.");
   expect(books("refund-1")).toEqual([]);
+});
+
+test("a colleague's failed retry changes neither the choice nor the reason in another tab", async () => {
+  await place("tabs-1", { carrier: "refused", "undo payment": "refused" });
+  const other = await page.context().newPage();
+  await other.goto("/subjects/tabs-1");
+  const otherForm = other.getByRole("region", { name: "What to do" });
+  const choice = otherForm.getByLabel("Skip it: the step was undone by hand");
+  const skip = otherForm.getByRole("button", { name: "Skip the compensation" });
+  await choice.check();
+  await otherForm.getByLabel(/^Reason/).fill("refunded by bank transfer");
+  await expect(skip).toBeEnabled();
+
+  await confirm("Resume 1 instance");
+  await expect(form()).toContainText("Did not succeed");
+  await expect(otherForm).toContainText("A retry was refused too.");
+  await expect(otherForm).toContainText(new RegExp(`The saga has changed.*by ${ADMIN.email}`));
+  await expect(choice).toBeChecked();
+  await expect(otherForm.getByLabel(/^Reason/)).toHaveValue("refunded by bank transfer");
+  await expect(skip).toBeDisabled();
+  await otherForm.getByRole("button", { name: "I have read this" }).click();
+  await skip.click();
+  await expect(otherForm).toContainText("Succeeded: skipping the compensation");
+  await other.close();
 });
 
 test("of two unknown transfers, the one that arrived is kept", async () => {

@@ -38,7 +38,7 @@ export const EMPTY_FORM: ActionForm = {
   abandonPivot: false,
 };
 
-type Common = "machineId" | "subject" | "dryRun" | "reason" | "ifRevision";
+type Common = "machineId" | "subject" | "dryRun" | "reason" | "ifRevision" | "seen";
 type Inputs = RouterInputs["operations"];
 
 /** An action's kind and parameters, without the target instance and the other common fields. */

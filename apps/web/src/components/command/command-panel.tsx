@@ -6,6 +6,7 @@ import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { Time } from "@/ui/time.tsx";
+import { changeOf } from "./report-format.ts";
 import type { OperatorCommand } from "./use-operator-command.ts";
 import { withRepair } from "./verdict.ts";
 
@@ -84,7 +85,7 @@ export function CommandResult(props: {
       </Note>
     );
   }
-  if (!report || (status === "failed" && report.outcome === "refused")) {
+  if (!report || (status === "failed" && report.outcome === "refused" && !changeOf(report))) {
     return (
       <Note kind="bad" title={titled("The command failed")}>
         {report ? sentence(report.refusals.join("; ")) : "The worker returned no report."}

@@ -1,4 +1,5 @@
 import type { Answer } from "@sagascope/core";
+import type { Seen } from "@sagascope/core/internal";
 import type { RouterInputs, useTRPCClient } from "@/trpc/react.tsx";
 import type { ActionParams } from "./action-form.ts";
 import type { CommandAnswer } from "./report-format.ts";
@@ -13,7 +14,10 @@ type LetterOrder = { readonly id: string } & (
 );
 
 /** What an operator asks a worker to do with an instance or a dead letter. */
-export type Order = InstanceOrder | LetterOrder;
+export type Order = (InstanceOrder | LetterOrder) & {
+  /** The facts on which a diagnosis offered it. */
+  readonly seen?: Seen | undefined;
+};
 
 export interface OrderRequest {
   readonly order: Order;
@@ -21,6 +25,8 @@ export interface OrderRequest {
   readonly reason?: string;
   /** The revision that the user saw. The engine refuses an action on an instance that has changed since. */
   readonly ifRevision?: number | undefined;
+  /** The facts that the dry run saw, for an order that names none itself. */
+  readonly seen?: Seen | undefined;
 }
 
 export function isInstanceOrder(order: Order): order is InstanceOrder {
@@ -36,25 +42,31 @@ export function sendOrder(
   { operations, deadLetters }: ReturnType<typeof useTRPCClient>,
   { order, ...how }: OrderRequest,
 ): Promise<CommandAnswer> {
+  const seen = order.seen ?? how.seen;
   if (isInstanceOrder(order)) {
     const { kind, ...input } = order;
     // `ActionParams` pairs each kind with its procedure's input, which TypeScript cannot follow through the index.
-    return operations[kind].mutate({ ...input, ...how } as never);
+    return operations[kind].mutate({ ...input, ...how, seen } as never);
   }
-  const { id } = order;
+  const target = { id: order.id, seen };
   const { dryRun, reason = "" } = how;
   switch (order.kind) {
     case "replay":
       return dryRun
-        ? deadLetters.dryRun.mutate({ id, force: order.force })
-        : deadLetters.replay.mutate({ id, reason, force: order.force });
+        ? deadLetters.dryRun.mutate({ ...target, force: order.force })
+        : deadLetters.replay.mutate({ ...target, reason, force: order.force });
     case "edit":
-      return deadLetters.editAndReplay.mutate({ id, edit: order.edit, dryRun, reason: how.reason });
+      return deadLetters.editAndReplay.mutate({
+        ...target,
+        edit: order.edit,
+        dryRun,
+        reason: how.reason,
+      });
     case "put-back":
-      return deadLetters.putBack.mutate({ id, reason, dryRun });
+      return deadLetters.putBack.mutate({ ...target, reason, dryRun });
     case "resolve":
       return dryRun
-        ? deadLetters.dryRunResolve.mutate({ id, answer: order.answer })
-        : deadLetters.resolve.mutate({ id, reason, answer: order.answer });
+        ? deadLetters.dryRunResolve.mutate({ ...target, answer: order.answer })
+        : deadLetters.resolve.mutate({ ...target, reason, answer: order.answer });
   }
 }

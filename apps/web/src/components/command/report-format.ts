@@ -1,4 +1,4 @@
-import { checkCodeOf } from "@sagascope/core/internal/reasons";
+import { type CheckCode, checkCodeOf } from "@sagascope/core/internal/reasons";
 import { type CheckLine, checkLines } from "@/lib/check-lines.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
@@ -21,6 +21,13 @@ export interface CommandAnswer extends Omit<LetterAnswer, "kind" | "report"> {
  */
 export function runsCompensation({ checks }: Pick<Report, "checks">): boolean {
   return checks.some((check) => checkCodeOf(check) === "compensation");
+}
+
+/** What has changed, if the command was refused because the facts or the revision that it named no longer hold. */
+export function changeOf(report: Pick<Report, "checks"> | undefined): string | undefined {
+  const failed = report?.checks.filter(({ ok }) => !ok) ?? [];
+  const withCode = (code: CheckCode) => failed.find((check) => checkCodeOf(check) === code);
+  return (withCode("target") ?? withCode("revision"))?.detail;
 }
 
 const SEVERITY = ["fine", "warning", "refusal"] as const satisfies readonly CheckLine["kind"][];

@@ -39,3 +39,13 @@ it("resolving needs a reason but no dry run", () => {
   expect(obstacleOf(form)).toBeUndefined();
   expect(obstacleOf({ ...form, reason: "" })).toBe("Enter a reason.");
 });
+
+it.each([REPLAY, { kind: "resolve", id: "l-1" } as const])(
+  "a $kind needs a new dry run once a real run has used the facts of the last",
+  (order) => {
+    const report = { outcome: "processed", seen: { state: "unknown.1" } };
+    const form = { ...ready(order), dry: { ...ran(REPLAY), answer: { report } as CommandAnswer } };
+    expect(obstacleOf(form)).toBeUndefined();
+    expect(obstacleOf({ ...form, real: ran(order, "refused") })).toBe("Run a dry run first.");
+  },
+);

@@ -1,4 +1,5 @@
 import type { Chart } from "@sagascope/core/charts";
+import type { Seen } from "@sagascope/core/internal";
 import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useState } from "react";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
@@ -17,6 +18,8 @@ interface CommandOptions {
   readonly submit?: (request: OrderRequest) => void;
   /** Why the order cannot be confirmed while it differs from that of the last dry run. */
   readonly staleHint?: string;
+  /** Holds the reason in place of the form, if it has to outlive the form. */
+  readonly draft?: Pick<OperatorCommand, "reason" | "setReason">;
 }
 
 export interface OperatorCommand extends Pick<CommandOptions, "verdictOf"> {
@@ -45,14 +48,15 @@ export interface OperatorCommand extends Pick<CommandOptions, "verdictOf"> {
  */
 export function useOperatorCommand(
   order: Order | string,
-  { verdictOf, chart: own, staleHint, submit }: CommandOptions,
+  { verdictOf, chart: own, staleHint, submit, draft }: CommandOptions,
 ): OperatorCommand {
   const dry = useRun();
   const real = useRun();
   const cause = (real.answer ?? dry.answer)?.report?.cause;
   const ofCause = useSagaChart(cause);
   const chart = cause ? ofCause : own;
-  const [reason, setReason] = useState("");
+  const [typed, setTyped] = useState("");
+  const { reason, setReason } = draft ?? { reason: typed, setReason: setTyped };
   const [outcomeProps, focusOutcome] = useFocusFallback();
   const obstacle = obstacleOf({ order, dry, real, reason, staleHint });
   const clear = (): void => {
@@ -73,7 +77,7 @@ export function useOperatorCommand(
     clear,
     dryRun: (wanted = order) => {
       if (typeof wanted === "string" || !needsDryRun(wanted)) return;
-      if (isInstanceOrder(wanted)) clear();
+      if (isInstanceOrder(wanted) || seenBy(dry, wanted)) clear();
       dry.submit({ order: wanted, dryRun: true });
     },
     confirm: () => {
@@ -85,6 +89,7 @@ export function useOperatorCommand(
         reason,
         // A report that has a cause describes that child, not the target.
         ifRevision: cause ? undefined : dry.answer?.report?.before?.revision,
+        seen: seenBy(dry, order),
       });
     },
   };
@@ -101,6 +106,8 @@ export function obstacleOf(form: {
   const { order, dry, real, reason, staleHint } = form;
   if (real.isRunning) return "In progress.";
   if (typeof order === "string") return order;
+  // The real run has changed the facts that the dry run saw, or has found them changed.
+  if (seenBy(dry, order) && real.answer) return "Run a dry run first.";
   if (needsDryRun(order)) {
     if (dry.isRunning) return "Waiting for the dry run.";
     if (!isRunOf(dry, order)) return staleHint ?? "Run a dry run first.";
@@ -113,7 +120,13 @@ export function obstacleOf(form: {
   return reason.trim() === "" ? "Enter a reason." : undefined;
 }
 
-function isRunOf(run: Run, order: Order | string): boolean {
+/** The facts that a dry run saw, if they are those of this order. All commands on one dead letter share their facts. */
+function seenBy(dry: Run, order: Order): Seen | undefined {
+  const isSameLetter = dry.order && "id" in dry.order && "id" in order && dry.order.id === order.id;
+  return isSameLetter || isRunOf(dry, order) ? dry.answer?.report?.seen : undefined;
+}
+
+export function isRunOf(run: Run, order: Order | string): boolean {
   return JSON.stringify(run.order) === JSON.stringify(order);
 }
 

@@ -2,7 +2,7 @@ import { checkCodeOf } from "@sagascope/core/internal/reasons";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
-import { type CommandAnswer, type Report, runsCompensation } from "./report-format.ts";
+import { type CommandAnswer, changeOf, type Report, runsCompensation } from "./report-format.ts";
 
 /** A real run's verdict. Its report says only what the command started, so the result of that work takes precedence. */
 export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "repair">): Verdict {
@@ -104,13 +104,24 @@ export function letterVerdict(report: Report): Verdict {
         glyph: "alert",
       };
     case "refused":
-      return {
-        title: pick("Would be refused", "Refused"),
-        detail: sentence(report.refusals.join("; ")) || "No reason was given.",
-        tone: "red",
-        glyph: "st-unreachable",
-      };
+      return (
+        // A dialog's dry run names no facts, so its `target` check can fail only for another reason.
+        (dryRun ? undefined : changedVerdict(report)) ?? {
+          title: pick("Would be refused", "Refused"),
+          detail: sentence(report.refusals.join("; ")) || "No reason was given.",
+          tone: "red",
+          glyph: "st-unreachable",
+        }
+      );
   }
+}
+
+/** The verdict for a command that named facts which have changed since; undefined for any other. */
+export function changedVerdict(report: Report): Verdict | undefined {
+  const change = changeOf(report);
+  if (change === undefined) return undefined;
+  const title = report.dryRun ? "The facts have changed" : "Not applied, because the facts changed";
+  return { title, detail: `${sentence(change)}.`, tone: "amber", glyph: "alert" };
 }
 
 function compensationVerdict(report: Report): Verdict {

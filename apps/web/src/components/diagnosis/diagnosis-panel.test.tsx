@@ -1,6 +1,6 @@
 import type { Diagnosis } from "@sagascope/core/internal";
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { DiagnosisPanel } from "./diagnosis-panel.tsx";
 
@@ -38,7 +38,7 @@ const DIAGNOSIS = {
   inEffectCount: 0,
 } as unknown as Diagnosis;
 
-const answer = (dryRun: boolean, repair?: object) => ({
+const answer = (dryRun: boolean, repair?: object, report?: object) => ({
   commandId: "c-1",
   dryRun,
   status: "done",
@@ -52,6 +52,7 @@ const answer = (dryRun: boolean, repair?: object) => ({
         .split(" ")
         .map((name) => [name, []]),
     ),
+    ...report,
   },
 });
 
@@ -154,3 +155,133 @@ it("offers a viewer no repair", async () => {
   await screen.findByText("The role tester may not repair sagas.");
   expect(screen.queryByRole("radio")).toBeNull();
 });
+
+describe("when the facts change under an open form", () => {
+  const BY_HAND = "Skip it: the step was undone by hand";
+  const SKIP = "Skip the compensation";
+  const CHANGE = "step 'pay' has changed (the last action was 'resume', by mara)";
+  const REFUSED = {
+    outcome: "refused",
+    refusals: [CHANGE],
+    checks: [{ name: "Target", code: "target", ok: false, detail: CHANGE }],
+  };
+
+  function failedUndo(step: string, state: string, answers = ["no-effect", "kept", "undone"]) {
+    const target = { machineId: "payout", subject: "p-1", seen: { entry: step, state } };
+    const request = (kind: string) => ({ kind: "instance", target, action: { kind } });
+    return {
+      ...unknownItem(0),
+      root: `letter ${step} ${state}`,
+      problem: { kind: "compensation-failed", step, isCompensation: true },
+      actions: [
+        { kind: "resume", request: request("resume") },
+        { kind: "skip", request: request("skip"), answers },
+      ],
+    };
+  }
+  const panelOf = (...causes: object[]) => (
+    <DiagnosisPanel diagnosis={{ ...DIAGNOSIS, causes } as unknown as Diagnosis} />
+  );
+  const reason = () => screen.getByLabelText<HTMLTextAreaElement>(/^Reason/);
+  const button = (name: string) => screen.getByRole<HTMLButtonElement>("button", { name });
+  const selected = () => screen.queryByRole("radio", { checked: true })?.parentElement?.textContent;
+
+  /** A form that is ready to confirm, on a server that refuses any facts but the current ones. */
+  async function openForm(choice?: string) {
+    const server = { state: "first" };
+    const operate = ({ dryRun, seen }: { dryRun: boolean; seen: { state: string } }) =>
+      answer(dryRun, undefined, seen.state === server.state ? {} : REFUSED);
+    const { draw, callsOf } = renderWithMockServer(panelOf(failedUndo("pay", "first")), {
+      "instances.saga": () => null,
+      "session.me": () => ({ role: "tester", permissions: ["operate"] }),
+      "operations.skip": operate,
+      "operations.resume": operate,
+    });
+    await screen.findByText("Would retry the compensation of pay");
+    if (choice) fireEvent.click(screen.getByLabelText(choice));
+    fireEvent.change(reason(), { target: { value: "refunded by transfer" } });
+    await waitFor(() => expect(button(choice ? SKIP : "Resume 1 instance").disabled).toBe(false));
+    const change = (...causes: object[]): void => {
+      server.state = "second";
+      draw(panelOf(...causes));
+    };
+    const applied = () =>
+      callsOf("operations.skip").flatMap(({ input }) => (Object(input).dryRun ? [] : [input]));
+    return { server, change, applied };
+  }
+
+  it("keeps the choice and the reason through a colleague's failed retry, and confirms only after that is read", async () => {
+    const { change, applied } = await openForm(BY_HAND);
+    const field = reason();
+    change({ ...unknownItem(0), problem: { kind: "call", step: "pay" }, actions: [] });
+    screen.getByText(/There is nothing to repair for pay now/);
+    change(failedUndo("hold", "second"), failedUndo("pay", "second"));
+    await screen.findByText(/the last action was 'resume', by mara/);
+    await screen.findByText(/Would skip the compensation of pay/);
+    expect([selected(), reason().value]).toEqual([BY_HAND, "refunded by transfer"]);
+    expect(reason()).toBe(field);
+    fireEvent.click(button(SKIP));
+    expect(applied()).toEqual([]);
+    fireEvent.click(button("I have read this"));
+    fireEvent.click(button(SKIP));
+    await screen.findByText(/^Succeeded: skipping the compensation of pay/);
+    expect(applied()).toMatchObject([
+      { answer: "undone", seen: { entry: "pay", state: "second" } },
+    ]);
+  });
+
+  it.each([
+    ["the next step's problem replaces it", BY_HAND, failedUndo("hold", "second")],
+    ["the next step's problem replaces the default", undefined, failedUndo("hold", "second")],
+    ["it is no longer offered", BY_HAND, failedUndo("pay", "second", ["no-effect"])],
+  ])("leaves no choice selected if %s", async (_name, choice, cause) => {
+    const { change } = await openForm(choice);
+    change(cause);
+    screen.getByText("The saga has changed.");
+    expect([selected(), reason().value]).toEqual([undefined, "refunded by transfer"]);
+    fireEvent.click(screen.getByLabelText("Retry the compensation"));
+    await screen.findByText(/^Would retry/);
+    expect(button("Resume 1 instance").disabled).toBe(true);
+  });
+
+  it("reports a refusal for changed facts as that, and keeps the choice and the reason", async () => {
+    const { server } = await openForm(BY_HAND);
+    server.state = "second";
+    fireEvent.click(button(SKIP));
+    const note = await screen.findByText(/^Not applied, because the facts changed: skipping/);
+    expect(note.parentElement?.textContent).toContain("by mara");
+    await screen.findByText("The facts have changed");
+    expect([selected(), reason().value]).toEqual([BY_HAND, "refunded by transfer"]);
+    expect(document.body.textContent).not.toMatch(/Did not succeed|Refused/);
+  });
+});
+
+it.each([
+  ["finished", { kind: "step-failed" }],
+  ["blocked", { kind: "compensation-failed", step: "ship", child: "hidden" }],
+])(
+  "tells a limited role that a part of a %s saga is hidden, and offers nothing",
+  (status, problem) => {
+    const causes = [
+      {
+        ...unknownItem(0),
+        status,
+        problem,
+        actions: [],
+        isFailedSaga: true,
+        letterId: status === "blocked" ? "l-0" : undefined,
+      },
+    ];
+    const diagnosis = { ...DIAGNOSIS, status, causes, hiddenMachines: ["shipment"] };
+    renderWithMockServer(
+      <DiagnosisPanel diagnosis={diagnosis as unknown as Diagnosis} machineId="payout" />,
+      {
+        "session.me": () => ({ role: "tester", permissions: ["operate"] }),
+      },
+    );
+    screen.getByText(/Part of this saga is hidden.*An operator whose role includes shipment/);
+    expect(document.body.textContent).not.toMatch(
+      /No step is still|Nothing\.|Open dry run|What to do/,
+    );
+  },
+);

@@ -4,14 +4,24 @@ import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
+import { useMe } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
-import { backgroundOf, headlineOf, isInSaga, pathText, stepName } from "./cause-words.ts";
+import {
+  backgroundOf,
+  headlineOf,
+  hiddenText,
+  isHidden,
+  isInSaga,
+  pathText,
+  stepName,
+} from "./cause-words.ts";
 import { InEffectList } from "./in-effect-list.tsx";
 import { choicesOf } from "./repair-choices.ts";
+import { begin, findDrafted, offerOf } from "./repair-draft.ts";
 import { RepairForm } from "./repair-form.tsx";
 import { useRepair } from "./use-repair.ts";
 
@@ -47,23 +57,30 @@ interface DiagnosisPanelProps {
 /** What went wrong, what is still in effect, and what to do. Where all is well, it is one sentence. */
 export function DiagnosisPanel(props: DiagnosisPanelProps) {
   const { diagnosis, run, isBrief = false } = props;
-  const { status, causes, inEffect } = diagnosis;
+  const { status, causes, inEffect, hiddenMachines } = diagnosis;
   const repair = useRepair();
-  const [chosenRoot, setChosenRoot] = useState<string>();
+  const permissions = useMe().data?.permissions;
   const [showsAll, setShowsAll] = useState(false);
   const repairable = isBrief
     ? []
     : causes.filter((one) => isInSaga(one) && choicesOf(one).length > 0);
-  const chosen = repairable.find(({ root }) => root === chosenRoot) ?? repairable[0];
+  const chosen = findDrafted(repair.draft, { causes: repairable, inEffect }) ?? repairable[0];
+  const choose = (cause: DiagnosedCause): void => {
+    const offer = offerOf(cause, inEffect, permissions) ?? offerOf(cause, inEffect);
+    if (offer && cause !== chosen) repair.setDraft(begin(repair.draft, offer));
+  };
   const hasFailed = causes.some(({ isFailedSaga }) => isFailedSaga);
   const { tone, glyph, box } =
     hasFailed && status === "finished" ? SAGA_FAILED : APPEARANCES[status];
   const isRolledBack =
     status === "finished" &&
     (hasFailed || causes.some((one) => isInSaga(one) && one.at.ending?.kind === "cancelled"));
-  const hasEffects = !isBrief && (chosen !== undefined || isRolledBack || inEffect.length > 0);
-  const hasForm = chosen !== undefined || repair.run.order !== undefined;
-  const hasHeadings = chosen !== undefined || (hasEffects && inEffect.length > 0);
+  const hasHidden = causes.some((one) => isHidden(one, hiddenMachines));
+  const hasEffects =
+    !isBrief && (chosen !== undefined || isRolledBack || hasHidden || inEffect.length > 0);
+  const isEditing = chosen !== undefined || (repair.draft.reason !== "" && !repair.isBusy);
+  const hasForm = isEditing || repair.run.order !== undefined;
+  const hasHeadings = isEditing || (hasEffects && inEffect.length > 0);
   const shown = showsAll ? causes : causes.slice(0, CAUSES_SHOWN);
   const background = causes[0] && backgroundOf(causes[0], run);
   return (
@@ -71,7 +88,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
       className={cx(
         "grid flex-none grid-cols-1 overflow-hidden rounded-3 border",
         box,
-        chosen && "drawer:grid-cols-2",
+        isEditing && "drawer:grid-cols-2",
       )}
     >
       <section aria-label="Diagnosis" className="flex min-w-0 flex-col">
@@ -103,7 +120,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
                     aria-pressed={cause === chosen}
                     aria-label={`Repair ${stepName(cause.problem)} in ${pathText(cause.path)}`}
                     kind={cause === chosen ? "solid" : "plain"}
-                    onClick={() => setChosenRoot(cause.root)}
+                    onClick={() => choose(cause)}
                   >
                     Repair
                   </Button>
@@ -121,7 +138,9 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
             )}
             {background && <p className="text-12 text-ink-2 wrap-anywhere">{background}</p>}
             {hasEffects && !hasHeadings && (
-              <p className="pb-1 text-12 text-ink-2">No step is still in effect.</p>
+              <p className="pb-1 text-12 text-ink-2 wrap-anywhere">
+                {hiddenMachines ? hiddenText(hiddenMachines) : "No step is still in effect."}
+              </p>
             )}
           </div>
         </div>
@@ -137,10 +156,10 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
           aria-label="What to do"
           className={cx(
             "min-w-0 border-t border-line bg-surface-2 px-3.5 py-2.5",
-            chosen && "pt-2 drawer:border-t-0 drawer:border-l",
+            isEditing && "pt-2 drawer:border-t-0 drawer:border-l",
           )}
         >
-          {chosen && <Heading>What to do</Heading>}
+          {isEditing && <Heading>What to do</Heading>}
           <RepairForm cause={chosen} inEffect={inEffect} repair={repair} />
         </section>
       )}
@@ -163,6 +182,7 @@ function CauseRow(
 ) {
   const { cause, run, hasForm } = props;
   const { letterId, machineId, subject, isFailedSaga, canRetryNow, status, path, actions } = cause;
+  const offersDryRun = !hasForm && !isHidden(cause, props.diagnosis.hiddenMachines);
   const isElsewhere = machineId !== undefined && machineId !== props.machineId;
   return (
     <div className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2">
@@ -172,7 +192,7 @@ function CauseRow(
         </p>
         <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">
           {path.length > 1 && <span>{pathText(path)}</span>}
-          {hasForm && letterId !== undefined && (
+          {!offersDryRun && letterId !== undefined && (
             <Link href={paths.deadLetter(letterId)} className="link">
               Open dead letter
             </Link>
@@ -180,7 +200,7 @@ function CauseRow(
         </div>
       </div>
       {props.children}
-      {!hasForm && letterId !== undefined && (
+      {offersDryRun && letterId !== undefined && (
         <ButtonLink kind="solid" glyph="flask" href={paths.deadLetter(letterId)}>
           Open dry run
         </ButtonLink>

@@ -1,10 +1,105 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { expect, it } from "vitest";
-import { choicesOf } from "./repair-choices.ts";
+import { headlineOf } from "./cause-words.ts";
+import { asksForFinding, choicesOf } from "./repair-choices.ts";
 
 it("offers no repair for a saga that only waits for an event", () => {
   const target = { machineId: "order", subject: "o-1" };
   const request = { kind: "instance", target, action: { kind: "send", event: "APPROVE" } };
   const cause = { problem: { kind: "awaits-event" }, actions: [{ kind: "send", request }] };
   expect(choicesOf(cause as unknown as DiagnosedCause)).toEqual([]);
+});
+
+const AT = { machineId: "order", subject: "o-1", steps: [] };
+const act = (kind: string, more = {}) => ({
+  kind,
+  request: { kind: "instance", target: AT, action: { kind } },
+  ...more,
+});
+const onLetter = (kind: string, more = {}) => ({
+  kind,
+  request: { kind, target: { letterId: "l-1" } },
+  ...more,
+});
+const causeOf = (problem: object, ...actions: object[]) =>
+  ({
+    at: AT,
+    links: [],
+    problem: { step: "pay", ...problem },
+    actions,
+  }) as unknown as DiagnosedCause;
+
+const PASS_OVER = act("pass-over", { answers: ["no-effect"] });
+const SUPPLY = act("skip", { onlyIf: "took-effect", needsResult: true });
+const UNDO = onLetter("replay", { onlyIf: "took-effect" });
+const ANSWER = onLetter("resolve", { answers: ["kept", "undone"] });
+const STOPPED = { kind: "stopped", pivot: "after", isPaused: true };
+const UNKNOWN = { kind: "unknown-outcome" };
+
+it.each([
+  [
+    "a step that is refused after the pivot",
+    causeOf({ ...STOPPED, isRetryRefused: true }, PASS_OVER, SUPPLY, act("resume")),
+    "order is paused at pay",
+    [
+      "Pass over it: the step had no effect",
+      "It was done by hand: continue with its result",
+      "Retry the step",
+    ],
+    false,
+  ],
+  [
+    "a step that is in doubt after the pivot",
+    causeOf(
+      { ...STOPPED, isInDoubt: true, isRetryRefused: true },
+      SUPPLY,
+      PASS_OVER,
+      act("resume"),
+    ),
+    "may have taken effect",
+    [
+      "Yes, continue with its result",
+      "No, continue without it",
+      "Not sure: retry with the same key",
+    ],
+    true,
+  ],
+  [
+    "a compensation whose retry was refused",
+    causeOf(
+      { kind: "compensation-failed", isCompensation: true, isRetryRefused: true },
+      act("skip", { answers: ["no-effect"] }),
+      act("resume"),
+    ),
+    "Undoing pay failed",
+    ["Skip it: the step had no effect", "Retry the compensation"],
+    false,
+  ],
+  [
+    "a duplicate",
+    causeOf({ ...UNKNOWN, isDuplicate: true }, UNDO, ANSWER),
+    "would be a duplicate",
+    ["Yes, undo the duplicate", "Yes, keep the duplicate", "Yes, and it was undone by hand"],
+    true,
+  ],
+  [
+    "a compensation that was sent",
+    causeOf({ ...UNKNOWN, compensation: "sent" }, ANSWER, UNDO),
+    "has not replied yet",
+    ["Yes, keep it", "Yes, and it was undone by hand", "Yes, send the compensation again"],
+    true,
+  ],
+  [
+    "a compensation that was confirmed late",
+    causeOf({ ...UNKNOWN, compensation: "confirmed" }, act("compensate"), onLetter("resolve")),
+    "confirmed late that it undid pay",
+    ["Cancel and compensate", "Resolve the dead letter"],
+    false,
+  ],
+])("words %s, and preselects nothing", (_name, cause, headline, labels, isQuestion) => {
+  const choices = choicesOf(cause);
+  expect(headlineOf(cause)).toContain(headline);
+  expect(choices.map(({ label }) => label)).toEqual(labels);
+  expect(asksForFinding(cause)).toBe(isQuestion);
+  expect(choices[0]?.mayBeDefault).toBe(false);
 });

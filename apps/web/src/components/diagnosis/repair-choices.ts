@@ -2,6 +2,7 @@ import type { Answer } from "@sagascope/core";
 import type {
   DiagnosedCause,
   Diagnosis,
+  ProblemOf,
   RemainingEffect,
   SuggestedAction,
 } from "@sagascope/core/internal";
@@ -23,8 +24,8 @@ export interface Choice {
   readonly confirmation: Confirmation;
   readonly order: Order;
   readonly permission: "operate" | "replay" | "resolve";
-  /** Whether it states a finding of the operator, and so must never be preselected. */
-  readonly isFinding: boolean;
+  /** Whether it may be preselected. A finding of the operator, a cancellation and a retry that was refused may not. */
+  readonly mayBeDefault: boolean;
   readonly needsResult: boolean;
 }
 
@@ -34,6 +35,18 @@ const FINDINGS = {
   kept: "stays in effect",
   undone: "was undone by hand",
   "no-effect": "had no effect",
+} as const satisfies Record<Answer, string>;
+
+/** Undefined for an answer that the engine does not accept for a step that is passed over. */
+const PASS_OVER_LABELS = {
+  kept: "Partly: keep that, and continue",
+  undone: undefined,
+  "no-effect": "No, continue without it",
+} as const satisfies Record<Answer, string | undefined>;
+
+const DUPLICATE_LABELS = {
+  ...ANSWER_LABELS,
+  kept: "Yes, keep the duplicate",
 } as const satisfies Record<Answer, string>;
 
 /**
@@ -47,24 +60,39 @@ export function choicesOf(
 ): readonly Choice[] {
   const [first] = cause.actions;
   const asked = first?.kind === "resolve" ? letterOf(first) : undefined;
-  return (
-    cause.actions
-      .filter((action) => asked === undefined || letterOf(action) === asked)
-      .filter(({ kind }) => kind !== "restart" && kind !== "retry" && kind !== "send")
-      .flatMap((action) => (action.answers ?? [undefined]).map((answer) => ({ action, answer })))
-      // "No" comes after every "Yes".
-      .sort(
-        (one, other) => Number(one.answer === "no-effect") - Number(other.answer === "no-effect"),
-      )
-      .map(({ action, answer }) => ({
-        ...wordsOf(action, answer, cause, stepName(targetOf(cause, inEffect)) || "the step"),
-        value: `${action.kind} ${answer}`,
+  const isQuestion = asksForFinding(cause);
+  const isRefused = ({ kind }: SuggestedAction): boolean =>
+    cause.problem.isRetryRefused === true && (kind === "resume" || kind === "replay");
+  // "No" comes after every "Yes", and only a retry that was refused comes after that.
+  const rank = ({ action, answer }: { action: SuggestedAction; answer?: Answer }): number =>
+    isRefused(action) ? 2 : Number(isQuestion && answer === "no-effect");
+  return cause.actions
+    .filter((action) => asked === undefined || letterOf(action) === asked)
+    .flatMap((action) => answersOf(action).map((answer) => ({ action, answer })))
+    .sort((one, other) => rank(one) - rank(other))
+    .flatMap(({ action, answer }) => {
+      const { kind, onlyIf, needsResult } = action;
+      const words = wordsOf(
+        action,
+        answer,
+        cause,
+        stepName(targetOf(cause, inEffect)) || "the step",
+      );
+      if (words === undefined) return [];
+      return {
+        ...words,
+        value: `${kind} ${answer}`,
         order: orderOf(action, answer),
         permission: permissionOf(action),
-        isFinding: answer !== undefined || action.onlyIf !== undefined,
-        needsResult: action.needsResult === true,
-      }))
-  );
+        mayBeDefault: !answer && !onlyIf && kind !== "compensate" && !isRefused(action),
+        needsResult: needsResult === true,
+      };
+    });
+}
+
+function answersOf({ answers }: SuggestedAction): readonly (Answer | undefined)[] {
+  const isNo = (answer: Answer): number => Number(answer === "no-effect");
+  return answers?.toSorted((one, other) => isNo(one) - isNo(other)) ?? [undefined];
 }
 
 /** The step or item that a cause's choices are about. */
@@ -82,12 +110,22 @@ function permissionOf({ request: { kind } }: SuggestedAction): Choice["permissio
 }
 
 /** Whether the choices depend on what the operator finds in the step's service. */
-export function asksForFinding({ actions }: DiagnosedCause): boolean {
+export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
+  if (problem.kind === "stopped" && problem.pivot === "after" && !problem.isInDoubt) return false;
   const [first] = actions;
   return (
     (first?.kind === "resolve" && first.answers !== undefined) ||
     actions.some(({ onlyIf }) => onlyIf)
   );
+}
+
+/** What to do before choosing, for a cause that asks for no finding. */
+export function instructionOf({ problem }: DiagnosedCause): string {
+  if (problem.kind === "unknown-outcome" && problem.compensation === "confirmed")
+    return "Check the step in its service, and correct it there if necessary.";
+  return problem.isRetryRefused
+    ? "A retry was refused too. Settle the step in its service, or fix the cause first."
+    : "Fix the cause first, or settle the step in its service.";
 }
 
 /** A choice's order, with the step's result that the operator supplied. */
@@ -104,18 +142,22 @@ function letterOf({ request }: SuggestedAction): string | undefined {
 function orderOf({ request }: SuggestedAction, answer: Answer | undefined): Order {
   if (request.kind === "instance")
     return { ...request.action, ...request.target, ...(answer && { answer }) } as Order;
-  const id = request.target.letterId;
+  const { letterId: id, seen } = request.target;
   return request.kind === "resolve"
-    ? { kind: "resolve", id, answer }
-    : { kind: "replay", id, force: false };
+    ? { kind: "resolve", id, answer, seen }
+    : { kind: "replay", id, force: false, seen };
 }
 
+/** Undefined for an action that the repair form does not offer. */
 function wordsOf(
   { kind, onlyIf }: SuggestedAction,
   answer: Answer | undefined,
   cause: DiagnosedCause,
   step: string,
-): Words {
+): Words | undefined {
+  const { problem } = cause;
+  const unknown = problem.kind === "unknown-outcome" ? problem : undefined;
+  const isQuestion = asksForFinding(cause);
   const button = (verb: string, glyph: Confirmation["glyph"]): Confirmation => ({
     verb,
     glyph,
@@ -125,6 +167,16 @@ function wordsOf(
   const skip = button("Skip the compensation", "right");
   if (answer !== undefined) {
     const finding = FINDINGS[answer];
+    if (kind === "pass-over") {
+      const outcome = answer === "kept" ? "stays partly done" : finding;
+      return {
+        label: (isQuestion && PASS_OVER_LABELS[answer]) || `Pass over it: the step ${outcome}`,
+        effect: `continue without ${step}, and record that the step ${outcome}`,
+        action: `passing over ${step}, which ${outcome}`,
+        confirmation: button("Pass over the step", "right"),
+      };
+    }
+    const labels = unknown?.isDuplicate ? DUPLICATE_LABELS : ANSWER_LABELS;
     return kind === "skip"
       ? {
           label: `Skip it: the step ${finding}`,
@@ -133,13 +185,13 @@ function wordsOf(
           confirmation: skip,
         }
       : {
-          label: asksForFinding(cause) ? ANSWER_LABELS[answer] : `Resolve it: the step ${finding}`,
+          label: isQuestion ? labels[answer] : `Resolve it: the step ${finding}`,
           effect: `record that ${step} ${finding}`,
           action: `the answer that ${step} ${finding}`,
           confirmation: button("Record the answer", "check"),
         };
   }
-  if (kind === "skip" && cause.problem.kind === "compensation-failed")
+  if (kind === "skip" && problem.kind === "compensation-failed")
     return {
       label: skip.verb,
       effect: `skip ${undo}`,
@@ -149,9 +201,9 @@ function wordsOf(
   const cancel = button("Cancel and compensate", "st-compensated");
   switch (kind) {
     case "replay":
-      return cause.problem.kind === "unknown-outcome"
+      return unknown
         ? {
-            label: onlyIf ? "Yes, undo it" : "Retry the compensation",
+            label: onlyIf ? undoLabelOf(unknown) : "Retry the compensation",
             effect: `run ${undo}`,
             action: `undoing ${step}`,
             isUndo: true,
@@ -165,7 +217,7 @@ function wordsOf(
           };
     case "resolve":
       return {
-        label: "Resolve without a replay",
+        label: unknown ? "Resolve the dead letter" : "Resolve without a replay",
         effect: `resolve the dead letter of ${step}`,
         action: `the resolution of the dead letter of ${step}`,
         confirmation: button("Resolve 1 dead letter", "check"),
@@ -173,7 +225,9 @@ function wordsOf(
     case "skip":
     case "send-reply":
       return {
-        label: onlyIf ? "Yes, continue with its result" : "Supply its result",
+        label: onlyIf
+          ? `${isQuestion ? "Yes," : "It was done by hand:"} continue with its result`
+          : "Supply its result",
         effect: `continue as if ${step} had returned this result`,
         action: `supplying the result of ${step}`,
         confirmation: button("Continue with this result", "right"),
@@ -192,9 +246,9 @@ function wordsOf(
         action: "cancelling the saga",
         confirmation: cancel,
       };
-    default: {
-      const { isCompensation } = cause.problem;
-      const label = asksForFinding(cause)
+    case "resume": {
+      const { isCompensation } = problem;
+      const label = isQuestion
         ? "Not sure: retry with the same key"
         : `Retry the ${isCompensation ? "compensation" : "step"}`;
       const what = isCompensation ? undo : step;
@@ -206,5 +260,13 @@ function wordsOf(
         confirmation: button("Resume 1 instance", "replay"),
       };
     }
+    default:
+      kind satisfies "restart" | "retry" | "send" | "pass-over";
+      return undefined;
   }
+}
+
+function undoLabelOf({ compensation, isDuplicate }: ProblemOf<"unknown-outcome">): string {
+  if (compensation === "sent") return "Yes, send the compensation again";
+  return isDuplicate ? "Yes, undo the duplicate" : "Yes, undo it";
 }

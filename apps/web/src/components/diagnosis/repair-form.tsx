@@ -12,16 +12,37 @@ import { RadioGroup } from "@/ui/radio-group.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { readJson } from "../command/action-form.ts";
 import { CommandPanel } from "../command/command-panel.tsx";
-import type { Order } from "../command/order.ts";
-import { checksOf } from "../command/report-format.ts";
+import { needsDryRun, type Order } from "../command/order.ts";
+import { changeOf, checksOf } from "../command/report-format.ts";
 import { ReportView } from "../command/report-view.tsx";
 import { RunView } from "../command/run-view.tsx";
-import { type OperatorCommand, useOperatorCommand } from "../command/use-operator-command.ts";
-import { instanceVerdict } from "../command/verdict.ts";
+import {
+  isRunOf,
+  type OperatorCommand,
+  useOperatorCommand,
+} from "../command/use-operator-command.ts";
+import { changedVerdict, instanceVerdict } from "../command/verdict.ts";
 import { MissingPermission } from "../missing-permission.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
 import { stepName } from "./cause-words.ts";
-import { asksForFinding, type Choice, choicesOf, targetOf, withResult } from "./repair-choices.ts";
+import { ChangeNote } from "./change-note.tsx";
+import {
+  asksForFinding,
+  type Choice,
+  choicesOf,
+  instructionOf,
+  withResult,
+} from "./repair-choices.ts";
+import {
+  about,
+  acknowledge,
+  begin,
+  hasChanged,
+  isOvertaken,
+  type Offer,
+  offerOf,
+  withReason,
+} from "./repair-draft.ts";
 import { RepairOutcome } from "./repair-outcome.tsx";
 import type { Repair } from "./use-repair.ts";
 
@@ -37,29 +58,44 @@ interface RepairFormProps extends Pick<Diagnosis, "inEffect"> {
 }
 
 /** How the last repair ended, and the choices for a cause with the dry run and reason of the selected one. */
-export function RepairForm({ cause, repair, ...props }: RepairFormProps) {
-  const { run, isBusy } = repair;
+export function RepairForm({ cause, inEffect, repair, isOnLetterPage }: RepairFormProps) {
+  const { run, isBusy, setDraft } = repair;
   const me = useMe().data;
   const [outcomeProps, focusOutcome] = useFocusFallback<HTMLDivElement>();
-  const all = cause && !isBusy && me ? choicesOf(cause, props.inEffect) : [];
-  const [first, ...others] = all.filter(({ permission }) => me?.permissions.includes(permission));
+  const isReady = !isBusy && me !== undefined;
+  const offer = cause && isReady ? offerOf(cause, inEffect, me.permissions) : undefined;
+  const draft = offer ? (repair.draft.read ? about : begin)(repair.draft, offer) : repair.draft;
+  useEffect(() => {
+    if (draft.read !== repair.draft.read) setDraft(draft);
+  });
+  const isDenied = cause && isReady && !offer && choicesOf(cause, inEffect).length > 0;
   return (
     <div {...outcomeProps} className="grid grid-cols-1 gap-2 wrap-anywhere drawer:[&_textarea]:h-9">
       <RepairOutcome repair={repair} />
-      {all.length > 0 && first === undefined && (
-        <MissingPermission roleName={me?.role} action="repair sagas" className="mt-1" />
+      {isDenied && <MissingPermission roleName={me?.role} action="repair sagas" className="mt-1" />}
+      {isReady && draft.read && hasChanged(draft, offer) && (
+        <ChangeNote
+          read={draft.read}
+          offer={offer}
+          hasChoice={draft.value !== undefined}
+          statedChange={changeOf(run.answer?.report)}
+          onRead={() => {
+            focusOutcome();
+            if (offer) setDraft(acknowledge(draft, offer));
+          }}
+        />
       )}
-      {cause && first && run.order && (
+      {offer && run.order && (
         <h3 className="border-t border-line pt-2 text-12 font-strong text-ink-2 wrap-anywhere">
-          Still to repair: {stepName(targetOf(cause, props.inEffect)) || cause.at.machineId}
+          Still to repair: {stepName(offer.place) || offer.place.machineId}
         </h3>
       )}
-      {cause && first && (
+      {(offer || (isReady && draft.reason !== "")) && (
         <Choices
-          {...props}
-          key={`${cause.root} ${JSON.stringify(first.order)}`}
-          cause={cause}
-          choices={[first, ...others]}
+          offer={offer}
+          draft={draft}
+          setDraft={setDraft}
+          isOnLetterPage={isOnLetterPage}
           submit={(request, intent) => {
             focusOutcome();
             repair.submit(request, intent);
@@ -70,38 +106,41 @@ export function RepairForm({ cause, repair, ...props }: RepairFormProps) {
   );
 }
 
+/** It stays mounted while the offer changes or is absent, so that the reason field keeps the focus. */
 function Choices(
-  props: Omit<RepairFormProps, "repair"> & {
-    readonly cause: DiagnosedCause;
-    readonly choices: readonly [Choice, ...Choice[]];
-    readonly submit: Repair["submit"];
+  props: Pick<Repair, "draft" | "setDraft" | "submit"> & {
+    readonly offer: Offer | undefined;
+    readonly isOnLetterPage: boolean | undefined;
   },
 ) {
-  const { cause, choices, inEffect, isOnLetterPage = false, submit } = props;
-  const [first] = choices;
-  const [value, setValue] = useState(first.isFinding ? undefined : first.value);
-  const [result, setResult] = useState("");
+  const { offer, draft, setDraft, isOnLetterPage = false, submit } = props;
+  const { value, result = "" } = draft;
   const reason = useRef<HTMLTextAreaElement>(null);
-  const chosen = choices.find((choice) => choice.value === value);
-  const predicted = chosen ?? (isOnLetterPage ? first : undefined);
+  const chosen = offer?.choices.find((choice) => choice.value === value);
+  const predicted = chosen ?? (isOnLetterPage ? offer?.choices[0] : undefined);
   const json = readJson(result);
   const orderOf = ({ order, needsResult }: Choice): Order | string => {
     if (!needsResult) return order;
     return json.kind === "json" ? withResult(order, json.value) : json.why;
   };
-  const asked = targetOf(cause, inEffect);
-  const { machineId, subject } = "machineId" in asked ? asked : cause.at;
-  const place = { machineId, subject, step: asked.step, item: asked.item };
-  const { action, isUndo } = chosen ?? first;
-  const command = useOperatorCommand(chosen ? orderOf(chosen) : "Choose an answer.", {
+  const wantedOrder = (): Order | string => {
+    if (offer === undefined) return "Nothing to confirm.";
+    if (isOvertaken(draft, offer)) return "First confirm that you have read what changed.";
+    return chosen ? orderOf(chosen) : "Choose an answer.";
+  };
+  const command = useOperatorCommand(wantedOrder(), {
     verdictOf: instanceVerdict,
-    chart: useSagaChart(cause.at),
+    chart: useSagaChart(offer?.cause.at),
     staleHint: "Waiting for the dry run.",
-    submit: (request) => submit(request, { action, place, isUndo }),
+    draft: { ...draft, setReason: (text) => setDraft(withReason(draft, text, offer)) },
+    submit: (request) => {
+      if (offer && chosen)
+        submit(request, { action: chosen.action, place: offer.place, isUndo: chosen.isUndo });
+    },
   });
   const dryRun = (): void => predicted && command.dryRun(orderOf(predicted));
-  useOnceFor(predicted?.value, dryRun);
-  const isStale = chosen?.needsResult === true && !command.isFresh;
+  useOnceFor(`${offer?.facts} ${predicted?.value}`, dryRun);
+  const isStale = chosen?.needsResult === true && !isRunOf(command.dry, orderOf(chosen));
   const catchUp = useEffectEvent(() => isStale && dryRun());
   // biome-ignore lint/correctness/useExhaustiveDependencies: every keystroke restarts the pause
   useEffect(() => {
@@ -116,32 +155,17 @@ function Choices(
         ]
       : [],
   );
-  const isQuestion = asksForFinding(cause);
+  // A lone choice needs no control, unless the operator has to select it.
+  const isImplied =
+    offer?.choices.length === 1 && chosen?.mayBeDefault && !hasChanged(draft, offer);
   return (
     <>
-      {choices.length > 1 && (
+      {offer && !isImplied && (
         <RadioGroup
-          label={
-            isQuestion ? (
-              <>
-                Did it take effect?{" "}
-                <span className="block text-12 font-normal text-ink-2">
-                  Look up {stepName(asked)} in its service
-                  {asked.key && (
-                    <>
-                      , by the key{" "}
-                      <IdText id={asked.key} lengthMax={asked.key.length} className="break-all" />
-                    </>
-                  )}
-                </span>
-              </>
-            ) : (
-              "Fix the cause first, or settle the step in its service."
-            )
-          }
+          label={<Question offer={offer} />}
           value={value}
-          options={choices}
-          onChange={setValue}
+          options={offer.choices}
+          onChange={(next) => setDraft({ ...draft, value: next })}
         />
       )}
       {chosen?.needsResult && (
@@ -152,7 +176,7 @@ function Choices(
           autoComplete="off"
           className="[&>input]:font-mono [&>input]:text-12"
           value={result}
-          onChange={(event) => setResult(event.target.value)}
+          onChange={(event) => setDraft({ ...draft, result: event.target.value })}
         />
       )}
       {predicted && (
@@ -162,7 +186,7 @@ function Choices(
         >
           <div className="flex items-center justify-between gap-2 border-b border-line pr-1 pl-3 text-12">
             <h3 className="font-strong text-ink-2">
-              Dry run{chosen ? "" : ` of “${first.label}”`}
+              Dry run{chosen ? "" : ` of “${predicted.label}”`}
             </h3>
             <Button
               size="sm"
@@ -192,6 +216,23 @@ function Choices(
   );
 }
 
+function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
+  if (!asksForFinding(cause)) return instructionOf(cause);
+  return (
+    <>
+      Did it take effect?{" "}
+      <span className="block text-12 font-normal text-ink-2">
+        Look up {stepName(place)} in its service
+        {key && (
+          <>
+            , by the key <IdText id={key} lengthMax={key.length} className="break-all" />
+          </>
+        )}
+      </span>
+    </>
+  );
+}
+
 const UNANSWERED = { confirmation: { verb: "Confirm", glyph: "check" } } as const;
 
 function Pending({ children }: { readonly children: string }) {
@@ -208,10 +249,11 @@ function Prediction({
   const [isOpen, setIsOpen] = useState(false);
   const { dry } = command;
   const report = dry.answer?.report;
+  if (!needsDryRun(choice.order)) return <Pending>Nothing to predict.</Pending>;
   if (dry.order === undefined || (dry.isRunning && !dry.answer))
     return <Pending>{dry.order ? "Running the dry run…" : "Nothing to predict."}</Pending>;
   if (report === undefined) return <RunView command={command} run="dry" />;
-  const verdict = instanceVerdict(report);
+  const verdict = changedVerdict(report) ?? instanceVerdict(report);
   const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");
   const first = calls ? `Calls ${calls}.` : "Makes no call of its own.";
   // The report covers one transition of one saga.

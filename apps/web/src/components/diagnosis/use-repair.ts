@@ -6,9 +6,12 @@ import { hasSettled } from "@/trpc/use-command-status.ts";
 import type { OrderRequest } from "../command/order.ts";
 import { useRun } from "../command/use-run.ts";
 import type { Choice } from "./repair-choices.ts";
+import { type Draft, EMPTY_DRAFT } from "./repair-draft.ts";
 
-/** The latest repair on a page. It outlives the cause that it was for, so that the page can show how it ended. */
+/** The latest repair on a page, and the draft of the next. Both outlive the cause that they were for. */
 export interface Repair {
+  readonly draft: Draft;
+  readonly setDraft: (draft: Draft) => void;
   readonly run: ReturnType<typeof useRun>;
   /** Whether its work is running, or the diagnosis is still that from before its end. */
   readonly isBusy: boolean;
@@ -28,6 +31,14 @@ export function useRepair(): Repair {
   const settledId = run.answer && hasSettled(run.answer) ? run.answer.commandId : undefined;
   const [intent, setIntent] = useState<RepairIntent>();
   const [diagnosedId, setDiagnosedId] = useState<string>();
+  const [draft, setDraft] = useState(EMPTY_DRAFT);
+  const [appliedId, setAppliedId] = useState<string>();
+  // A command uses up its draft, unless it was refused.
+  const { commandId, report } = run.answer ?? {};
+  if (report && report.outcome !== "refused" && commandId !== appliedId) {
+    setAppliedId(commandId);
+    setDraft({ ...EMPTY_DRAFT, problem: draft.problem });
+  }
   useEffect(() => {
     if (settledId === undefined) return;
     void queryClient
@@ -36,6 +47,8 @@ export function useRepair(): Repair {
   }, [settledId, queryClient, subjects]);
   return {
     run,
+    draft,
+    setDraft,
     intent,
     submit: (request, chosen) => {
       setIntent(chosen);

@@ -12,6 +12,7 @@ it("ReasonAdvice gives the key of a paused call that may have taken effect, and 
     consumer: "order",
     subject: "o-1",
     instance: undefined,
+    errors: [],
     call: { src: "ship", ref: "ship", kind: "invoke", status: "dead" },
     inDoubt: { kind: "call", key: "order/o-1/ship/2" },
   } as const;
@@ -21,4 +22,15 @@ it("ReasonAdvice gives the key of a paused call that may have taken effect, and 
   expect(screen.getByRole("link", { name: "Skip the call…" }).getAttribute("href")).toContain(
     "act=skip",
   );
+});
+
+it("ReasonAdvice does not ask whether a step took effect once its service has confirmed undoing it", () => {
+  const letter = {
+    reason: "unknown_outcome",
+    resolvedAt: null,
+    errors: [{ name: "LateCompensation" }],
+  };
+  renderWithMockServer(<ReasonAdvice letter={letter as never} mayOperate />, {});
+  expect(document.body.textContent).toContain("confirmed late that it undid the step");
+  expect(document.body.textContent).not.toContain("may have taken effect");
 });

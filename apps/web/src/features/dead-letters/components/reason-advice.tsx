@@ -1,4 +1,4 @@
-import { adviceOf, reasonTextsOf } from "@sagascope/core/internal/reasons";
+import { adviceOf, LATE_COMPENSATION, reasonTextsOf } from "@sagascope/core/internal/reasons";
 import { paths } from "@/lib/paths.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
@@ -7,7 +7,7 @@ import { Note } from "@/ui/note.tsx";
 
 type Letter = Pick<
   RouterOutputs["deadLetters"]["get"],
-  "reason" | "resolvedAt" | "consumer" | "subject" | "call" | "instance" | "inDoubt"
+  "reason" | "resolvedAt" | "consumer" | "subject" | "call" | "instance" | "inDoubt" | "errors"
 >;
 
 /** Advice for an open dead letter that a retry would not fix. Renders nothing for any other dead letter. */
@@ -17,6 +17,13 @@ export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOpera
   const { replay } = reasonTextsOf(reason);
   // A failed instance has its own card for resuming.
   if (resolvedAt !== null || advice === null || reason === "dead_letter_state") return null;
+  if (reason === "unknown_outcome" && props.letter.errors.at(-1)?.name === LATE_COMPENSATION)
+    return (
+      <Note kind="warn" title="The service confirmed late that it undid the step.">
+        An operator had already answered for it. Correct the step in its service if necessary, then
+        resolve the dead letter.
+      </Note>
+    );
   if (reason === "unknown_outcome")
     return (
       <Note kind="warn" title="The step may have taken effect.">

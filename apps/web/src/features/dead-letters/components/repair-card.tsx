@@ -1,12 +1,14 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { useState } from "react";
-import { isInSaga } from "@/components/diagnosis/cause-words.ts";
+import { isHidden, isInSaga } from "@/components/diagnosis/cause-words.ts";
 import { choicesOf } from "@/components/diagnosis/repair-choices.ts";
+import { findDrafted } from "@/components/diagnosis/repair-draft.ts";
 import { RepairForm } from "@/components/diagnosis/repair-form.tsx";
 import { useRepair } from "@/components/diagnosis/use-repair.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
+import { Note } from "@/ui/note.tsx";
 import type { LetterFamily } from "../use-letter-family.ts";
 import type { LetterCardProps } from "./command-card.tsx";
 import { ReplayCard } from "./replay-card.tsx";
@@ -21,11 +23,17 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
   const { letter, family } = props;
   const repair = useRepair();
   const [isGeneral, setIsGeneral] = useState(false);
-  const cause = family.diagnosis?.causes.find((one) => isRepairOf(one, letter.id));
-  const hasRepaired = repair.run.order !== undefined;
+  const { causes = [], inEffect = [], hiddenMachines } = family.diagnosis ?? {};
+  const hasDraft = repair.draft.read !== undefined;
+  // A colleague's failed retry moves the problem to a new dead letter.
+  const cause =
+    causes.find((one) => isRepairOf(one, letter.id)) ??
+    (hasDraft ? findDrafted(repair.draft, { causes, inEffect }) : undefined);
+  const hidden = causes.find((one) => one.letterId === letter.id && isHidden(one, hiddenMachines));
+  const isInUse = cause !== undefined || hasDraft || repair.run.order !== undefined;
   const isWaiting = letter.sagaStep !== undefined && family.isLoading;
   // The general form stays once it is shown, because it may hold a reason or a result.
-  if (!isGeneral && !isWaiting && cause === undefined && !hasRepaired) setIsGeneral(true);
+  if (!isGeneral && !isWaiting && !isInUse && !hidden) setIsGeneral(true);
   if (isGeneral)
     return letter.source === "state" ? <ResumeCard {...props} /> : <ReplayCard {...props} />;
   return (
@@ -34,7 +42,7 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
       className="flex min-h-0 flex-col self-start overflow-hidden max-drawer:order-first"
     >
       <CardHeader title="What to do">
-        {cause && !repair.isBusy && (
+        {(cause || hasDraft) && !hidden && letter.resolvedAt === null && !repair.isBusy && (
           <Button size="sm" kind="ghost" onClick={() => setIsGeneral(true)}>
             Other actions
           </Button>
@@ -42,15 +50,16 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
       </CardHeader>
       {!repair.isBusy && <Resolved letter={letter} family={family} />}
       <div className="bg-surface-2 px-3.5 py-3">
+        {hidden && (
+          <Note kind="info" title="Your role cannot repair this.">
+            The cause is in a child saga. Ask an operator whose role includes{" "}
+            {hiddenMachines?.join(" and ") ?? "its machine"}.
+          </Note>
+        )}
         {isWaiting ? (
           <LoadingState label="Loading the diagnosis" rows={6} />
         ) : (
-          <RepairForm
-            cause={cause}
-            inEffect={family.diagnosis?.inEffect ?? []}
-            repair={repair}
-            isOnLetterPage
-          />
+          <RepairForm cause={cause} inEffect={inEffect} repair={repair} isOnLetterPage />
         )}
       </div>
     </Card>

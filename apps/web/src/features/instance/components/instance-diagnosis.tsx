@@ -31,15 +31,20 @@ export function InstanceDiagnosis({
   run,
   isBrief,
 }: FoundDiagnosis & { readonly run?: SagaRun; readonly isBrief?: boolean }) {
-  if (error) {
-    return (
-      <Note kind="warn" title="The diagnosis could not be loaded.">
-        {messageOf(error)}
-      </Note>
-    );
-  }
   // Reserve the banner's space so that the chart does not shift when the diagnosis loads.
-  if (diagnosis === undefined)
+  if (diagnosis === undefined && !error)
     return <div className="h-[50px] flex-none rounded-3 border border-line bg-surface" />;
-  return <DiagnosisPanel diagnosis={diagnosis} machineId={machineId} run={run} isBrief={isBrief} />;
+  // A failed refresh leaves the panel in place, because its form may hold a reason.
+  return (
+    <>
+      {Boolean(error) && (
+        <Note kind="warn" title="The diagnosis could not be loaded.">
+          {messageOf(error)}
+        </Note>
+      )}
+      {diagnosis && (
+        <DiagnosisPanel diagnosis={diagnosis} machineId={machineId} run={run} isBrief={isBrief} />
+      )}
+    </>
+  );
 }
