@@ -244,6 +244,16 @@ describe("when the facts change under an open form", () => {
     expect(button("Resume 1 instance").disabled).toBe(true);
   });
 
+  it("does not report the operator's own repair as a change", async () => {
+    const { change } = await openForm(BY_HAND);
+    fireEvent.click(button(SKIP));
+    await screen.findByRole("heading", { name: "Still to repair: pay" });
+    change(failedUndo("hold", "second"));
+    await screen.findByText("Would retry the compensation of hold");
+    expect(screen.queryByText("The saga has changed.")).toBeNull();
+    expect(reason().value).toBe("");
+  });
+
   it("reports a refusal for changed facts as that, and keeps the choice and the reason", async () => {
     const { server } = await openForm(BY_HAND);
     server.state = "second";

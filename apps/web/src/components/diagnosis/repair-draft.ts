@@ -26,6 +26,8 @@ export interface Draft {
   readonly read?: Offer | undefined;
   /** The facts that were shown when the operator began to type the reason. */
   readonly reasonFacts?: string | undefined;
+  /** The facts of the operator's last repair. A diagnosis that still has them may only be lagging. */
+  readonly usedFacts?: string | undefined;
   /** The selected choice and the typed result, which hold only for `problem`. */
   readonly value?: string | undefined;
   readonly result?: string | undefined;

@@ -66,7 +66,8 @@ export function RepairForm({ cause, inEffect, repair, isOnLetterPage }: RepairFo
   const offer = cause && isReady ? offerOf(cause, inEffect, me.permissions) : undefined;
   const draft = offer ? (repair.draft.read ? about : begin)(repair.draft, offer) : repair.draft;
   useEffect(() => {
-    if (draft.read !== repair.draft.read) setDraft(draft);
+    const isNew = draft.read !== repair.draft.read && offer?.facts !== repair.draft.usedFacts;
+    if (isNew) setDraft(draft);
   });
   const isDenied = cause && isReady && !offer && choicesOf(cause, inEffect).length > 0;
   return (

@@ -1,5 +1,5 @@
 import type { PathLevel } from "@sagascope/core/internal";
-import { useQueryClient } from "@tanstack/react-query";
+import { notifyManager, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 import { hasSettled } from "@/trpc/use-command-status.ts";
@@ -37,13 +37,14 @@ export function useRepair(): Repair {
   const { commandId, report } = run.answer ?? {};
   if (report && report.outcome !== "refused" && commandId !== appliedId) {
     setAppliedId(commandId);
-    setDraft({ ...EMPTY_DRAFT, problem: draft.problem });
+    setDraft({ ...EMPTY_DRAFT, problem: draft.problem, usedFacts: draft.read?.facts });
   }
   useEffect(() => {
     if (settledId === undefined) return;
     void queryClient
       .invalidateQueries({ queryKey: subjects.diagnosis.queryKey() })
-      .then(() => setDiagnosedId(settledId));
+      // The page gets the new diagnosis through this queue, and must not offer the old one again before that.
+      .then(() => notifyManager.schedule(() => setDiagnosedId(settledId)));
   }, [settledId, queryClient, subjects]);
   return {
     run,
