@@ -24,6 +24,12 @@ import {
 
 vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
+// `start` resets the modules, and a mocked one survives that. Loading the engine again would take most of each test's time.
+vi.mock("@sagascope/core", (importOriginal) => importOriginal());
+vi.mock("@sagascope/core/internal", (importOriginal) => importOriginal());
+vi.mock("@sagascope/core/postgres", (importOriginal) => importOriginal());
+vi.mock("@sagascope/database", (importOriginal) => importOriginal());
+
 const PASSWORD = "a long enough password";
 const HOUR_MS = 3_600_000;
 const email = "olga@example.com";
