@@ -47,8 +47,13 @@ export function createFolder(variables: Readonly<Record<string, string>> = {}) {
     mkdirSync(path.dirname(path.join(dir, file)), { recursive: true });
     writeFileSync(path.join(dir, file), text);
   };
+  /** Stop the commands that were started in this folder. */
+  const stop = async () => {
+    for (const running of started.toReversed()) await running.stop();
+  };
   return {
     dir,
+    stop,
     read,
     write,
     edit(file: string, before: string, after: string) {
@@ -70,7 +75,7 @@ export function createFolder(variables: Readonly<Record<string, string>> = {}) {
       return running;
     },
     async remove() {
-      for (const running of started.toReversed()) await running.stop();
+      await stop();
       rmSync(dir, { recursive: true, force: true });
     },
   };

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
 import path from "node:path";
 import { type Browser, expect, test } from "@playwright/test";
 import { ADMIN } from "../fixtures/people.ts";
@@ -23,6 +23,27 @@ export async function packInto(folder: Folder): Promise<void> {
   if (readdirSync(packed).length === 0)
     await folder.run(`npm pack --loglevel=warn --pack-destination "${packed}"`, ROOT);
   cpSync(packed, folder.dir, { recursive: true });
+}
+
+/** What `npm install` writes into a folder. */
+const INSTALLATION = ["node_modules", "package.json", "package-lock.json"];
+const keptInstallation = (): string => path.join(currentTestStack().dataDir, "installed");
+
+/** Move a folder's installed packages aside for {@link takeInstallation}, unless its install did not finish. */
+export function keepInstallation(folder: Folder): void {
+  if (!existsSync(path.join(folder.dir, ".installed"))) return;
+  mkdirSync(keptInstallation(), { recursive: true });
+  moveInstallation(folder.dir, keptInstallation());
+}
+
+/** Move the packages that an earlier spec kept into a folder, if there are any. Installing them is a spec's largest cost. */
+export function takeInstallation(folder: Folder): void {
+  if (existsSync(path.join(keptInstallation(), "node_modules")))
+    moveInstallation(keptInstallation(), folder.dir);
+}
+
+function moveInstallation(from: string, to: string): void {
+  for (const name of INSTALLATION) renameSync(path.join(from, name), path.join(to, name));
 }
 
 /**
@@ -135,13 +156,15 @@ export async function followTutorial(
 }
 
 /**
- * Do only the tutorial's setup: install, init, save `send.mjs`, start `sagascope dev` and create the admin.
+ * Do only the tutorial's setup: install unless the folder has its packages, init, save `send.mjs`, start `sagascope dev` and create the admin.
  *
  * @returns `sagascope dev`, still running
  */
 export async function startTutorialProject(folder: Folder, browser: Browser): Promise<Running> {
   const blocks = readBlocks();
-  await folder.run(blocks[0]?.body ?? "");
+  const setup = blocks[0]?.body ?? "";
+  const isInstalled = existsSync(path.join(folder.dir, "node_modules"));
+  await folder.run(isInstalled ? setup.replace(/^npm install .*/, "") : setup);
   folder.write("send.mjs", blocks.find(({ info }) => info === SEND_BLOCK)?.body ?? "");
   const dev = folder.start("npx sagascope dev");
   await (await signUp(browser, dev)).close();

@@ -10,7 +10,7 @@ import {
   type Running,
 } from "../installed/folder.ts";
 import { checkBrokenEdits } from "../installed/reloading.ts";
-import { followTutorial, packInto } from "../installed/tutorial.ts";
+import { followTutorial, keepInstallation, packInto } from "../installed/tutorial.ts";
 
 test.describe("the npm package, installed outside the repository without install scripts", () => {
   test.describe.configure({ mode: "serial", timeout: 600_000 });
@@ -25,7 +25,11 @@ test.describe("the npm package, installed outside the repository without install
     folder.write(".npmrc", "ignore-scripts=true\n");
     await packInto(folder);
   });
-  test.afterAll(() => folder.remove());
+  test.afterAll(async () => {
+    await folder.stop();
+    keepInstallation(folder);
+    await folder.remove();
+  });
 
   test("runs the tutorial, from an empty folder to a compensated booking", async ({ browser }) => {
     dev = await followTutorial(folder, browser);

@@ -12,7 +12,7 @@ import { createDatabase, runComposeFile } from "../installed/deployment.ts";
 import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
 import { checkEntryPoints } from "../installed/library.ts";
 import { checkProjectEnvironment } from "../installed/reloading.ts";
-import { packInto, startTutorialProject } from "../installed/tutorial.ts";
+import { packInto, startTutorialProject, takeInstallation } from "../installed/tutorial.ts";
 import { checkXStateMachine } from "../installed/xstate.ts";
 
 const lacksPython = isPythonMissing();
@@ -29,6 +29,7 @@ test.describe("a project that has installed the npm package", () => {
     folder = createFolder({ PORT: port });
     folder.write(".npmrc", "ignore-scripts=true\n");
     await packInto(folder);
+    takeInstallation(folder);
     dev = await startTutorialProject(folder, browser);
   });
   test.afterAll(() => folder.remove());
@@ -45,7 +46,9 @@ test.describe("a project that has installed the npm package", () => {
     browser,
   }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
 
-  test(`runs the billing example: Next.js, Drizzle, a schedule and a Python service${skipReason(lacksPython, "python3")}`, async () => {
+  test(`runs the billing example: Next.js, Drizzle, a schedule and a Python service${skipReason(lacksPython, "python3")}`, {
+    tag: "@soak",
+  }, async () => {
     test.skip(lacksPython);
     await checkBillingExample(folder);
   });
