@@ -1,20 +1,18 @@
 import os from "node:os";
 import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { IS_SOAK } from "./packages/core/src/testing/fixtures/soak.ts";
 import { FileOrder } from "./scripts/vitest/file-order.ts";
 import { otherClients } from "./scripts/vitest/other-clients.ts";
-import { selectTier, TIER } from "./scripts/vitest/test-tier.ts";
+import { FOR_THE_SOAK, selectTier, TIER } from "./scripts/vitest/test-tier.ts";
+import { MOVED_TO_SLOW } from "./scripts/vitest/tier-lists.ts";
 
-const NEVER = [
-  "**/node_modules/**",
-  "**/dist/**",
-  "**/.next/**",
-  "e2e/**",
-  ...(IS_SOAK ? [] : ["**/*.soak.*"]),
-];
+const NEVER = ["**/node_modules/**", "**/dist/**", "**/.next/**", "e2e/**", ...FOR_THE_SOAK];
 const INT = "**/*.int.test.ts";
 const SETUP = "scripts/vitest/file-setup.ts";
+
+type ProjectOptions = Omit<NonNullable<TestProjectInlineConfiguration["test"]>, "name"> & {
+  readonly name: keyof typeof MOVED_TO_SLOW;
+};
 
 /**
  * Test files share a process and its loaded modules, because reloading them for each file takes longer than the tests.
@@ -24,8 +22,8 @@ function project({
   include = [],
   exclude = [INT],
   ...test
-}: NonNullable<TestProjectInlineConfiguration["test"]>): TestProjectInlineConfiguration {
-  const files = selectTier(include, TIER);
+}: ProjectOptions): TestProjectInlineConfiguration {
+  const files = selectTier(include, TIER, MOVED_TO_SLOW[test.name]);
   return {
     plugins: otherClients(),
     resolve: {

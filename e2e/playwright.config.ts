@@ -1,6 +1,6 @@
 import { defineConfig, type Project } from "@playwright/test";
-import { IS_SOAK } from "../packages/core/src/testing/fixtures/soak.ts";
-import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
+import { FOR_THE_SOAK, IS_BUDGETED, selectTier, TIER } from "../scripts/vitest/test-tier.ts";
+import { MOVED_TO_SLOW } from "../scripts/vitest/tier-lists.ts";
 import { adminSession } from "./fixtures/test-stack.ts";
 
 /** Runs Chromium as root on a small machine, without background network requests. */
@@ -24,13 +24,19 @@ const firstStart =
   TIER === "slow" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
 /** A project whose specs run one at a time. */
-function project(name: string, glob: string, ignored: readonly string[]): Project {
-  const { include, exclude } = selectTier([glob], TIER);
+function project(
+  name: string,
+  glob: string,
+  ignored: readonly string[],
+  moved: readonly string[] = [],
+): Project {
+  const { include, exclude } = selectTier([glob], TIER, moved);
   return {
     name,
     workers: 1,
     testMatch: include,
-    testIgnore: [...ignored, ...exclude, ...(IS_SOAK ? [] : ["*.soak.spec.ts"])],
+    testIgnore: [...ignored, ...exclude, ...FOR_THE_SOAK],
+    ...(IS_BUDGETED && { grepInvert: /@soak/ }), // the tag of single tests that CI leaves to the soak
     dependencies: firstStart.map((first) => first.name),
     use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
   };
@@ -58,7 +64,7 @@ export default defineConfig({
   },
   projects: [
     ...firstStart,
-    project("journeys", "**/*.spec.ts", ["first-start.spec.ts", INSTALLED]),
+    project("journeys", "**/*.spec.ts", ["first-start.spec.ts", INSTALLED], MOVED_TO_SLOW.journeys),
     project("installed", INSTALLED, []),
   ],
 });

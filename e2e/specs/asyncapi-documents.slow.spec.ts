@@ -123,11 +123,12 @@ test.describe("the console's AsyncAPI pages for systems and external services", 
 });
 
 test.describe("the official AsyncAPI viewer", () => {
-  for (const [kind, name, text] of [
+  const documents = [
     ["machine", "payment", "payment.captured"],
     ["machine", "fulfil", "xsm.fulfil.START"],
     ["system", "shop", "parcel.scanned"],
-  ] as const) {
+  ] as const;
+  for (const [kind, name, text] of documents.slice(sized(-1, 0))) {
     test(`shows the document of ${name} without an error`, async ({
       asyncapi,
       page,

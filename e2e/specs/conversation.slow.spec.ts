@@ -88,7 +88,7 @@ test.describe("the conversation of an order", () => {
   });
 });
 
-test.describe("a conversation of ten thousand envelopes", () => {
+test.describe("a conversation of ten thousand envelopes", { tag: "@soak" }, () => {
   const LARGE = "large-conversation";
   const ENVELOPES = 10_000;
   /** Limits on the DOM's size, however large the conversation is. */

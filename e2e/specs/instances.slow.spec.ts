@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { seriousViolations } from "../fixtures/axe.ts";
 import { expect, test } from "../fixtures/test.ts";
 
@@ -163,7 +164,7 @@ test.describe("the instances list", () => {
     await expect(page).toHaveURL(/q=order-7100/);
   });
 
-  for (const colorScheme of ["light", "dark"] as const) {
+  for (const colorScheme of sized<readonly ("light" | "dark")[]>(["light"], ["light", "dark"])) {
     test(`has no serious accessibility violations with its menus open, in ${colorScheme}`, async ({
       page,
       shell,
