@@ -1,7 +1,8 @@
 // `npm test`: runs unit, component, integration and browser tests. Writes a JSON report per suite and tier to
 // .reports/, and prints the totals on the last line.
-//   npm test                     the quick tier: every test file without `.slow` in its name
+//   npm test                     the quick tier: a sample of each kind of test; see scripts/vitest/test-tier.ts
 //   npm test -- int              any of: unit, int, e2e, sql or rabbitmq (the int tests that depend on that server's version)
+//   npm test -- versions         the few files of sql and rabbitmq that CI repeats on the other server versions
 //   npm test -- clients          the adapters' tests with the newest version of each client; part of the soak
 //   … --tier slow                the other files; `npm run test:full` runs both tiers
 //   … --soak                     every sweep and random test at full size, with a fresh seed: `npm run test:soak`
@@ -36,8 +37,10 @@ const totals = await runSuites(positionals, {
   suffix: values.suffix ? `-${values.suffix}` : "",
   noSkips: values["no-skips"],
 });
-if (!values.tier.includes("slow"))
-  console.log("not run: the slow tier, which has all tests on a Kafka server (npm run test:full)");
+if (!values.tier.includes("slow") && !positionals.includes("versions"))
+  console.log(
+    "not run: the slow tier, with most tests on PostgreSQL, brokers and the browser, and all on Kafka (npm run test:full)",
+  );
 const skipped = totals.skipped > 0 ? `, ${totals.skipped} skipped` : "";
 console.log(`${totals.passed} passed, ${totals.failed} failed${skipped}`);
 process.exit(totals.failed === 0 ? 0 : 1);

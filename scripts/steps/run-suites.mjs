@@ -19,6 +19,10 @@ import { runNode } from "./run-node.mjs";
 
 const VITEST = fromRoot("node_modules/vitest/vitest.mjs");
 const PLAYWRIGHT = fromRoot("node_modules/@playwright/test/cli.js");
+/** `.ci/run` sets the variable, to learn which files a stage had not finished at its deadline. */
+const PROGRESS_REPORTERS = process.env.SAGASCOPE_TEST_PROGRESS
+  ? [fromRoot("scripts/steps/progress-reporter.mjs")]
+  : [];
 
 /** The integration tests whose result depends on the server version: migrations, SQL and query plans. */
 const VERSION_DEPENDENT = [
@@ -38,6 +42,16 @@ const RABBITMQ_CONTRACTS = [
   "packages/core/src/runtime/rabbitmq-round-trip",
 ];
 
+/** What CI repeats on PostgreSQL 15 and RabbitMQ 4: the migrations, the engine's SQL and query plans, and the broker contract. */
+const VERSION_SAMPLE = [
+  "prisma/src/migrate.int",
+  "packages/core/src/stores/postgres/postgres-engine-stores.int",
+  "packages/core/src/stores/postgres/due-work-plans.int",
+  "packages/core/src/runtime/engine.int",
+  "apps/web/src/server/reads/instances/list-instances.int",
+  "packages/core/src/brokers/rabbitmq/rabbitmq-broker.int",
+];
+
 /** The files that test the adapters on their servers. */
 const ADAPTERS = ["packages/core/src/brokers/", "packages/core/src/runtime/rabbitmq-round-trip"];
 
@@ -53,6 +67,9 @@ const SUITES = {
   // Run two files at a time, to stay within a default PostgreSQL server's 100 connections.
   sql: (run) => runVitest(run, ["--project=int", "--maxWorkers=2", ...VERSION_DEPENDENT]),
   rabbitmq: (run) => runVitest(run, ["--project=int", ...RABBITMQ_CONTRACTS], /RabbitMQ/),
+  // The sample is small, so it runs whole, in whichever tier its files are.
+  versions: ({ report }) =>
+    runVitest({ report, env: {} }, ["--project=int", "--maxWorkers=2", ...VERSION_SAMPLE]),
   clients: ({ report, env }) =>
     runVitest({ report, env: { ...env, SAGASCOPE_TEST_CLIENTS: installNewestClients() } }, [
       "--project=int",
@@ -117,8 +134,7 @@ async function runVitest({ report, env }, selection, titles) {
       // Transform each module once for all suites. Only in CI, because the cache misses changes to a package's `exports`.
       ...(process.env.CI ? ["--experimental.fsModuleCache"] : []),
       "--passWithNoTests",
-      "--reporter=default",
-      "--reporter=json",
+      ...["default", "json", ...PROGRESS_REPORTERS].map((name) => `--reporter=${name}`),
       `--outputFile.json=${report}`,
     ],
     env,
@@ -137,7 +153,8 @@ async function runPlaywright({ report, env }) {
     return { ...NOTHING, skipped: titles.length };
   }
   const browserEnv = { ...env, CHROMIUM_PATH: chromium.path, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  const args = ["test", "--config", "e2e", "--pass-with-no-tests", "--reporter=list,json"];
+  const reporters = ["list", "json", ...PROGRESS_REPORTERS];
+  const args = ["test", "--config", "e2e", "--pass-with-no-tests", `--reporter=${reporters}`];
   const code = await runNode([PLAYWRIGHT, ...args], browserEnv);
   return conclude(code, report, countPlaywright, listPlaywrightFailures, listPlaywrightSkips);
 }
