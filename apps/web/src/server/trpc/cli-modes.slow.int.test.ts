@@ -134,6 +134,7 @@ const CHANGES: readonly Case[] = [
   [`instances send $waiting SHIPPED --payload {"n":12345678901234567890} ${REAL}`, 0],
   [`instances skip $paused --output 1 ${REAL}`, 0],
   ["instances resume $paused", 0],
+  [`instances resume $paused --if-state kept.00000000 ${REAL}`, 2, { outcome: "refused" }],
   ["instances retry $retrying", 0],
   ["instances restart $failed", 0],
   ["instances rewind $waiting 1", 0],
@@ -418,6 +419,7 @@ const withoutIdentities = (text: string) =>
   text
     .replace(/[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f-]{27}/g, "ID")
     .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "TIME")
+    .replace(/("state": ?"[a-z-]+\.)[0-9a-f]{8}"/g, '$1DIGEST"') // it covers the subject
     .replace(/(cli|token):[^"]+/g, "ACTOR")
     .replace(/(database|console)\d+/g, "OWNER");
 
