@@ -65,7 +65,8 @@ function service(name: string) {
 }
 
 const TEN_YEARS_MS = 10 * 365 * 86_400_000;
-const defaults = { timeoutMs: 600_000, compensateTimeoutMs: 600_000 };
+// No call has a `timeoutMs`, because its stored timer would be overdue by the time that a test runs.
+const defaults = { compensateTimeoutMs: 600_000 };
 const input = z.object({ cents: z.int().positive(), currency: z.string().default("EUR") });
 
 const order = sagaBuilder("order", { input, defaults })
