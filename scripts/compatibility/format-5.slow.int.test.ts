@@ -138,10 +138,25 @@ describe("after upgrading a database written by an older Sagascope version (form
     await cli("dlq", "resolve", await letterOf("invalid"), ...FOR_REAL);
   });
 
+  it.each([
+    ["order", "skipped-no-effect", "charge"],
+    ["invoice", "locked-no-effect", "bill"],
+  ])(
+    "%s '%s' stays in effect, because its service had reported success",
+    async (machine, subject, step) => {
+      expect(await ledgerOf(machine, subject)).toContainEqual(
+        expect.objectContaining({ step, state: "applied" }),
+      );
+      await expectRefusedRestart(database, `${machine}/${subject}`);
+    },
+  );
+
   describe.each(ANSWERS)("the answer %s", (answer) => {
+    const isSkipAccepted = answer !== "no-effect";
+
     it.each([
       ["a call's dead letter", "lost", "resolved"],
-      ["a call's skipped compensation", "skipped", "undone"],
+      ...(isSkipAccepted ? [["a call's skipped compensation", "skipped", "undone"]] : []),
     ])("for %s lets a restart charge exactly once", async (_what, prefix, declared) => {
       const subject = `${prefix}-${answer}`;
       expect(await ledgerOf("order", subject)).toContainEqual(
@@ -159,7 +174,7 @@ describe("after upgrading a database written by an older Sagascope version (form
 
     it.each([
       ["a request's dead letter", "silent", "resolved", 1],
-      ["a request's skipped compensation", "locked", "undone", 2],
+      ...(isSkipAccepted ? [["a request's skipped compensation", "locked", "undone", 2]] : []),
     ])("for %s decides a restart's request id", async (_what, prefix, declared, posts) => {
       const subject = `${prefix}-${answer}`;
       expect(await ledgerOf("invoice", subject)).toContainEqual(
