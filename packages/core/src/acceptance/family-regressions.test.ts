@@ -1,13 +1,21 @@
 // Faults that the simulation's generated operator found, each reduced to its smallest family.
 import { describe, expect, it } from "vitest";
+import { setup } from "xstate";
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import { defineProject } from "../projects/define-project.ts";
+import { fromXState } from "../projects/from-xstate.ts";
+import { fromSaga } from "../sagas/child-saga.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
+import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
-import { createBank, startFamily } from "./family-shop.ts";
+import { createBank, type Faults, startFamily } from "./family-shop.ts";
 import { HOUR_MS } from "./forward-shop.ts";
+import { CHARGE, startIncident } from "./incident-shop.ts";
 
 const input = () => ({});
+const DAY_MS = 24 * HOUR_MS;
 
 describe("a step's key", () => {
   it("is kept if the retry after an inconclusive refusal was never made", async () => {
@@ -183,5 +191,228 @@ describe("a saga that is paused at a child, which failed after an irreversible s
     bank.faults.clear();
     await act({ kind: "restart", repeat: ["write"] }, "mail");
     expect(bank.books()).toEqual(["post", "print"]);
+  });
+});
+
+describe("a step that was undone twice", () => {
+  it("stays reported when its service confirms a second copy of the refund", async () => {
+    const order = sagaBuilder("order").request("charge", CHARGE).machine();
+    const { work, run, summary } = await startIncident(createBank(), [order]);
+    await work();
+    await run("replay");
+    await run("replay");
+    await run("resolve", { answer: "undone" });
+    await work();
+    expect(await summary()).toMatchObject({ letters: 1 });
+  });
+
+  it("is reported if a restart compensated it again before the skipped refund landed", async () => {
+    const bank = createBank();
+    let refunds = 0;
+    const order = sagaBuilder("order")
+      .step("charge", {
+        ...bank.step("charge"),
+        compensateTimeoutMs: 1_000,
+        compensate: (): Promise<unknown> => shop.engine.clock.sleep(++refunds === 1 ? DAY_MS : 0),
+      })
+      .waitFor("approval", { event: "APPROVED", timeoutMs: 1.5 * HOUR_MS })
+      .machine();
+    const shop = await startIncident(bank, [order]);
+    await shop.engine.advance(HOUR_MS);
+    await shop.run("skip", { answer: "kept" });
+    await shop.run("restart");
+    await shop.engine.advance(DAY_MS);
+    expect(shop.diagnose().summary).toContain("may have been undone twice");
+  });
+});
+
+describe("the late success of a request whose compensation a replay has sent", () => {
+  it("makes the dry runs warn of that command", async () => {
+    const order = sagaBuilder("order").request("charge", CHARGE).machine();
+    const { queue, work, run } = await startIncident(createBank(), [order]);
+    await run("replay");
+    await work(queue.splice(0, 1));
+    const warning = (code: string) => ({
+      checks: expect.arrayContaining([expect.objectContaining({ code })]),
+    });
+    expect(await run("replay", { dryRun: true })).toMatchObject(warning("earlier_compensation"));
+    const answer = await run("resolve", { answer: "kept", dryRun: true });
+    expect(answer).toMatchObject(warning("open_request"));
+  });
+});
+
+describe("a replayed compensation that succeeds after its timeout", () => {
+  it("publishes that the step is compensated", async () => {
+    const bank = createBank({ charge: "lost" });
+    const order = sagaBuilder("order")
+      .step("charge", {
+        invoke: bank.step("charge").invoke,
+        compensateTimeoutMs: 1_000,
+        compensate: (): Promise<unknown> => shop.engine.clock.sleep(HOUR_MS / 2),
+      })
+      .machine();
+    const shop = await startIncident(bank, [order]);
+    await shop.run("replay");
+    const types = (await shop.engine.inspect.events()).map(({ type }) => type);
+    expect(types).toContain("order.charge.compensated");
+  });
+});
+
+describe("an answer about a whole child", () => {
+  /** Abandoning the child as the pivot gives the parent an unknown outcome of its own. */
+  async function withSkippedRefund() {
+    const bank = createBank({ post: "refused" });
+    const payment = sagaBuilder("payment")
+      .request("charge", CHARGE)
+      .step("post", bank.step("post"))
+      .machine();
+    const order = sagaBuilder("order")
+      .step("pay", { invoke: payment, input, pivot: true })
+      .machine();
+    const shop = await startIncident(bank, [order, payment], new Set(["charge"]));
+    await shop.run("skip", { answer: "kept" });
+    await shop.run("abandon-pivot");
+    await shop.run("resolve", { answer: "undone" });
+    return shop;
+  }
+
+  it("replaces the answer kept of a skip in that child", async () => {
+    const { summary } = await withSkippedRefund();
+    expect((await summary()).entries).toEqual(["pay: undone"]);
+  });
+
+  it("is contradicted by the late refund of a step in that child", async () => {
+    const { work, diagnose } = await withSkippedRefund();
+    await work();
+    expect(diagnose().summary).toContain("may have been undone twice");
+  });
+
+  it("does not cover a success that the child learns of afterwards", async () => {
+    const bank = createBank();
+    const payment = sagaBuilder("payment").request("charge", CHARGE).machine();
+    const order = sagaBuilder("order")
+      .step("ship", { invoke: bank.step("ship").invoke, pivot: true })
+      .step("pay", { invoke: payment, input })
+      .machine();
+    const { engine, run, work, advice, summary } = await startIncident(bank, [order, payment]);
+    await run("resolve", { answer: "no-effect" });
+    await run("pass-over", { answer: "no-effect" });
+    await work();
+    const { request } = advice("resolve");
+    await run({ kind: "resolve", request });
+    expect(await engine.openLetters()).toEqual([]);
+    expect((await summary()).entries).toEqual(["ship: applied", "pay: resolved"]);
+  });
+});
+
+describe("a retry that is refused again is advised last", () => {
+  it("for the refund of a child that its parent undoes", async () => {
+    const bank = createBank({ ship: "refused", "undo charge": "refused" });
+    const payment = sagaBuilder("payment").request("charge", CHARGE).machine();
+    const order = sagaBuilder("order")
+      .step("pay", { invoke: payment, input })
+      .step("ship", bank.step("ship"))
+      .machine();
+    const shop = await startIncident(bank, [order, payment], new Set(["charge", "refund"]));
+    expect(shop.kinds()).toEqual(["resume", "skip"]);
+    await shop.run("resume");
+    expect(shop.kinds()).toEqual(["skip", "resume"]);
+  });
+
+  it("for a pivot child whose compensation fails too", async () => {
+    const bank = createBank({ post: "refused", "undo pack": "refused" });
+    const shipment = sagaBuilder("shipment")
+      .step("pack", bank.step("pack"))
+      .step("post", bank.step("post"))
+      .machine();
+    const order = sagaBuilder("order")
+      .step("ship", { invoke: shipment, input, pivot: true })
+      .machine();
+    const { run, kinds } = await startIncident(bank, [order, shipment]);
+    await run("skip", { answer: "undone" });
+    await run("resume");
+    await run("skip", { answer: "undone" });
+    expect(kinds().at(-1)).toBe("resume");
+  });
+});
+
+describe("a machine that the failure of its saga has stopped", () => {
+  async function startStopped(faults: Faults) {
+    const bank = createBank(faults);
+    const renewal = sagaBuilder("renewal")
+      .step("charge", bank.step("charge"))
+      .step("extend", bank.step("extend"))
+      .machine();
+    const machine = setup({ actors: { renew: fromSaga(renewal) } }).createMachine({
+      id: "order",
+      initial: "billing",
+      states: {
+        billing: { invoke: { src: "renew", input: {}, onDone: "paid", onError: "broken" } },
+        broken: { tags: ["dead-letter"], on: { CLOSE: "closed" } },
+        paid: {},
+        closed: { type: "final" },
+      },
+    });
+    return { bank, ...(await startIncident(bank, [fromXState(machine), renewal])) };
+  }
+
+  it("restarts that saga, although an earlier resume could only read its outcome", async () => {
+    const { bank, run, summary } = await startStopped({ charge: "dropped" });
+    bank.faults.clear();
+    await run("resume");
+    await run("resolve", { answer: "no-effect" });
+    expect(await run("resume")).toMatchObject({ warnings: [] });
+    expect(await summary()).toMatchObject({ state: "paid", letters: 0 });
+  });
+
+  it("is advised to resume only until the restarted saga is refused again", async () => {
+    const { run, kinds } = await startStopped({ extend: "refused" });
+    expect(kinds()).toEqual(["resume"]);
+    await run("resume");
+    expect(kinds()).toEqual(["resolve", "resume"]);
+  });
+
+  it("is not advised to resume once it has moved on", async () => {
+    const { engine, kinds } = await startStopped({ extend: "refused" });
+    await engine.client.send("order", "o-1", { type: "CLOSE" });
+    await engine.advance(HOUR_MS);
+    expect(kinds()).toEqual(["resolve"]);
+  });
+});
+
+describe("a request that a deploy has moved into a child", () => {
+  const payment = sagaBuilder("payment").request("charge", CHARGE).machine();
+  const approved = (version: string) =>
+    sagaBuilder("order", { version }).waitFor("approval", { event: "APPROVED" });
+  const before = approved("1").request("charge", CHARGE).machine();
+  const after = approved("2").step("charge", { invoke: payment, input }).machine();
+  const approve = async ({ client, advance }: MemoryEngine): Promise<void> => {
+    await client.send("order", "o-1", { type: "APPROVED" });
+    await advance(HOUR_MS);
+  };
+
+  it("leaves no dead letter in the parent, which still has a route for the reply", async () => {
+    const machines = [{ ...after, previous: [before] }, payment];
+    const { engine, summary } = await startIncident(createBank(), machines, new Set(["charge"]));
+    await approve(engine);
+    expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+  });
+
+  it("reopens its unknown outcome if the reply arrives after a migration", async () => {
+    const { engine, run, queue } = await startIncident(createBank(), [before]);
+    await approve(engine);
+    await run("resolve", { answer: "no-effect" });
+    await run("restart");
+    const machines = [{ ...after, previous: [before] }, payment];
+    const { clock, database } = engine;
+    const next = createMemoryEngine(defineProject({ name: "shop", machines }), { clock, database });
+    const key = { machineId: "order", subject: "o-1" };
+    next.request({ ...key, action: { kind: "migrate" }, reason: "deployed", dryRun: false });
+    await next.advance(HOUR_MS);
+    const extensions = { requestid: String(queue[0]?.extensions.requestid) };
+    const reply = { type: "charged", subject: "o-1", source: "payments", extensions };
+    await next.publish("shop.commands", createEnvelope(reply));
+    await next.advance(HOUR_MS);
+    expect(await next.openLetters()).toMatchObject([{ reason: "unknown_outcome" }]);
   });
 });

@@ -1,3 +1,6 @@
+import { isUndoneAbove } from "../dispatcher/batches/undone-above.ts";
+import { remainingOf } from "../dispatcher/batches/undone-step.ts";
+import { eventsOf } from "../planner/build-step-commit.ts";
 import { positionOf } from "../planner/instance-letter.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -13,6 +16,7 @@ import {
   isKept,
   keyOfStepCall,
 } from "../planner/saga/saga-calls.ts";
+import { compensatedByReplay } from "../planner/saga/saga-events.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
@@ -26,7 +30,7 @@ import { isTerminated } from "../sagas/saga-state.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findLetter">;
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
@@ -68,17 +72,25 @@ async function reportOnce(
   const instance = (await lanes.load([effect], [])).instance(effect);
   if (instance === undefined || isTerminated(instance, true)) return;
   const key = step ? effect.idempotencyKey : effect.call.stepIdempotencyKey;
-  const entry = (await lanes.findLedger?.(instance))?.find((one) => one.key === key);
+  const ledger = (await lanes.findLedger?.(instance)) ?? [];
+  const entry = ledger.find((one) => one.key === key);
   const outcome = !step
-    ? entry && outcomeOfCompensation(runtime, instance, effect, entry, stored?.status)
+    ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
     : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
   if (outcome === undefined) return;
   const { subject, revision } = instance;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
   const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
+  const isUndone =
+    outcome.resolution !== undefined &&
+    effect.call.replays !== undefined &&
+    remainingOf(ledger, entry?.step ?? "").every((one) => one === entry);
+  const outgoing = compensatedByReplay(runtime, isUndone ? entry?.step : undefined);
+  const cause = { ...effect, correlationId: instance.correlationId };
+  const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
   const read = { machineId: instance.machineId, subject, revision };
   await lanes.commit([
-    settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters }),
+    settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters, events }),
   ]);
 }
 
@@ -106,21 +118,30 @@ async function outcomeOfCall(
     : outcome;
 }
 
+/** A saga, with the ledger entry of the key that a compensation has undone. */
+interface LateCompensation
+  extends Pick<LateSuccessDependencies, "lanes">,
+    Pick<LateStep, "runtime" | "instance"> {
+  readonly entry: LedgerEntry;
+}
+
 /** Only a compensation that an operator has skipped or replayed needs a report. The saga itself repeats any other. */
-function outcomeOfCompensation(
-  { saga }: MachineRuntime,
-  instance: InstanceRecord,
+async function outcomeOfCompensation(
+  { lanes, runtime: { saga }, instance, entry }: LateCompensation,
   effect: EffectRecord,
-  entry: LedgerEntry,
-  status: string | undefined,
-): UnknownOutcome | undefined {
+  stored: CallStatus | undefined,
+): Promise<UnknownOutcome | undefined> {
   const { replays } = effect.call;
   const step = saga?.calls.get(entry.step);
   const skip = skipAnswersOf(instance.snapshot)?.[entry.key ?? ""];
   const isSkipped = skip !== undefined && skip.revision > effect.revision;
-  const hasEnded = status !== "pending" && status !== "done";
-  if (step === undefined || !(replays ? hasEnded : isSkipped)) return undefined;
-  const judged = judgeLateCompensation(instance, entry, replays?.isAfterSuccess === true);
+  const hasEnded = stored?.status !== "pending" && stored?.status !== "done";
+  const isUndone = hasEnded && (await isUndoneAbove(lanes, instance));
+  if (step === undefined || !(isUndone || (replays ? hasEnded : isSkipped))) return undefined;
+  const judged = judgeLateCompensation(instance, entry, {
+    wasSentAfterSuccess: replays?.isAfterSuccess === true,
+    isUndoneAbove: isUndone,
+  });
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
   const { revision } = (replays && abandonedCallOf(replays)) ?? effect;
   return judged && { call: { ...effect, ref, src: step.src, revision }, ...judged };

@@ -35,7 +35,7 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { refuseCancellation, refuseEvent, refuseStart } from "./refuse-event.ts";
 import { type ParentCommand, parentCommandOf } from "./saga/child-commands.ts";
-import { isAwaitedSuccess, planUnawaitedReply } from "./saga/plan-reply.ts";
+import { isAwaitedSuccess, planUnawaitedReply, planUndeclaredReply } from "./saga/plan-reply.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 import {
@@ -99,7 +99,8 @@ function planResolved(handling: ResolvedHandling): Plan {
   }
   const mapped = toMachineEvent(envelope, delivery.event, runtime, delivery.topic);
   if (mapped.kind !== "event") {
-    return refusedPlan(handling, { reason: mapped.kind, error: mapped.error });
+    const reply = mapped.kind === "unknown_event" ? planUndeclaredReply(handling) : undefined;
+    return reply ?? refusedPlan(handling, { reason: mapped.kind, error: mapped.error });
   }
   const { type, address } = mapped.event;
   const command = parentCommandOf(envelope, delivery.topic);

@@ -121,6 +121,7 @@ function deliveryWork(
     instance,
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     ledger: instance && loaded.ledger?.(instance),
+    isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
     undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,
   };

@@ -40,6 +40,8 @@ export interface LoadedWork {
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
   /** Loaded only for a saga that has received a reply which it does not wait for. */
   ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
+  /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
+  isUndoneAbove?(key: InstanceKey): boolean;
 }
 
 /** What a commit wrote. */

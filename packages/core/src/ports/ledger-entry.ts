@@ -66,7 +66,10 @@ export interface LedgerEntry {
   /** Set on an `unknown` or `declared` entry if the service has reported that the step took effect. */
   readonly hasSucceeded?: true;
   readonly attempts: number;
-  /** The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. */
+  /**
+   * The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. It is a
+   * `LateCompensation` while such a dead letter is open, and if a late compensation may have undone the step twice.
+   */
   readonly error?: Pick<ErrorRecord, "name" | "message" | "code">;
   /** Present once a compensation has been requested. */
   readonly compensation?: Pick<LedgerEntry, "attempts" | "error">;

@@ -69,6 +69,9 @@ export type SagaRun = {
   readonly origin?: string;
   /** The keys of the steps that have not been called since the restart. */
   readonly reused?: ReusedKeys;
+  readonly isRestarted?: true;
+  /** The step whose failed compensation an operator last resumed. */
+  readonly retried?: string;
   /** The id of the envelope that first asked for a cancellation. */
   readonly cancellationId?: string;
 };

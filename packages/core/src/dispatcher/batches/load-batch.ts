@@ -5,11 +5,13 @@ import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
+import { isUndoneAbove } from "./undone-above.ts";
 
 export interface LoadDependencies {
-  readonly store: Pick<LaneStore, "load" | "findLedger">;
+  readonly store: Pick<LaneStore, "load" | "findLedger" | "findLetter">;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly cache: Pick<InstanceCache, "find">;
@@ -68,7 +70,7 @@ export async function load(
 function lanesWithLateReplies(
   prepared: readonly PreparedWork[],
   loaded: LoadedWork,
-): readonly InstanceKey[] {
+): readonly InstanceRecord[] {
   return prepared.flatMap(({ work, decoded }) => {
     const instance = decoded?.kind === "decoded" && loaded.instance(laneOf(work));
     return instance && isUnawaitedReply(decoded.envelope, instance) ? instance : [];
@@ -77,15 +79,20 @@ function lanesWithLateReplies(
 
 async function withLedgers(
   { store }: LoadDependencies,
-  lanes: readonly InstanceKey[],
+  lanes: readonly InstanceRecord[],
   loaded: LoadedWork,
 ): Promise<LoadedWork> {
   const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
-  for (const lane of lanes) ledgers.set(laneKey(lane), await store.findLedger?.(lane));
+  const undoneAbove = new Set<string>();
+  for (const lane of lanes) {
+    ledgers.set(laneKey(lane), await store.findLedger?.(lane));
+    if (await isUndoneAbove(store, lane)) undoneAbove.add(laneKey(lane));
+  }
   return {
     instance: (key) => loaded.instance(key),
     receipt: (key) => loaded.receipt(key),
     ledger: (key) => ledgers.get(laneKey(key)),
+    isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
   };
 }
 

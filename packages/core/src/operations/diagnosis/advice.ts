@@ -214,15 +214,18 @@ const UNREPLAYABLE: readonly unknown[] = ["instance_done", "too_late", "unused_e
 
 function letterActions(
   at: Explanation["at"],
-  { letterId, source, reason, ref }: ProblemOf<"dead-letter">,
+  problem: ProblemOf<"dead-letter">,
 ): readonly SuggestedAction[] {
+  const { letterId, source, reason, ref, isRetryRefused } = problem;
   if (letterId === undefined) return [];
   // The dead letter stays open if a repeat of the call fails and the instance moves on.
   if (reason === "unstorable_result")
     return at.ending === undefined
       ? [{ ...onInstance("skip", at, { kind: "skip", call: ref }), needsResult: true }]
       : [onLetter("resolve", letterId)];
-  if (UNREPLAYABLE.includes(reason)) return [onLetter("resolve", letterId)];
-  if (source === "state") return [onInstance("resume", at, { kind: "resume", letterId })];
-  return [onLetter("replay", letterId), onLetter("resolve", letterId)];
+  if (UNREPLAYABLE.includes(reason) || problem.hasMovedOn) return [onLetter("resolve", letterId)];
+  const resolve = onLetter("resolve", letterId);
+  if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);
+  const resume = onInstance("resume", at, { kind: "resume", letterId });
+  return isRetryRefused ? [resolve, resume] : [resume];
 }

@@ -7,6 +7,7 @@ import { type FollowedCause, followCauses } from "./follow-causes.ts";
 import { letterCause } from "./letter-causes.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
+import { stoppedByChild } from "./restart-advice.ts";
 import { childrenOf, notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -136,8 +137,11 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
   const causes = mostUrgent((live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails));
   const [first] = causes;
   // A resume cannot run a machine's failed saga again until what that saga has left open is settled.
-  if (first?.problem.kind === "dead-letter" && first.problem.source === "state")
-    return mostUrgent([...leftOpenBelow(facts, at, instance), ...causes]);
+  if (first?.problem.kind === "dead-letter" && first.problem.source === "state") {
+    const below = leftOpenBelow(facts, at, instance);
+    const own = below.length > 0 ? first : stoppedByChild(facts, instance, first);
+    return mostUrgent([...below, own, ...causes.slice(1)]);
+  }
   if (first === undefined) {
     if (instance.status !== "active") return mostUrgent(endedCauses(facts, at, instance));
     const root = `instance ${instance.machineId}`;

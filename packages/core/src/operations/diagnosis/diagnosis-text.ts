@@ -449,5 +449,8 @@ function letterClause(problem: ProblemOf<"dead-letter">): string {
   if (source !== "state")
     return `${source === "effect" ? callName(work, problem) : `processing ${work || "a message"}`} ${failed(attempts, error)}`;
   if (reason === "max_attempts") return `its timer ${work} ${failed(attempts, error)}`;
-  return `it entered a dead-letter state ${error === undefined ? `on ${work}` : `(${error})`}`;
+  const futile = problem.isRetryRefused
+    ? ". Its child saga cannot be restarted as it is, or has been and was refused again, so a resume may not help"
+    : "";
+  return `it entered a dead-letter state ${error === undefined ? `on ${work}` : `(${error})`}${futile}`;
 }

@@ -128,6 +128,8 @@ interface OpenLetter {
   /** The call's id in the chart. */
   readonly ref?: string | undefined;
   readonly attempts: number;
+  /** Set if the instance has taken further steps since it entered its dead-letter state, so a resume is refused. */
+  readonly hasMovedOn?: true;
 }
 
 interface AwaitedReply {

@@ -29,6 +29,7 @@ function workOf({ source, eventType }: LetterFacts): string {
 function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Problem {
   const { id, source, reason, attempts, error, errorName, thrown, effectId } = letter;
   const ref = instance?.calls.find((call) => call.id === effectId)?.ref;
+  const hasMoved = instance !== undefined && letter.revision !== instance.revision;
   const isTitle = reason === "dead_letter_state" && errorName === undefined;
   return {
     kind: "dead-letter",
@@ -40,6 +41,8 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     ref,
     attempts,
     error: isTitle ? undefined : (thrown ?? error),
+    ...(reason === "dead_letter_state" && hasMoved && { hasMovedOn: true }),
+    ...(source === "envelope" && letter.isRetryRefused && { isRetryRefused: true }),
   };
 }
 

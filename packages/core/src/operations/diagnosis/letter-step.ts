@@ -10,7 +10,10 @@ export function hasNoCompensation(chart: Chart | undefined, workKey: string): bo
   const ref = stepRefOfLetter(workKey);
   const saga = chart && sagaModelOf(chart);
   if (saga === undefined || ref === undefined) return false;
-  return findStep(saga, groupRefOf(ref))?.compensation === undefined;
+  const step = findStep(saga, groupRefOf(ref));
+  // A migration may have replaced a request with another kind of step, whose compensation cannot undo it.
+  const isReplaced = requestOfLetter({ workKey }) !== undefined && step?.kind !== "request";
+  return isReplaced || step?.compensation === undefined;
 }
 
 /** The machine of the child saga whose unknown outcome a dead letter reports, if any. */

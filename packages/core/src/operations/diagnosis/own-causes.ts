@@ -9,6 +9,7 @@ import type { Link, ProblemOf, RetryInProgress, Situation } from "./explanation.
 import { remainingEffectsOf } from "./in-effect.ts";
 import { letterCause, type OwnCause } from "./letter-causes.ts";
 import { isAt, type Position, type StepPlace } from "./place.ts";
+import { isRefusedAgain } from "./restart-advice.ts";
 import { originOf, placeOfCall } from "./situation.ts";
 import type {
   CallFacts,
@@ -211,7 +212,9 @@ function pausedAtChild(
   ];
   const restart = onInstance("restart", child, { kind: "restart", repeat });
   const actions = [...answers, ...(repeat.length > 0 && child.failure ? [restart] : [])];
-  return { ...cause, problem: { ...cause.problem, error, thrownAt }, actions };
+  const refused = isRefusedAgain(child) && { isRetryRefused: true };
+  const problem = { ...cause.problem, error, thrownAt, ...refused };
+  return { ...cause, problem, actions: refused ? answers : actions };
 }
 
 /** Where a step is in relation to its saga's pivot; undefined if it is before it. */

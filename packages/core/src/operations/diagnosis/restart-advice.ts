@@ -1,23 +1,65 @@
 import { CANCEL_EVENT, defaultEventName } from "../../envelope/event-names.ts";
+import { leavesOf } from "../../ports/ledger-standing.ts";
+import { runOf } from "../../ports/saga-snapshot.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { effectFindings } from "../failures/effect-findings.ts";
 import { consumersOf, parentFinding } from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
+import type { FoundCause } from "./diagnosis.ts";
 import { remainingEffectsOf } from "./in-effect.ts";
 import { isAt } from "./place.ts";
+import { childrenOf } from "./situation.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** The names of the errors that are definite refusals. An entry does not have the state `refused` once it is compensated. */
+const REFUSALS: readonly unknown[] = ["NonRetryableError", "Rejected"];
 
 /** The answers that a restart of a failed saga lacks, and the restart. */
 export function restartActions(instance: InstanceFacts): readonly SuggestedAction[] {
-  const answers = remainingEffectsOf(instance, instance.ledger ?? []).flatMap(
+  return [...lackingAnswers(instance), onInstance("restart", instance, { kind: "restart" })];
+}
+
+/**
+ * The cause for a machine in a dead-letter state, whose sagas have nothing open. If the failure of a saga led there, a
+ * resume restarts that saga, which needs its answers first.
+ */
+export function stoppedByChild(
+  facts: SubjectFacts,
+  machine: InstanceFacts,
+  cause: FoundCause,
+): FoundCause {
+  const letter = facts.letters.find(({ id }) => id === cause.problem.letterId);
+  const child = childrenOf(facts, machine)
+    .map(({ instance }) => instance)
+    .toSorted((one, other) => one.startedAt.getTime() - other.startedAt.getTime())
+    .findLast(({ phase }) => phase === "compensated" || phase === "cancelled");
+  if (letter?.errorName !== "ChildSagaError" || child?.reading === undefined) return cause;
+  const actions = lackingAnswers(child);
+  const { saga, ledger } = child.reading;
+  const isBarred = actions.length === 0 && !allows(effectFindings(saga, ledger, []));
+  const isRetryRefused = isBarred || isRefusedAgain(child);
+  return { ...cause, problem: { ...cause.problem, isRetryRefused }, actions };
+}
+
+/** Whether a saga has been restarted, and a service has definitely refused a step of the new run. */
+export function isRefusedAgain({ reading }: InstanceFacts): boolean {
+  if (!reading || !runOf(reading.instance.snapshot)?.isRestarted) return false;
+  return leavesOf(reading.ledger).some(
+    ({ entry, path }) =>
+      [...path, entry].every(({ isSuperseded }) => !isSuperseded) &&
+      (entry.state === "refused" || REFUSALS.includes(entry.error?.name)),
+  );
+}
+
+function lackingAnswers(instance: InstanceFacts): readonly SuggestedAction[] {
+  return remainingEffectsOf(instance, instance.ledger ?? []).flatMap(
     ({ declared, answer, letterId, standing }) => {
       // An entry that is in effect has a dead letter only if its service has contradicted the answer.
       const isLacking = declared === "resolved" || (standing === "in-effect" && !declared);
       return isLacking && !answer && letterId ? answerLetter(letterId) : [];
     },
   );
-  return [...answers, onInstance("restart", instance, { kind: "restart" })];
 }
 
 /** Whether the dry run of a restart would find no effect, cancellation or other machine in its way. */

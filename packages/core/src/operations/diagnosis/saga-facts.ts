@@ -49,18 +49,16 @@ export function failureFactsOf(
     ...(isOfStep ? shown(first) : {}),
     ...(hasAcceptedCancellation(snapshot) && { isCancelled: true }),
     failedCompensation: shown(last),
-    ...(isRetryRefused(last, snapshotBefore, calls) && { isRetryRefused: true }),
+    ...(isRetryRefused(last, snapshot, calls) && { isRetryRefused: true }),
   };
 }
 
-/** A resume renumbers the run with the revision that it writes. */
 function isRetryRefused(
   { step, type }: StepFailure,
-  snapshotBefore: unknown,
+  snapshot: unknown,
   calls: FailedSaga["calls"],
 ): boolean {
-  const run = runOf(snapshotBefore as JsonValue | undefined);
-  const isResumed = run !== undefined && run.number === run.revision;
+  const isResumed = runOf(snapshot as JsonValue)?.retried === step;
   const own = calls.filter(({ ref }) => groupRefOf(ref) === COMPENSATION_PREFIX + step);
   return isResumed && isRefusal(own.at(-1)?.errors.at(-1) ?? { name: type });
 }
@@ -68,6 +66,9 @@ function isRetryRefused(
 function isRefusal(error: StoredError | undefined): boolean {
   return error?.refusal === "definite" || error?.name === "Rejected";
 }
+
+/** The reasons for which the engine refuses an event each time, until the project changes. */
+const REFUSED_EVENTS: readonly unknown[] = ["unknown_event", "idempotency_mismatch"];
 
 /** The facts that follow from a dead letter's stored errors and work key. */
 export type LetterDetails = Pick<
@@ -87,11 +88,13 @@ export function letterDetailsOf(
     errors,
     title,
     workKey,
+    reason,
     occurrences = 1,
   }: {
     readonly errors: unknown;
     readonly title: string;
     readonly workKey: string;
+    readonly reason?: string | null | undefined;
     readonly occurrences?: number;
   },
   chart: Chart | undefined,
@@ -106,7 +109,8 @@ export function letterDetailsOf(
     hasNoCompensation: hasNoCompensation(chart, workKey) || undefined,
     childMachineId: childMachineOf(chart, workKey),
     isInDoubt: isInDoubt(errors) || undefined,
-    isRetryRefused: (occurrences > 1 && isRefusal(last)) || undefined,
+    isRetryRefused:
+      (occurrences > 1 && (isRefusal(last) || REFUSED_EVENTS.includes(reason))) || undefined,
   };
 }
 

@@ -65,10 +65,12 @@ export async function checkChildRestart(
 export async function checkRestartOfCall(
   deps: OperationDependencies,
   { snapshot }: InstanceRecord,
-  { call }: EffectRecord,
+  { call, idempotencyKey }: EffectRecord,
 ): Promise<ChildRestart | undefined> {
   const isForward = call.stepIdempotencyKey === undefined && !hasAcceptedCancellation(snapshot);
-  return isForward ? checkChildRestart(deps, awaitedChildOf(call.progress)) : undefined;
+  // A call that only read the outcome of a child that had ended has never waited for it.
+  const read = call.child && { machineId: call.child.machineId, subject: idempotencyKey };
+  return isForward ? checkChildRestart(deps, awaitedChildOf(call.progress) ?? read) : undefined;
 }
 
 /**

@@ -138,12 +138,18 @@ function checkedReport(
   const { instance, lookup } = situation;
   const own = lookup.kind === "found" ? lookup.runtime : runtime;
   const keepsCompensating = phase === "compensating" && instance.phase !== "completed";
+  const { starts } = turnover;
+  const isRetry =
+    report.fromRevision === instance.revision - 1 &&
+    starts.length > 0 &&
+    starts.every(({ keepsKey }) => keepsKey);
   const ofMove = restorationFindings(situation, {
     from: { saga: formerChart ? sagaModelOf(formerChart) : own.saga, states: instance.states },
     to: { saga: runtime.saga, states: standing.states },
     ends: turnover.ends,
     isRerun: report.fromRevision !== undefined && !keepsCompensating,
-    hasChildren: runtime.definition.logic.children !== undefined,
+    // A resume of the failed call alone keeps its key, and so its child.
+    hasChildren: runtime.definition.logic.children !== undefined && !isRetry,
   });
   const ofCharts = formerChart
     ? migrationFindings(situation, formerChart, runtime.compiled.chart, standing.states)

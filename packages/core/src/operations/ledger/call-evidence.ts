@@ -80,6 +80,7 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
       isConfirmed: step.outcome === "succeeded",
       // With a dead letter, the step itself may have landed later, so `reportLateSuccess` decides.
       isUndoneLate: letter === undefined && isUndoneSince(undoings, answer),
+      isUndoneTwice: isUndoneTwice(undoings),
       isCurrent,
     };
   });
@@ -93,6 +94,12 @@ function answerOfItem(calls: readonly PastCall[]): RecordedAnswer | undefined {
 
 function isUndoneSince(undoings: readonly PastCall[], skip: RecordedAnswer | undefined): boolean {
   return undoings.some((call) => call.hasSucceededLate && call.revision < (skip?.revision ?? 0));
+}
+
+function isUndoneTwice(undoings: readonly PastCall[]): boolean {
+  const succeeded = undoings.filter((call) => isAnswered(call) || call.hasSucceededLate);
+  const keys = new Set(succeeded.map(({ idempotencyKey }) => idempotencyKey));
+  return keys.size > 1 && succeeded.some(({ hasSucceededLate }) => hasSucceededLate);
 }
 
 /** The key of the call whose unknown outcome a dead letter reports; undefined for any other dead letter. */

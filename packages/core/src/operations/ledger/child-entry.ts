@@ -67,16 +67,22 @@ function verdictOfChild(
   return verdictIn(isSettledHere && (phase !== "failed" || !remainsInEffect(worst)) ? own : worst);
 }
 
-/** Apply an answer about a whole child to its entries that are not cleared, and have no answer or dead letter of their own. */
+/** Apply an answer about a whole child to the entries that it covers. */
 function withAnswer(child: ChildLedger, verdict: Verdict): ChildLedger {
   const ledger = child.ledger.map((entry): LedgerEntry => {
-    const isOpen = standingOf(entry) !== "cleared" && entry.answer === undefined;
     const confirmed = entry.state === "applied" && ({ hasSucceeded: true } as const);
-    const answered =
-      isOpen && !awaitsOperator(entry) ? { ...entry, ...verdict, ...confirmed } : entry;
+    const answered = isCovered(entry, verdict) ? { ...entry, ...verdict, ...confirmed } : entry;
     return entry.child ? { ...answered, child: withAnswer(entry.child, verdict) } : answered;
   });
   return { ...child, ledger };
+}
+
+function isCovered(entry: LedgerEntry, { answer }: Verdict): boolean {
+  if (standingOf(entry) === "cleared" || awaitsOperator(entry)) return false;
+  // The answer of a skip cannot be corrected in the child, and precedes any answer about the whole child.
+  if (entry.answer !== undefined) return answer === "undone" && entry.deadLetterId === undefined;
+  // A late success may have followed the answer, so only its own dead letter can clear it.
+  return answer === "kept" || !(entry.hasSucceeded && entry.deadLetterId);
 }
 
 function verdictIn({ state, declared, answer }: LedgerEntry): Verdict {

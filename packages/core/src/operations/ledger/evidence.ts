@@ -23,6 +23,8 @@ export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
   readonly isConfirmed: boolean;
   /** Whether a compensation that an operator had skipped has succeeded after all. */
   readonly isUndoneLate?: boolean;
+  /** Whether compensations under two keys have succeeded, at least one of them late. */
+  readonly isUndoneTwice?: boolean;
   readonly isCurrent: boolean;
   /** The operator's latest answer. */
   readonly answer?: GivenAnswer | undefined;

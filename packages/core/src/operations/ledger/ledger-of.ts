@@ -1,3 +1,4 @@
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
@@ -13,6 +14,11 @@ import { withChild, withoutChild } from "./child-entry.ts";
 import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
 import { requestEvidence } from "./request-evidence.ts";
 import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
+
+const UNDONE_LATE = {
+  name: LATE_COMPENSATION,
+  message: "its service confirmed a compensation late",
+} as const;
 
 /**
  * What a running or finished saga has done: one entry per idempotency key or request id, in step order and then oldest
@@ -106,7 +112,7 @@ export function ownerOfCall(
 function entryOf(name: string, records: StepRecords, evidence: Evidence): LedgerEntry {
   const { item, key, step, compensation, letter, blocker, isCurrent } = evidence;
   const ofSaga =
-    records.progress.compensationFailure && compensation?.error
+    isCurrent && records.progress.compensationFailure && compensation?.error
       ? records.letters.find(({ source }) => source === "state")
       : undefined;
   const deadLetterId = (letter ?? blocker ?? ofSaga)?.id;
@@ -114,6 +120,8 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   // A read-only step that failed had no effect, whatever became of its call.
   const isHarmless = records.step?.isReadOnly && verdict.state === "unknown" && !step.isPending;
   const wasCompensated = evidence.isAnswered && compensation?.outcome === "succeeded";
+  const isUndoneLate =
+    letter?.resolution === null ? letter.errorName === LATE_COMPENSATION : evidence.isUndoneTwice;
   const isOpen = verdict.state === "unknown" || verdict.state === "declared";
   return {
     step: name,
@@ -121,7 +129,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(key !== undefined && { key }),
     ...(isHarmless ? { state: "assumed" } : verdict),
     ...(isOpen && evidence.isConfirmed && !wasCompensated && { hasSucceeded: true }),
-    ...shownAttempts(step),
+    ...shownAttempts(isUndoneLate ? { ...step, error: UNDONE_LATE } : step),
     ...(compensation && { compensation: shownAttempts(compensation) }),
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...((step.isPending || compensation?.isPending) && { isPending: true }),

@@ -32,12 +32,17 @@ export function sagaLedgerOf(
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function loadSagaLedger(
-  { lanes, commands, charts }: OperationDependencies,
+  { env, lanes, commands, charts }: OperationDependencies,
   key: InstanceKey,
 ): Promise<SagaLedger | undefined> {
   const instance = (await lanes.load([key], [])).instance(key);
-  const stored = instance && (await charts.findChart(instance.chartId));
-  const saga = stored && sagaModelOf(parseChart(stored.chart));
+  if (instance === undefined) return undefined;
+  const lookup = env.machines.version(instance.machineId, instance.chartId);
+  const chart =
+    lookup.kind === "found"
+      ? lookup.runtime.compiled.chart
+      : await charts.findChart(instance.chartId).then((one) => one && parseChart(one.chart));
+  const saga = chart && sagaModelOf(chart);
   const past = saga && (await commands.findPast?.(key));
   return saga && past && sagaLedgerOf(saga, instance, past);
 }

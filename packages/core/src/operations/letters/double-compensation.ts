@@ -5,7 +5,7 @@ import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type Finding, finding } from "../findings.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import { type LetterEntry, whyOwed } from "./letter-entry.ts";
+import { type LetterEntry, sentLettersOf, whyOwed } from "./letter-entry.ts";
 
 /**
  * Check whether replaying an unknown outcome could undo its step twice, or could not undo it. A replay does not share its
@@ -42,7 +42,8 @@ export function doubleCompensationFindings(
     const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
-  const compensation = skip?.isCompensated ? { error: undefined } : entry.compensation;
+  const wasSent = sentLettersOf(found).some(({ id }) => id !== letter.id);
+  const compensation = skip?.isCompensated || wasSent ? { error: undefined } : entry.compensation;
   if (entry.state !== "unknown" || compensation === undefined || entry.isPending) return [];
   if (compensation.error !== undefined) {
     const detail = `a compensation of '${step.name}' failed, but may have taken effect, and a replay calls it under another key: ${advice}`;

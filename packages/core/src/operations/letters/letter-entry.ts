@@ -61,6 +61,11 @@ export function letterEntryOf(
   return { ...read, letter, entry, step, hasResult, undoKeys };
 }
 
+/** The dead letters of the entry's request whose replay has sent a compensating command. A late success gets a new one. */
+export function sentLettersOf({ records, entry }: LetterEntry): readonly PastLetter[] {
+  return records.letters.filter((one) => one.isSent && requestOfLetter(one)?.ofStep === entry.key);
+}
+
 /** What to do first, if the saga has yet to run the entry's compensation itself. */
 export function whyOwed({ instance, entry, step, hasResult }: LetterEntry): string | undefined {
   const isOwed =

@@ -14,7 +14,7 @@ import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { Proposal } from "./conclude.ts";
-import { findLetterEntry, type LetterEntry, whyOwed } from "./letter-entry.ts";
+import { findLetterEntry, type LetterEntry, sentLettersOf, whyOwed } from "./letter-entry.ts";
 import { releaseParent, type UndeliveredCommand } from "./parent-command-letter.ts";
 
 /**
@@ -95,12 +95,13 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
   const earlier = answerOfResolution(letter.resolution);
   if (answer === earlier && entry.declared === "undone" && (entry.answer ?? answer) !== answer)
     return refuse(`a later skip of the compensation of '${entry.step}' has replaced this answer`);
+  const isUndoOpen = sentLettersOf(found).some(({ resolution }) => resolution !== "compensated");
   const successor = answer === "kept" && successorOf(ledger, entry);
   const twice = `step '${entry.step}' has also run under another key, so this keeps a duplicate`;
   return [
     ...answerFindings(answer, [entry]),
     ...(successor ? [finding("Duplicate", "warning", twice)] : []),
-    ...deliveryFindings(step, entry, letter.isSent === true),
+    ...deliveryFindings(step, entry, isUndoOpen),
   ];
 }
 

@@ -1,5 +1,6 @@
 // What a service says overrides what an operator said. These rules are the same for calls and requests.
 
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { awaitsOperator, isConfirmed, standingOf } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
@@ -26,21 +27,29 @@ export function judgeLateRefusal(entry: LedgerEntry | undefined): Judgement | un
   return entry.answer === undefined ? { evidence, resolution: "failure reply" } : { evidence };
 }
 
-/**
- * A compensation's success that nothing waited for any more. Undefined if the ledger already shows all that is known.
- *
- * @param wasSentAfterSuccess - whether the compensation was sent in the knowledge of the step's late success
- */
+/** What a saga's ledger does not show of a late compensation. */
+interface Circumstances {
+  /** Whether it was sent in the knowledge of the step's late success. */
+  readonly wasSentAfterSuccess: boolean;
+  /** Whether an operator has answered in an ancestor that the whole saga was undone by hand. */
+  readonly isUndoneAbove: boolean;
+}
+
+/** A compensation's success that nothing waited for any more. Undefined if the ledger already shows all that is known. */
 export function judgeLateCompensation(
   instance: InstanceRecord,
   entry: LedgerEntry,
-  wasSentAfterSuccess: boolean,
+  { wasSentAfterSuccess, isUndoneAbove }: Circumstances,
 ): Judgement | undefined {
   const { state, key = "", deadLetterId } = entry;
+  if (entry.error?.name === LATE_COMPENSATION) {
+    if (awaitsOperator(entry)) return undefined;
+    if (state === "undone" || !wasSentAfterSuccess) return { evidence: { kind: "undone-twice" } };
+  }
   if (state === "undone" && deadLetterId !== undefined) return undefined;
   const skip = skipAnswersOf(instance.snapshot)?.[key];
   const answer = entry.answer ?? (deadLetterId === undefined ? skip?.answer : undefined);
-  if (answer === "undone") return { evidence: { kind: "undone-twice" } };
+  if (answer === "undone" || isUndoneAbove) return { evidence: { kind: "undone-twice" } };
   // A compensation that ran before the step landed did nothing.
   if (isConfirmed(entry) && deadLetterId !== undefined && !wasSentAfterSuccess) {
     const isDecided = standingOf(entry) !== "cleared" && !awaitsOperator(entry);
@@ -51,6 +60,11 @@ export function judgeLateCompensation(
   return state === "undone"
     ? undefined
     : { evidence: { kind: "undone-late" }, resolution: "compensated" };
+}
+
+/** Whether an entry's open dead letter waits for a compensation. One that reports a late compensation does not. */
+export function awaitsCompensation(entry: LedgerEntry): boolean {
+  return awaitsOperator(entry) && entry.error?.name !== LATE_COMPENSATION;
 }
 
 /** Whether a restart has carried the entry's key over, so that the service's stored result stands for an effect. */

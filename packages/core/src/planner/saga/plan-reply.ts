@@ -6,7 +6,7 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
+import { isConfirmed } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { findStepCall, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type RequestLetterKey, resolveRequestLetter } from "../../ports/saga-work-keys.ts";
@@ -24,7 +24,12 @@ import type { Plan } from "../plan.ts";
 import { stateLetter } from "../state-letter.ts";
 import { laneOfDelivery } from "../work/delivery-work.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
-import { judgeLateCompensation, judgeLateRefusal, judgeLateSuccess } from "./late-answers.ts";
+import {
+  awaitsCompensation,
+  judgeLateCompensation,
+  judgeLateRefusal,
+  judgeLateSuccess,
+} from "./late-answers.ts";
 import { type Judgement, reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { compensatedByReplay } from "./saga-events.ts";
 
@@ -124,6 +129,32 @@ export function isUnawaitedReply({ extensions }: Envelope, instance: InstanceRec
   return !(isAtRequest && isCurrent(instance, id) && (id.undo ?? "undo") === "undo");
 }
 
+/**
+ * Plan a reply that the instance's chart does not declare, as when a deploy has moved its request into a child saga. The
+ * route then also brings the child's replies, and a migrated instance may still get its own.
+ *
+ * @returns undefined if the envelope is no such reply
+ */
+export function planUndeclaredReply(handling: ResolvedHandling): Plan | undefined {
+  const { env, runtime, envelope, work, settlements } = handling;
+  const id = parseRequestId(envelope.extensions[REQUEST_ID]);
+  // The command has the request id too.
+  if (id === undefined || envelope.source === `xsm/${id.machineId}`) return undefined;
+  if (id.machineId !== runtime.machineId) return settled(handling, "ignored");
+  const { instance, ledger } = work;
+  const isDeclared = requestsOf(runtime.compiled.chart).some(({ step }) => step === id.step);
+  if (!instance || isDeclared || !ledger?.some(({ key }) => key === id.ofStep)) return undefined;
+  const why = `its service replied '${envelope.type}' after a migration had removed the request`;
+  const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), {
+    request: { ...id, undo: "undo-unconfirmed" },
+    cause: { eventType: envelope.type, envelopeId: envelope.id },
+    evidence: { kind: "unconfirmed", why },
+  });
+  const commit = settleOnly(instance, settlements.done, { deadLetters });
+  const error = deadLetters[0]?.errors[0];
+  return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
+}
+
 function isCurrent({ snapshot }: InstanceRecord, { step, ofStep }: RequestId): boolean {
   return findStepCall(snapshot, step)?.requestId === ofStep;
 }
@@ -170,7 +201,12 @@ function wasSkipped(instance: InstanceRecord, id: RequestId): boolean {
 
 function planLateCompensation(reply: Reply): Plan {
   const { handling, instance, id, entry } = reply;
-  const judged = entry && judgeLateCompensation(instance, entry, id.undo === "undo-late");
+  const judged =
+    entry &&
+    judgeLateCompensation(instance, entry, {
+      wasSentAfterSuccess: id.undo === "undo-late",
+      isUndoneAbove: handling.work.isUndoneAbove === true,
+    });
   if (!entry || !judged) return settled(handling, "ignored");
   const undo = isConfirmed(entry) ? "undo-late" : "undo-unconfirmed";
   return reported(reply, { ...id, undo }, judged);
@@ -225,7 +261,7 @@ function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
     const why = `${request.service} replied '${event.type}' to '${request.command}'`;
     return reported(reply, key, { evidence: { kind: "undo-rejected", why } });
   }
-  if (entry !== undefined && !awaitsOperator(entry)) return planLateCompensation(reply);
+  if (entry !== undefined && !awaitsCompensation(entry)) return planLateCompensation(reply);
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
   return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
 }

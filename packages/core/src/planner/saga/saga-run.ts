@@ -1,7 +1,9 @@
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type ReusedKeys, runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
+import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 
 /** The events of operator actions that may return a saga to a step that it has already performed. */
 const MOVES: readonly string[] = ["operator.rewind", "operator.resume", "operator.migrate"];
@@ -22,12 +24,19 @@ export function runOfStep(
   if (instance === undefined || reused !== undefined) {
     const hasRequests = saga.steps.some(({ kind }) => kind === "request");
     const origin = hasRequests && { origin: stored?.origin ?? cause.id };
-    return { number: revision, revision, ...origin, ...(reused && { reused }) };
+    return { number: revision, revision, ...origin, ...(reused && { reused, isRestarted: true }) };
   }
   if (stored?.revision !== instance.revision) return undefined;
-  if (MOVES.includes(cause.event)) return { ...stored, revision, number: revision };
+  if (MOVES.includes(cause.event))
+    return { ...stored, revision, number: revision, ...retriedIn(instance) };
   const isCancellation = cause.kind === "event" && cause.event === CANCEL_EVENT;
   return { ...(isCancellation && { cancellationId: cause.id }), ...stored, revision };
+}
+
+function retriedIn(instance: InstanceRecord): Pick<SagaRun, "retried"> {
+  const { context } = instance.snapshot as { readonly context?: { readonly error?: JsonObject } };
+  const step = hasFailedToCompensate(instance) ? context?.error?.step : undefined;
+  return typeof step === "string" ? { retried: step } : {};
 }
 
 /** The run without the reused keys of the steps in `called`. A key is reused once, because the saga may then undo it. */

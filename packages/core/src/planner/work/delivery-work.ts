@@ -34,6 +34,8 @@ export interface DeliveryWork {
   readonly dedup: Dedup;
   /** See `LoadedWork.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
+  /** See `LoadedWork.isUndoneAbove`. */
+  readonly isUndoneAbove?: boolean | undefined;
   /** See `PreparedWork.undoneStep`. */
   readonly undoneStep?: string;
   /** Attempts before dead-lettering. Defaults to the machine definition's limit. A replay sets it to 1. */

@@ -100,7 +100,7 @@ export async function readSubjectFacts(
   const letters = row.letters.map(({ errors, title, workKey, occurrences, ...letter }) => ({
     ...letter,
     ...letterDetailsOf(
-      { errors, title, workKey, occurrences },
+      { errors, title, workKey, occurrences, reason: letter.reason },
       chartOf(letter),
       redaction.of(letter.machineId ?? undefined),
     ),
