@@ -62,7 +62,8 @@ export async function saveEvidence(
   );
   save(
     "books",
-    providers.entries().map(({ order, step, request: _, ...rest }) => ({
+    providers.entries().map(({ order, step, request: _, undoneBy, ...rest }) => ({
+      undoneBy: undoneBy.map((by) => (by === "hand" ? by : by.key)),
       subject: order.subject,
       step: step.name,
       ...rest,

@@ -1,17 +1,17 @@
-import { operateAtRest } from "../../packages/core/src/acceptance/simulation/families/operate.ts";
 import {
-  anyOperator,
-  type Desk,
-} from "../../packages/core/src/acceptance/simulation/families/operators.ts";
+  operateAtRest,
+  type Turn,
+} from "../../packages/core/src/acceptance/simulation/families/operate.ts";
+import type { Desk } from "../../packages/core/src/acceptance/simulation/families/operators.ts";
 import { createDice } from "../../packages/core/src/acceptance/simulation/scenario.ts";
 import { readReports, type World } from "../../packages/core/src/acceptance/simulation/world.ts";
 import type { Deployment } from "./deployment.ts";
 import { awaitProgress } from "./progress.ts";
 
-const OPERATOR_TURNS = 3;
+const TURNS: readonly Turn[] = ["any", "two", "two"];
 const OPEN_COMMANDS = "SELECT kind FROM sagascope.operator_command WHERE finished_at IS NULL";
 
-/** Let an operator take any action on the families, settle them by the advice, and return the violations. */
+/** Let operators act on the families while commands wait in queues, settle them by the advice, and return the violations. */
 export async function checkFamilies(
   seed: number,
   world: World,
@@ -28,6 +28,5 @@ export async function checkFamilies(
       ),
     rest: () => drain().then(() => readReports(world, roots)),
   };
-  const operator = anyOperator(createDice(seed, "operator"));
-  return (await operateAtRest(desk, operator, OPERATOR_TURNS)).violations;
+  return (await operateAtRest(desk, createDice(seed, "operator"), TURNS)).violations;
 }

@@ -79,7 +79,7 @@ export async function startServices(
     },
   };
   const providers = createProviders(seed, timers, Date.now);
-  const remote = createRemoteService(orders, providers, Date.now);
+  const remote = createRemoteService([orders, familyOrders], providers, Date.now);
   const received = { relay: new Set<string>(), feed: new Set<string>() };
   const closings: Posts["closing"][] = [];
   let passHold: ((request: Hold["waiting"][number]) => Promise<void>) | undefined;

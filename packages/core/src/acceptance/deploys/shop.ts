@@ -36,7 +36,7 @@ export async function openShop(before: Source): Promise<Shop> {
   const database = createMemoryDatabase({ clock: time });
   const orders = ordersOf(before);
   const providers = createProviders(0, time, () => 0);
-  const remote = createRemoteService(orders, providers);
+  const remote = createRemoteService([[...orders]], providers);
   const parked = new Set<ParkedOrder>();
   const heldCommands: { readonly envelope: string }[] = [];
   const payments = new Set<string>();

@@ -31,6 +31,16 @@ export function descendsFrom({ parent }: Order, ancestor: Order): boolean {
   );
 }
 
+/** The key under which a saga lists an effect of its family: its own, or the subject of the child that leads to it. */
+export function keyAt(
+  saga: Order,
+  { id, order }: { readonly id: string; readonly order: Order },
+): string {
+  return order === saga
+    ? id
+    : keyAt(saga, { id: order.subject, order: order.parent?.order as Order });
+}
+
 export function rootOf(order: Order): Order {
   return order.parent ? rootOf(order.parent.order) : order;
 }

@@ -6,6 +6,9 @@ import { fromSaga } from "../../sagas/child-saga.ts";
 import type { ChildInput } from "./children.ts";
 import { type Saga, type Step, stepsOf, TICK_MS } from "./scenario.ts";
 
+/** The dead-letter state of an invoking machine. */
+export const STOPPED = "stopped";
+
 /** An XState machine that invokes each step's child in turn. It leaves a child at the step's timeout, or on `STOP`. */
 export function buildInvokingMachine(
   saga: Saga,
@@ -14,7 +17,7 @@ export function buildInvokingMachine(
   tickMs: number,
 ): MachineDefinition {
   const steps = stepsOf(saga);
-  const states = steps.map(({ name, timeoutMs = 0, child }, at) => {
+  const states = steps.map(({ name, timeoutMs = 0, child, stopsMachine }, at) => {
     const target = steps[at + 1]?.name ?? "end";
     const results = ({ context, event }: LogicArgs) => ({
       ...context.results,
@@ -29,7 +32,7 @@ export function buildInvokingMachine(
         saga: `${child?.name}`,
       }),
       onDone: { target, actions: assign({ results }) },
-      onError: target,
+      onError: stopsMachine ? STOPPED : target,
     };
     return [name, { invoke, after: { [(timeoutMs / TICK_MS) * tickMs]: target } }];
   });
@@ -39,7 +42,11 @@ export function buildInvokingMachine(
     context: ({ input }: { input?: object }) => ({ ...input, results: {} }),
     initial: steps[0]?.name,
     on: { STOP: ".end" },
-    states: { ...Object.fromEntries(states), end: { type: "final" } },
+    states: {
+      ...Object.fromEntries(states),
+      [STOPPED]: { tags: ["dead-letter"] },
+      end: { type: "final" },
+    },
   };
   const actors = steps.map((step) => [step.name, fromSaga(childOf(step) as never)]);
   return fromXState(

@@ -12,6 +12,7 @@ import {
   LIMITED_CALLS_PER_TICK,
   type Saga,
   type Step,
+  stepsUpTo,
   TICK_MS,
 } from "./scenario.ts";
 
@@ -62,7 +63,7 @@ function versionIn({ layouts }: Saga, release: number): number {
 
 /** The relay that delivers the requests of these sagas. */
 export function relaysOf(sagas: readonly Saga[], publish: RelayPublish): RelayDefinition[] {
-  const requests = sagas.flatMap(({ stages }) => stages.filter(({ kind }) => kind === "request"));
+  const requests = sagas.flatMap((saga) => stepsUpTo(saga)).filter(({ isRequest }) => isRequest);
   const types = [...new Set(requests.flatMap(({ name }) => [name, `compensate_${name}`]))];
   return [{ name: "commands", topic: "events", types, publish }];
 }
@@ -243,6 +244,7 @@ function requestOf(
     command,
     success: `${command}_ok`,
     failure: `${command}_failed`,
+    data: ({ context }: { context: { input: unknown } }) => context.input as object,
   });
   return {
     service: provider,

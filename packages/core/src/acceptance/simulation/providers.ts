@@ -20,6 +20,7 @@ const LATE_SUCCESS = {
 } as const;
 /** Timed so that the reply crosses the second copy of a request. */
 const LATE_REFUSAL = { ...LATE_SUCCESS, behaviour: "declines", delayTicks: 3 } as const;
+const QUEUED = { ...LATE_SUCCESS, timing: "queued", delayTicks: 0 } as const;
 
 /** A worker, as seen by the providers. */
 export interface Caller {
@@ -35,11 +36,13 @@ export interface Request {
   readonly place: string;
   readonly isCompensation: boolean;
   readonly key: string;
+  /** For a compensation, the key that it undoes; otherwise `key`. */
+  readonly stepKey: string;
   readonly attempt: number;
   readonly tick: number;
   readonly caller: Caller;
   readonly behaviour: Behaviour;
-  readonly timing: "prompt" | "lateAnswer" | "lateEffect";
+  readonly timing: "prompt" | "lateAnswer" | "lateEffect" | "queued";
   /**
    * The response; absent if none reached the caller. `isLate` means that the call's signal had already been aborted.
    */
@@ -58,8 +61,8 @@ export interface Entry {
   /** The ids of the entries for the same step that were in effect when this one was made. */
   readonly doubles: readonly string[];
   isUndone: boolean;
-  /** How often it was undone: once per compensation key, and once by hand. */
-  undoCount: number;
+  /** What has undone it: one request per compensation key, and operators. */
+  undoneBy: readonly (Request | "hand")[];
 }
 
 /** A bank, a warehouse and a courier. Each applies an idempotency key once, but the warehouse forgets a key that it has undone. */
@@ -74,9 +77,15 @@ export interface Providers {
   ): Promise<Behaviour>;
   receivePayment(order: Order, step: Step, id: string): void;
   undoByHand(entry: Entry): void;
-  /** Whether a request of this order's family has yet to take effect. */
+  /** Whether a request of this order's family has yet to take effect, not counting those in a queue. */
   isBusyWith(order: Order): boolean;
-  /** Stop injecting faults: every later request succeeds promptly. */
+  /** The requests that wait in a queue, oldest first. */
+  queued(): readonly Request[];
+  /** Perform a queued request and answer it. A call whose worker has gone is dropped with its connection. */
+  release(request: Request): void;
+  /** Whether every request for this step or compensation is declined, even after `recover`. */
+  refusesForGood(order: Order, step: Step, isCompensation: boolean): boolean;
+  /** Stop injecting faults: every later request is answered promptly. */
   recover(): void;
   hangNextRequest(order: Order): void;
   /** Whether a request with this key has taken effect, or is about to. */
@@ -97,6 +106,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   const requests: Request[] = [];
   const hanging = new Set<Order>();
   const unapplied = new Set<Request>();
+  const queue = new Map<Request, () => void>();
   let hasRecovered = false;
 
   const book = (order: Order, step: Step, id: string, request?: Request): void => {
@@ -107,33 +117,41 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       .filter((one) => request && !one.isUndone && one.request?.place === request.place)
       .map((one) => one.id);
     const entry = { id, order, step, request, followsCompensation, doubles };
-    ledger.set(id, { ...entry, isUndone: false, undoCount: 0 });
+    ledger.set(id, { ...entry, isUndone: false, undoneBy: [] });
   };
 
-  const reverse = ({ provider }: Step, id: string): void => {
+  const reverse = ({ provider }: Step, id: string, by: Request | "hand"): void => {
     const entry = ledgers[provider].get(id);
     if (entry === undefined) return;
     entry.isUndone = true;
-    entry.undoCount += 1;
+    entry.undoneBy = [...entry.undoneBy, by];
   };
 
-  const undo = (step: Step, { idempotencyKey, stepIdempotencyKey = "", context }: ServiceCall) => {
-    if (compensationKeys.has(idempotencyKey)) return;
-    compensationKeys.add(idempotencyKey);
+  const undo = (request: Request, { context }: ServiceCall): void => {
+    const { step, key, stepKey } = request;
+    if (compensationKeys.has(key)) return;
+    compensationKeys.add(key);
     const results = context.results as Record<
       string,
       { id?: string; data?: { id: string } } | null
     >;
-    const id = (results[step.name]?.data ?? results[step.name])?.id ?? stepIdempotencyKey;
+    const id = (results[step.name]?.data ?? results[step.name])?.id ?? stepKey;
     compensatedIds.add(id);
-    reverse(step, id);
+    reverse(step, id, request);
+  };
+
+  const refusesForGood = (order: Order, step: Step, isCompensation: boolean): boolean => {
+    // A step that merely fails its saga needs no repair, so the refusals go to those that stop it.
+    const canStop = isCompensation || step.compensation === "none" || step.pauseOn !== undefined;
+    const dice = createDice(seed, placeOf(order, step), isCompensation, "for good");
+    return canStop && order.refusalRate !== undefined && dice.chance(order.refusalRate);
   };
 
   /**
    * Pick a request's behaviour from the seed, independently of the order in which different steps are called. Half of
    * the faults persist for three requests.
    */
-  const drawBehaviour = (order: Order, step: Step, isCompensation: boolean) => {
+  const drawBehaviour = (order: Order, step: Step, isCompensation: boolean, canQueue: boolean) => {
     const place = placeOf(order, step);
     const seeds = [seed, place, isCompensation];
     const earlier = requests.filter(
@@ -155,10 +173,16 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       hasRecovered || isCompensation ? undefined : order.script?.[step.name]?.[earlier];
     if (scripted === "succeedsLate") return LATE_SUCCESS;
     if (scripted === "declinesLate") return LATE_REFUSAL;
-    const forced = hanging.delete(order) ? "hangs" : scripted;
+    const isRefused = refusesForGood(order, step, isCompensation);
+    const forced = hanging.delete(order) ? "hangs" : isRefused ? "declines" : scripted;
     const behaviour = forced ?? (fails ? dice.pick(FAULTS) : "succeeds");
     const delayTicks = timing === "prompt" ? 0 : dice.int(isSlow ? 4 : 1, DELAY_TICKS_MAX);
-    return { behaviour, timing, delayTicks, obeysSignal: dice.chance(0.25) } as const;
+    const obeysSignal = dice.chance(0.25);
+    const queueRate = canQueue && !hasRecovered ? (order.queueRate ?? 0) : 0;
+    // Few sagas would reach a compensation if as many steps were queued.
+    if (!dice.chance(isCompensation ? queueRate : queueRate / 3))
+      return { behaviour, timing, delayTicks, obeysSignal } as const;
+    return { ...QUEUED, behaviour: forced ?? QUEUED.behaviour } as const;
   };
 
   const after = (ticks: number, run: () => void) =>
@@ -168,11 +192,13 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     call: (caller, order, step, isCompensation, call) =>
       new Promise((resolve, reject) => {
         if (caller.endTick !== undefined) return;
-        const { idempotencyKey: key, attempt, signal } = call;
+        const { idempotencyKey: key, stepIdempotencyKey: stepKey = key, attempt, signal } = call;
         const { timing, delayTicks, obeysSignal, ...drawn } = drawBehaviour(
           order,
           step,
           isCompensation,
+          // The warehouse does not honour a key that it has undone, and a real worker does not wait that long.
+          !caller.isRemote && step.provider === "bank",
         );
         // A provider decides once per key. An unseen request has made that decision, so a decline would contradict it.
         const isDecided = requests.some(
@@ -186,6 +212,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
           place: placeOf(order, step),
           isCompensation,
           key,
+          stepKey,
           attempt,
           caller,
           behaviour,
@@ -196,27 +223,37 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         const does = BEHAVIOURS[behaviour];
         // An abort only rejects the caller's promise; the provider still applies the request.
         if (obeysSignal) signal.addEventListener("abort", () => reject(signal.reason));
-        if (does.takesEffect) unapplied.add(request);
-        after(timing === "lateEffect" ? delayTicks : 0, () => {
-          if (!unapplied.delete(request)) return;
-          if (isCompensation) undo(step, call);
-          else book(order, step, key, request);
-        });
-        after(delayTicks, () => {
-          const hasLeft = caller.endTick !== undefined || (obeysSignal && signal.aborted);
-          if (does.answer === "none" || hasLeft) return;
-          request.answer = {
-            tick: tickNow(),
-            error: errorMessageOf(behaviour),
-            isLate: signal.aborted,
-          };
-          resolve(behaviour);
-        });
+        const perform = (): void => {
+          if (does.takesEffect) unapplied.add(request);
+          after(timing === "lateEffect" ? delayTicks : 0, () => {
+            if (!unapplied.delete(request)) return;
+            if (isCompensation) undo(request, call);
+            else book(order, step, key, request);
+          });
+          after(delayTicks, () => {
+            const hasLeft = caller.endTick !== undefined || (obeysSignal && signal.aborted);
+            if (does.answer === "none" || hasLeft) return;
+            request.answer = {
+              tick: tickNow(),
+              error: errorMessageOf(behaviour),
+              isLate: signal.aborted,
+            };
+            resolve(behaviour);
+          });
+        };
+        if (timing === "queued") queue.set(request, perform);
+        else perform();
       }),
     hasAccepted: (key) =>
       requests.some((one) => one.key === key && BEHAVIOURS[one.behaviour].takesEffect),
     receivePayment: book,
-    undoByHand: ({ step, id }) => reverse(step, id),
+    undoByHand: ({ step, id }) => reverse(step, id, "hand"),
+    queued: () => [...queue.keys()],
+    release(request) {
+      if (request.caller.endTick === undefined) queue.get(request)?.();
+      queue.delete(request);
+    },
+    refusesForGood,
     isBusyWith: (order) => [...unapplied].some((one) => rootOf(one.order) === rootOf(order)),
     hangNextRequest: (order) => void hanging.add(order),
     recover() {

@@ -1,9 +1,10 @@
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { BEHAVIOURS } from "./behaviours.ts";
+import { findOrder } from "./children.ts";
 import { stepNameOf } from "./project.ts";
 import type { Providers } from "./providers.ts";
-import type { Order, Step } from "./scenario.ts";
+import { type Order, type Step, stepsUpTo } from "./scenario.ts";
 
 /** A service that offers the providers through a broker, for request steps. It outlives every worker. */
 export interface RemoteService {
@@ -12,9 +13,14 @@ export interface RemoteService {
   takeReplies(): readonly Envelope[];
 }
 
-/** The service follows the documented protocol, except that it may reply late, twice or never. Given a clock, it drops expired commands. */
+/**
+ * The service follows the documented protocol, except that it may reply late, twice or never. Given a clock, it drops
+ * the commands that have expired when they arrive.
+ *
+ * @param orders - lists of orders, to which the children that it sees are added
+ */
 export function createRemoteService(
-  orders: readonly Order[],
+  orders: readonly Order[][],
   providers: Providers,
   nowMs?: () => number,
 ): RemoteService {
@@ -24,14 +30,15 @@ export function createRemoteService(
   let replyCount = 0;
   return {
     async receive({ envelope }) {
-      const { id, type, subject, requestid, compensates, deadline, resent } = JSON.parse(envelope);
+      const { id, type, subject, data, requestid, compensates, deadline, resent } =
+        JSON.parse(envelope);
       if (received.has(id)) return;
       received.add(id);
       if (nowMs !== undefined && Date.parse(deadline) < nowMs()) return;
-      const order = orders.find((one) => one.subject === subject) as Order;
-      const step = order.saga.stages
-        .flatMap(({ steps }) => steps)
-        .find(({ name }) => name === stepNameOf(type)) as Step;
+      const order = orders.flatMap((list) => findOrder(list, subject, data) ?? [])[0] as Order;
+      const step = stepsUpTo(order.saga).find(
+        ({ name, child }) => name === stepNameOf(type) && !child,
+      ) as Step;
       const reply = (outcome: string) => {
         if (outcome === "failed") refused.add(requestid);
         const fields = {

@@ -57,6 +57,8 @@ export interface Step {
   readonly child?: Saga;
   /** Whether the step is left out of an effect's place, because it exists only where steps are wrapped in a child. */
   readonly isWrapping?: boolean;
+  /** For a child of an XState machine: whether its failure leads to a dead-letter state. */
+  readonly stopsMachine?: boolean;
 }
 
 export interface Stage {
@@ -94,6 +96,10 @@ export interface Order {
   readonly startTick: number;
   /** The fraction of the order's requests that do not get a prompt, successful response. */
   readonly faultRate: number;
+  /** The fraction of the order's requests that wait in their provider's queue until it is released. */
+  readonly queueRate?: number;
+  /** The fraction of the order's steps and compensations that their provider refuses for good. */
+  readonly refusalRate?: number;
   /** By step name, the behaviours of its first requests, instead of random ones. */
   readonly script?: Readonly<
     Record<string, readonly (Behaviour | "succeedsLate" | "declinesLate")[]>

@@ -72,7 +72,7 @@ export function createWorld(
   const tickNow = () => tickOf(backend.clock.now());
   const providers = createProviders(scenario.seed, backend.clock, tickNow);
   const orders = [...scenario.orders];
-  const remote = createRemoteService(orders, providers, () => backend.clock.now().getTime());
+  const remote = createRemoteService([orders], providers, () => backend.clock.now().getTime());
   return { orders, declarations: [], backend, providers, remote, log: [], tickOf, tickNow };
 }
 

@@ -1,9 +1,10 @@
 // Everything that an operator could ask of a family, without force or repeat, and without saying anything untrue.
+import type { SuggestedRequest } from "../../../operations/diagnosis/advice.ts";
 import type { InstanceAction } from "../../../operations/instances/instance-action.ts";
-import type { Answer } from "../../../ports/ledger-entry.ts";
+import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { nameOfRow } from "../case.ts";
 import { PROJECT } from "../project.ts";
-import type { Entry } from "../providers.ts";
+import type { Entry, Request } from "../providers.ts";
 import { type Order, stepsUpTo } from "../scenario.ts";
 import type { Report, World } from "../world.ts";
 import {
@@ -21,19 +22,30 @@ export interface Action {
   /** Such as `resolve kept` or `skip compensation`. */
   readonly name: string;
   readonly order: Order;
-  readonly command:
-    | { readonly kind: "instance"; readonly action: InstanceAction }
-    | { readonly kind: "replay" | "resolve"; readonly letterId: string; readonly answer?: Answer };
-  readonly isAdvised?: true;
+  readonly command: SuggestedRequest;
+  /** Set if it is the first piece of advice that an operator can truthfully follow. */
+  readonly isBest?: true;
+  /** Set if another operator has acted since it was offered. */
+  readonly isStale?: boolean;
   /** For a replay: whether the step is in effect. The dry run asks for this if it was compensated before. */
   readonly isInEffect?: boolean;
   /** The saga that an answer is true of. The action is not taken if its dry run names another. */
   readonly about?: Order;
+  /** The rows of that saga of which the action declares something. */
+  readonly rows?: readonly LedgerEntry[];
   /** What the operator undoes at the providers before answering `undone`. */
   readonly undoes?: readonly Entry[];
 }
 
-/** The actions that declare something are listed only if no request of the family is about to take effect. */
+/** An action that was requested for real. */
+export interface Taken extends Action {
+  /** The requests that were in a queue at that time. */
+  readonly queued: readonly Request[];
+  /** Whether its dry run warned that a command may still be delivered. */
+  readonly wasWarned: boolean;
+}
+
+/** The actions that declare something are listed only if every request of the family has taken effect or is in a queue. */
 export function listActions({ providers }: World, root: Report): readonly Action[] {
   const isFinal = !providers.isBusyWith(root.order);
   return membersOf(root).flatMap((member) => [
@@ -45,25 +57,16 @@ export function listActions({ providers }: World, root: Report): readonly Action
 /** @returns the command's id */
 export function request(
   { backend }: World,
-  { order, command }: Action,
+  command: SuggestedRequest,
   dryRun: boolean,
 ): Promise<string> {
-  const common = {
-    project: PROJECT,
-    actor: "operator",
-    reason: "checked with the provider",
-    dryRun,
-  };
-  if (command.kind === "instance") {
-    const target = { machineId: order.saga.name, subject: order.subject };
-    return backend.request({ ...common, ...command, target });
-  }
-  const { letterId, ...rest } = command;
-  return backend.request({ ...common, ...rest, target: { letterId } });
+  const reason = "checked with the provider";
+  return backend.request({ ...command, project: PROJECT, actor: "operator", reason, dryRun });
 }
 
 function onInstance({ order }: Report, name: string, action: InstanceAction): Action {
-  return { name, order, command: { kind: "instance", action } };
+  const target = { machineId: order.saga.name, subject: order.subject };
+  return { name, order, command: { kind: "instance", target, action } };
 }
 
 function plainActions(member: Report, isFinal: boolean): readonly Action[] {
@@ -74,12 +77,12 @@ function plainActions(member: Report, isFinal: boolean): readonly Action[] {
       {
         name: "replay",
         order,
-        command: { kind: "replay", letterId },
+        command: { kind: "replay", target: { letterId } },
         isInEffect:
           isFinal &&
           effectsOf(member, rowsOfLetter(member, letterId)).some(({ isUndone }) => !isUndone),
       },
-      { name: "resolve", order, command: { kind: "resolve", letterId } },
+      { name: "resolve", order, command: { kind: "resolve", target: { letterId } } },
       of({ kind: "resume", letterId }),
     ]),
     of({ kind: "resume" }),
@@ -103,6 +106,7 @@ function resolutions(member: Report): readonly Action[] {
   const letterIds = new Set(ledger.flatMap(({ deadLetterId }) => deadLetterId ?? []));
   return [...letterIds].flatMap((letterId) => {
     const rows = rowsOfLetter(member, letterId);
+    if (rows.length === 0) return [];
     const isOpen = member.letters.some(({ id }) => id === letterId);
     return trueAnswers(member, rows)
       .filter(({ answer }) => isOpen || rows.some((row) => row.answer !== answer))
@@ -110,8 +114,9 @@ function resolutions(member: Report): readonly Action[] {
         ({ answer, undoes }): Action => ({
           name: `resolve ${answer}`,
           order: member.order,
-          command: { kind: "resolve", letterId, answer },
+          command: { kind: "resolve", target: { letterId }, answer },
           about: member.order,
+          rows,
           undoes,
         }),
       );
@@ -119,8 +124,17 @@ function resolutions(member: Report): readonly Action[] {
 }
 
 function declarations(member: Report): readonly Action[] {
-  const skips = currentRows(member)
-    .filter((row) => row.isPending && row.compensation === undefined)
+  const pending = currentRows(member).filter((row) => row.isPending && !row.compensation);
+  const passes = pending.flatMap((row) =>
+    trueAnswers(member, [row])
+      .filter(({ answer }) => answer !== "undone")
+      .map(({ answer }) => ({
+        ...onInstance(member, "pass-over", { kind: "skip", call: nameOfRow(row), answer }),
+        about: member.order,
+        rows: [row],
+      })),
+  );
+  const skips = pending
     .filter((row) => effectsOf(member, [row]).some(({ isUndone }) => !isUndone))
     .map((row) =>
       onInstance(member, childrenOf(member, [row]).length > 0 ? "skip child" : "skip", {
@@ -134,11 +148,11 @@ function declarations(member: Report): readonly Action[] {
     membersOf(member).flatMap((cause) =>
       [...openCompensations(cause)]
         .filter(([ref]) => (cause === member ? ref === call : !ref.endsWith("]")))
-        .flatMap(([, rows]) => trueAnswers(cause, rows))
-        .map(({ answer, undoes }) => ({
+        .flatMap(([, rows]) => trueAnswers(cause, rows).map((one) => ({ ...one, rows })))
+        .map(({ answer, ...facts }) => ({
           ...onInstance(member, `skip compensation ${answer}`, { kind: "skip", call, answer }),
           about: cause.order,
-          undoes,
+          ...facts,
         })),
     ),
   );
@@ -146,9 +160,12 @@ function declarations(member: Report): readonly Action[] {
     member.state?.status === "active" &&
     stepsUpTo(member.order.saga).some(({ isPivot }) => isPivot) &&
     !entriesOf(member).some(({ step }) => step.isPivot);
-  const abandon = (answer?: "no-effect"): Action =>
-    onInstance(member, "abandon pivot", { kind: "compensate", abandonPivot: true, answer });
-  const hadNoEffect = effectsOf(member, currentRows(member).slice(-1)).length === 0;
+  const last = currentRows(member).slice(-1);
+  const abandon = (answer?: "no-effect"): Action => ({
+    ...onInstance(member, "abandon pivot", { kind: "compensate", abandonPivot: true, answer }),
+    rows: last,
+  });
+  const hadNoEffect = effectsOf(member, last).length === 0;
   const abandonments = [abandon(), ...(hadNoEffect ? [abandon("no-effect")] : [])];
-  return [...skips, ...answers, ...(mayAbandon ? abandonments : [])];
+  return [...skips, ...passes, ...answers, ...(mayAbandon ? abandonments : [])];
 }

@@ -1,7 +1,13 @@
-import { type SuggestedAction, withAnswer } from "../../../operations/diagnosis/advice.ts";
+import {
+  type SuggestedAction,
+  type SuggestedRequest,
+  withAnswer,
+} from "../../../operations/diagnosis/advice.ts";
+import type { SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
+import type { DiagnosedCause } from "../../../operations/diagnosis/diagnosis.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { nameOfRow } from "../case.ts";
-import type { Report } from "../world.ts";
+import type { Report, World } from "../world.ts";
 import type { Action } from "./actions.ts";
 import {
   childrenOf,
@@ -16,62 +22,49 @@ import {
 } from "./findings.ts";
 import type { Operator } from "./operators.ts";
 
-/** After this many times, the operator prefers the next piece of advice. */
-const REPEATS_MAX = 2;
-
-/**
- * Does only what the root's diagnosis advises, in its order, and looks into the books where the advice asks for that. A child
- * is diagnosed itself only if an XState machine invoked it, or for a dead letter that blocks nothing.
- */
-export const advisedOperator: Operator = async (root, { world, taken }) => {
-  const tops = membersOf(root).filter((member) => {
-    const { parent } = member.order;
-    return !parent || parent.order.saga.isXState || hasHarmlessLetter(member);
-  });
-  const diagnoses = await Promise.all(
-    tops.map(({ order }) => world.backend.diagnose(order.subject)),
-  );
-  const repeatsOf = ({ order, command }: Action): number =>
-    taken.filter(
-      (one) =>
-        one.isAdvised &&
-        one.order === order &&
-        JSON.stringify(one.command, withoutLetter) === JSON.stringify(command, withoutLetter),
-    ).length;
-  return diagnoses
-    .flatMap(({ diagnosis }) => diagnosis?.causes ?? [])
-    .filter(({ status }) => status === "blocked")
-    .flatMap(({ problem, actions }) => {
-      const isPastPivot = problem.kind === "stopped" && problem.pivot === "after";
-      return actions.flatMap((advice) => follow(root, advice, isPastPivot));
-    })
-    .sort(
-      (first, second) =>
-        Math.floor(repeatsOf(first) / REPEATS_MAX) - Math.floor(repeatsOf(second) / REPEATS_MAX),
-    );
+/** Does only what the root's diagnosis advises, in its order, and looks into the books where the advice asks for that. */
+export const advisedOperator: Operator = async (root, { world }) => {
+  const causes = await readCauses(world, root);
+  const blocked = causes.filter(({ status }) => status === "blocked");
+  return followAll(root, blocked).map((action) => ({ ...action, isBest: true }));
 };
 
-/** Such as a cancellation that came too late, or a call that the saga has since compensated. */
-function hasHarmlessLetter({ state, letters }: Report): boolean {
-  return letters.some(
-    ({ source, reason }) =>
-      source === "envelope" || (reason === "unstorable_result" && state?.status !== "active"),
-  );
+const diagnoses = new WeakMap<Report, Promise<SubjectDiagnosis>>();
+
+/** The causes in a saga's diagnosis, which is read once for each report. */
+export async function readCauses(
+  { backend }: World,
+  report: Report,
+): Promise<readonly DiagnosedCause[]> {
+  if (!diagnoses.has(report)) diagnoses.set(report, backend.diagnose(report.order.subject));
+  return (await diagnoses.get(report))?.diagnosis?.causes ?? [];
 }
 
-/** A repair that fails again may get a new dead letter. */
-function withoutLetter(key: string, value: unknown): unknown {
-  return key === "letterId" ? undefined : value;
+/** The truthful ways to follow the advice of these causes, best first. */
+export function followAll(root: Report, causes: readonly DiagnosedCause[]): readonly Action[] {
+  return causes.flatMap(({ problem, actions }) => {
+    const isPastPivot = problem.kind === "stopped" && problem.pivot === "after";
+    return actions.flatMap((advice) => follow(root, advice, isPastPivot));
+  });
 }
 
-/** The truthful ways to follow one piece of advice, best first. */
+/** The request of a piece of advice, with the result that it asks for. */
+export function withResult(
+  { request, needsResult }: SuggestedAction,
+  id: string | null,
+): SuggestedRequest {
+  if (request.kind !== "instance" || !needsResult) return request;
+  const result = request.action.kind === "skip" ? { output: { id } } : { payload: { id } };
+  return { ...request, action: { ...request.action, ...result } };
+}
+
 function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): readonly Action[] {
   const { request, answers, onlyIf } = advice;
-  const member = membersOf(root).find(({ order, letters, state }) =>
+  const member = membersOf(root).find((one) =>
     request.kind === "instance"
-      ? order.subject === request.target.subject
-      : letters.some(({ id }) => id === request.target.letterId) ||
-        state?.ledger?.some(({ deadLetterId }) => deadLetterId === request.target.letterId),
+      ? one.order.subject === request.target.subject
+      : one.letters.some(({ id }) => id === request.target.letterId) ||
+        rowsOfLetter(one, request.target.letterId).length > 0,
   ) as Report;
   const rows = rowsOf(member, advice);
   const standing = effectsOf(member, rows).filter(({ isUndone }) => !isUndone);
@@ -95,39 +88,34 @@ function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): re
     (standing.length === 0 || (advice.kind === "skip" && !isWhole && !isByHand))
   )
     return [];
-  const actionOf = (asked: SuggestedAction["request"]): Action => ({
-    name: advice.kind === "skip" && !isWhole && !answers ? "skip child" : `advised ${advice.kind}`,
-    order: member.order,
-    isAdvised: true,
-    isInEffect: standing.length > 0,
-    command:
-      asked.kind === "instance"
-        ? {
-            kind: "instance",
-            action:
-              advice.needsResult && asked.action.kind === "skip"
-                ? { ...asked.action, output: { id: rows[0]?.key ?? null } }
-                : asked.action,
-          }
-        : { kind: asked.kind as "replay" | "resolve", ...asked.target, answer: asked.answer },
-  });
-  if (answers === undefined) return [actionOf(request)];
+  const isChildSkip = advice.kind === "skip" && !isWhole && !answers;
+  const name = isChildSkip ? "skip child" : `advised ${advice.kind}`;
+  const action = { name, order: member.order, isInEffect: standing.length > 0 };
+  if (answers === undefined) {
+    const command = withResult(advice, rows[0]?.key ?? null);
+    return [{ ...action, command, ...(onlyIf === "no-effect" && { rows }) }];
+  }
   // The saga wants the effect gone, so the operator keeps it only if it cannot be undone.
   return trueAnswers(member, rows)
     .toReversed()
     .filter(({ answer }) => answers.includes(answer))
     .map(({ answer, undoes }) => ({
-      ...actionOf(withAnswer(advice, answer)),
+      ...action,
+      command: withAnswer(advice, answer),
       about: member.order,
+      rows,
       undoes,
     }));
 }
 
 /** The ledger's rows that a piece of advice is about. */
-function rowsOf(member: Report, { request, answers }: SuggestedAction): readonly LedgerEntry[] {
+function rowsOf(
+  member: Report,
+  { kind, request, answers }: SuggestedAction,
+): readonly LedgerEntry[] {
   if (request.kind !== "instance") return rowsOfLetter(member, request.target.letterId);
   const call = request.action.kind === "skip" ? request.action.call : undefined;
-  if (answers !== undefined) {
+  if (answers !== undefined && kind === "skip") {
     const failed = `compensate_${Object(Object(member.state?.context).error).step}`;
     return openCompensations(member).get(call ?? failed) ?? [];
   }

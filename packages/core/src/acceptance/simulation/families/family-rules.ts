@@ -1,27 +1,33 @@
 // The rules for a family. They judge by the providers' books, and use none of the engine's own predicates.
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
-import { isHiddenByError, isUnknowable } from "../case.ts";
-import { placeOf, rootOf } from "../children.ts";
+import { isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
+import { keyAt, placeOf, rootOf } from "../children.ts";
+import { STOPPED } from "../invoking-machine.ts";
 import type { Entry } from "../providers.ts";
-import { isIrreversible, type Order } from "../scenario.ts";
+import { isIrreversible, stepsUpTo } from "../scenario.ts";
 import type { Report } from "../world.ts";
-import type { Action } from "./actions.ts";
+import type { Taken } from "./actions.ts";
 import { entriesOf, membersOf, placesOf, standingPlacesOf } from "./findings.ts";
+import { outlastedAnswer, outlastedRestart } from "./queue-rules.ts";
 
-type FamilyRule = (root: Report, taken: readonly Action[]) => Iterable<string>;
+export type FamilyRule = (root: Report, taken: readonly Taken[]) => Iterable<string>;
 
 /** These hold whenever the workers and the providers are at rest, whatever an operator has done. */
 export const SAFETY: readonly FamilyRule[] = [
   noEffectIsDoubled,
   noEffectIsUndoneTwice,
   noEffectIsHidden,
+  noUndoingIsHidden,
   completedSagasHaveEveryEffect,
 ];
+
+/** These hold once the queues are empty and an operator has followed all the advice. */
+export const SETTLED: readonly FamilyRule[] = [everySagaIsSettled, noDuplicateRemains];
 
 export function judge(
   rules: readonly FamilyRule[],
   roots: readonly Report[],
-  actions: readonly Action[],
+  actions: readonly Taken[],
 ): readonly string[] {
   return roots.flatMap((root) => {
     const taken = actions.filter(({ order }) => rootOf(order) === root.order);
@@ -36,21 +42,42 @@ export function judge(
 
 /** Whether a request that was in flight took effect after its compensation. No engine can prevent that. */
 function overtookCompensation({ followsCompensation, request }: Entry): boolean {
-  return (
-    followsCompensation && (request?.timing === "lateEffect" || request?.caller.isRemote === true)
-  );
+  const isLate = request?.timing === "lateEffect" || request?.timing === "queued";
+  return followsCompensation && (isLate || request?.caller.isRemote === true);
 }
 
-function* noEffectIsDoubled(root: Report): Iterable<string> {
-  const entries = entriesOf(root).filter((entry) => !overtookCompensation(entry));
+function* noEffectIsDoubled(root: Report, taken: readonly Taken[]): Iterable<string> {
+  const entries = entriesOf(root).filter(
+    (entry) => !overtookCompensation(entry) && !outlastedRestart(taken, entry.request),
+  );
   for (const { id, doubles } of entries)
     for (const earlier of entries.filter((entry) => doubles.includes(entry.id)))
       yield `${id} took effect while ${earlier.id} was in effect`;
 }
 
-function* noEffectIsUndoneTwice(root: Report): Iterable<string> {
-  for (const { id, undoCount } of entriesOf(root))
-    if (undoCount > 1) yield `${id} was undone ${undoCount} times`;
+function* noEffectIsUndoneTwice(root: Report, taken: readonly Taken[]): Iterable<string> {
+  for (const { id, undoneBy } of entriesOf(root))
+    if (undoneBy.filter((by) => !outlastedAnswer(taken, by)).length > 1)
+      yield `${id} was undone ${undoneBy.length} times`;
+}
+
+/** Require the books to hold every effect that a ledger calls kept, and to have no other undone from a queue unnoticed. */
+function* noUndoingIsHidden(root: Report): Iterable<string> {
+  // An answer about a whole child shows only in its parent's ledger, so the topmost saga counts.
+  const leaves = (rows: readonly LedgerEntry[] = []): readonly LedgerEntry[] =>
+    rows.flatMap((row) => (row.child ? leaves(row.child.ledger) : row));
+  const tops = root.order.saga.isXState ? root.children : [root];
+  const entries = entriesOf(root);
+  const own = membersOf(root).flatMap(({ state }) => state?.ledger ?? []);
+  for (const { key, state, answer } of tops.flatMap((top) => leaves(top.state?.ledger))) {
+    const entry = entries.find(({ id }) => id === key);
+    const isLate = entry?.undoneBy.some((by) => by !== "hand" && by.timing === "queued");
+    // A child is kept as far as it came, so only a step's own answer says that it took effect.
+    const isMissing =
+      entry?.isUndone ?? own.some((row) => row.key === key && row.answer === "kept");
+    if (isMissing && (answer === "kept" || (state === "applied" && isLate)))
+      yield `${key} is not in effect, and the ledger says '${answer ?? state}'`;
+  }
 }
 
 /** Require every saga above a standing effect to list it, and not as cleared. */
@@ -73,36 +100,70 @@ function* noEffectIsHidden(root: Report): Iterable<string> {
   }
 }
 
-/** The key under which a saga lists an effect: its own, or the subject of the child that leads to it. */
-function keyAt(saga: Order, { id, order }: Pick<Entry, "id" | "order">): string {
-  return order === saga
-    ? id
-    : keyAt(saga, { id: order.subject, order: order.parent?.order as Order });
-}
-
 function isCleared({ state, answer }: LedgerEntry): boolean {
   return ["undone", "refused"].includes(state) || answer === "no-effect" || answer === "undone";
 }
 
 /** A reused key that a provider has already undone would complete a saga without its effect. */
-function* completedSagasHaveEveryEffect(root: Report, taken: readonly Action[]): Iterable<string> {
+function* completedSagasHaveEveryEffect(root: Report, taken: readonly Taken[]): Iterable<string> {
   const { order, result } = root;
   if (result !== "completed" || order.saga.isXState) return;
   if (taken.some(({ name }) => name === "skip child")) return;
-  const standing = standingPlacesOf(root);
+  const accounted = [
+    ...standingPlacesOf(root),
+    ...taken
+      .filter(({ name }) => name.endsWith("pass-over"))
+      .flatMap((one) => placesOfRows(root, one)),
+    ...entriesOf(root)
+      .filter(({ undoneBy }) => undoneBy.some((by) => outlastedRestart(taken, by)))
+      .map(({ order, step }) => placeOf(order, step)),
+  ];
   for (const place of placesOf(order))
-    if (!standing.includes(place)) yield `it completed without '${place}'`;
+    if (!accounted.includes(place)) yield `it completed without '${place}'`;
+}
+
+function placesOfRows(root: Report, { order, rows = [] }: Taken): readonly string[] {
+  const children = membersOf(root).filter((one) =>
+    rows.some(({ key }) => key === one.order.subject),
+  );
+  const steps = stepsUpTo(order.saga).filter(
+    ({ name, child }) => !child && rows.some((row) => nameOfRow(row) === name),
+  );
+  return children.length > 0
+    ? children.flatMap((child) => placesOf(child.order))
+    : steps.map((step) => placeOf(order, step));
+}
+
+/** Require the advice to undo one of two effects for the same step, unless an operator chose to settle it otherwise. */
+function* noDuplicateRemains(root: Report, taken: readonly Taken[]): Iterable<string> {
+  const chosen = taken
+    .filter(({ isBest }) => !isBest)
+    .map(({ command }) => Object(command.target).letterId);
+  const left = membersOf(root)
+    .flatMap(({ state }) => state?.ledger ?? [])
+    .filter(
+      ({ state, deadLetterId }) =>
+        state === "declared" && deadLetterId && chosen.includes(deadLetterId),
+    );
+  const standing = entriesOf(root)
+    .filter((entry) => !entry.isUndone && !isUnknowable(entry) && !isIrreversible(entry.step))
+    .filter(({ id }) => !left.some(({ key }) => key === id));
+  for (const { id, doubles } of standing)
+    for (const earlier of standing.filter((entry) => doubles.includes(entry.id)))
+      yield `${id} and ${earlier.id} are both in effect`;
 }
 
 /** Whether every saga of the family has ended, has finished compensating, and has no open dead letter. */
 function isSettled(root: Report): boolean {
   return membersOf(root).every(
     ({ state, letters }) =>
-      state?.status !== "active" && state?.value !== "compensationFailed" && letters.length === 0,
+      (state?.status !== "active" || state.value === STOPPED) &&
+      state?.value !== "compensationFailed" &&
+      letters.length === 0,
   );
 }
 
-export function* everySagaIsSettled(root: Report): Iterable<string> {
+function* everySagaIsSettled(root: Report): Iterable<string> {
   if (isSettled(root)) return;
   const open = membersOf(root).filter((member) => !isSettled({ ...member, children: [] }));
   yield open

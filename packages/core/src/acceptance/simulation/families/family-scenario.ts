@@ -32,7 +32,10 @@ export interface FamilyScenario {
 
 export function buildFamilyScenario(seed: number, familyCount: number): FamilyScenario {
   const dice = createDice(seed, "families");
-  const families = times(familyCount, (at) => buildFamily(dice, `family${at}`));
+  const families = times(familyCount, (at) =>
+    // Every fifth root is a machine, so that a few scenarios or families suffice to have one.
+    buildFamily(dice, `family${at}`, (seed + at) % 5 === 2),
+  );
   const orders = families.flatMap(({ nested }) =>
     times(ORDERS_PER_FAMILY, (at) => buildFamilyOrder(dice, `${nested.name}-${at}`, nested)),
   );
@@ -54,6 +57,8 @@ export function buildFamilyOrder(dice: Dice, subject: string, saga: Saga): Order
     // Random faults alone seldom let several steps succeed before one fails.
     script: dice.chance(0.4) ? { [`step${last}`]: ["declines", "declines"] } : {},
     isSlow: false,
+    ...(dice.chance(0.5) && { queueRate: 0.6, faultRate: 0.1 }),
+    ...(dice.chance(0.3) && { refusalRate: 0.4 }),
     messages: dice.chance(0.2) ? [cancel] : [],
   };
 }
@@ -80,15 +85,15 @@ export function buildMovingFamily(dice: Dice, name: string): Saga {
 }
 
 function single(step: Step): Stage {
-  return { kind: "step", name: step.name, steps: [step] };
+  return { kind: step.isRequest ? "request" : "step", name: step.name, steps: [step] };
 }
 
-function buildFamily(dice: Dice, name: string): Family {
+function buildFamily(dice: Dice, name: string, isXState: boolean): Family {
   const distrustsErrors = dice.chance(0.3);
   const stages = buildStages(dice, name);
   const flat = { name, stages, layouts: [stages], distrustsErrors };
   const nesting = { dice, name, children: new Map<string, Saga>() };
-  if (dice.chance(0.2)) return { flat, nested: buildInvoker(nesting, stages) };
+  if (isXState) return { flat, nested: buildInvoker(nesting, stages) };
   const layouts = drawLayouts(nesting, stages, 1);
   return { flat, nested: { name, stages: layouts[0] ?? [], layouts, distrustsErrors } };
 }
@@ -109,9 +114,11 @@ function buildStages(dice: Dice, family: string): readonly Stage[] {
       compensationAttempts: dice.pick([1, 1, 2]),
       ...(at < pivotAt && dice.chance(0.15) && { pauseOn: "any-error" }),
     });
-    if (at === pivotAt) return single({ ...stepOf(`step${at}`), isPivot: true });
+    // Only the bank applies a request id once, as the protocol demands.
+    const sent = dice.chance(0.4) && ({ isRequest: true, provider: "bank" } as const);
+    if (at === pivotAt) return single({ ...stepOf(`step${at}`), ...sent, isPivot: true });
     const kind = dice.pick(["step", "step", "step", "step", "parallel", "parallel", "forEach"]);
-    if (kind === "step") return single(stepOf(`step${at}`));
+    if (kind === "step") return single({ ...stepOf(`step${at}`), ...sent });
     if (kind === "parallel")
       return { kind, name: `both${at}`, steps: [stepOf(`step${at}`), stepOf(`beside${at}`)] };
     const name = `each${at}`;
@@ -138,8 +145,8 @@ interface Nesting {
 function buildInvoker(nesting: Nesting, stages: readonly Stage[]): Saga {
   const cut = nesting.dice.int(1, stages.length - 1);
   const invoked = [stages.slice(0, cut), stages.slice(cut)].map((run): Stage => {
-    const timeoutMs = nesting.dice.pick([1.5, 3.5, 12.5]) * TICK_MS;
-    return single({ ...wrap(nesting, run, 1), timeoutMs });
+    const timeoutMs = nesting.dice.pick([1.5, 3.5, 12.5, 12.5]) * TICK_MS;
+    return single({ ...wrap(nesting, run, 1), timeoutMs, stopsMachine: nesting.dice.chance(0.7) });
   });
   return { name: nesting.name, stages: invoked, layouts: [invoked], isXState: true };
 }
@@ -198,6 +205,7 @@ function wrap(nesting: Nesting, run: readonly Stage[], level: number): Step {
     ...step,
     name: dice.pick(run).name,
     child: children.get(name),
+    isRequest: false,
     isWrapping: true,
     isPivot: run.some(({ steps }) => steps[0].isPivot),
   };

@@ -1,39 +1,22 @@
 import { env } from "node:process";
 import { expect, it } from "vitest";
 import { sized } from "../../../testing/fixtures/soak.ts";
-import { rootOf } from "../children.ts";
 import type { Backend } from "../worker.ts";
 import { buildFamilyScenario, type FamilyScenario } from "./family-scenario.ts";
-import { membersOf } from "./findings.ts";
 import type { FamilyRun } from "./operate.ts";
 import { simulateAnyOperator, simulateBothForms } from "./simulate-families.ts";
+import {
+  listSituations,
+  OF_ANY_OPERATOR,
+  OF_BOTH_FORMS,
+  RARE,
+  RARE_FAMILIES_MIN,
+} from "./situations.ts";
 
 interface Size {
   readonly scenarios: number;
   readonly families: number;
 }
-
-/** What must each occur in some scenario. Otherwise the rules could pass vacuously. */
-const OF_ANY_OPERATOR = [
-  ...["resume", "replay", "resolve", "skip compensation", "compensate"].flatMap((name) => [
-    `${name} at the root`,
-    `${name} below`,
-  ]),
-  ...["kept", "undone"].flatMap((answer) => [`resolve ${answer}`, `skip compensation ${answer}`]),
-  ...["resolve no-effect", "restart at the root", "skip", "skip child", "migrate"],
-  ...["grandchild", "item child", "invoked saga", "resendsUnseen"],
-];
-/** These occur in a few families of a hundred, so only a run of {@link RARE_FAMILIES_MIN} requires them. */
-const RARE = ["restart below", "skip compensation no-effect", "retry", "abandon pivot"];
-const RARE_FAMILIES_MIN = 1_000;
-const OF_BOTH_FORMS = [
-  "grandchild",
-  "item child",
-  "restart at the root",
-  "completed",
-  "failed",
-  "cancelled",
-];
 
 /**
  * Test random families of sagas against the providers' books. `SAGASCOPE_TEST_FAMILY_SEEDS`, such as `1-2000` or `17`,
@@ -75,21 +58,4 @@ export function familyContract(
     check(OF_BOTH_FORMS, (scenario) => simulateBothForms(scenario, openBackend)),
     timeoutMs,
   );
-}
-
-function listSituations({ taken, roots }: FamilyRun): readonly string[] {
-  const members = roots.flatMap(membersOf);
-  return [
-    ...taken.flatMap(({ name, order }) => [
-      name,
-      `${name} ${order.parent ? "below" : "at the root"}`,
-    ]),
-    ...roots.map(({ result }) => result),
-    ...members.flatMap(({ requests }) => requests.map(({ behaviour }) => behaviour)),
-    ...members.flatMap(({ order }) => [
-      ...(order.parent?.order.parent ? ["grandchild"] : []),
-      ...(order.parent?.step.group ? ["item child"] : []),
-      ...(order.parent && rootOf(order).saga.isXState ? ["invoked saga"] : []),
-    ]),
-  ];
 }

@@ -14,8 +14,10 @@ export function currentRows({ state }: Report): readonly LedgerEntry[] {
   return state?.ledger?.filter(({ isSuperseded }) => !isSuperseded) ?? [];
 }
 
+/** Leaves out a row that only repeats the dead letter of its child's row. */
 export function rowsOfLetter({ state }: Report, letterId: string): readonly LedgerEntry[] {
-  return state?.ledger?.filter(({ deadLetterId }) => deadLetterId === letterId) ?? [];
+  const hasLetter = ({ deadLetterId }: LedgerEntry): boolean => deadLetterId === letterId;
+  return state?.ledger?.filter((row) => hasLetter(row) && !row.child?.ledger.some(hasLetter)) ?? [];
 }
 
 /** The rows whose compensation has been requested and has not ended well, by the calls that stand for them. */
@@ -26,7 +28,7 @@ export function openCompensations(member: Report): ReadonlyMap<string, readonly 
   );
   return new Map<string, readonly LedgerEntry[]>(
     rows
-      .filter(({ declared }) => declared !== "undone")
+      .filter(({ declared, child, deadLetterId }) => declared !== "undone" || child || deadLetterId)
       .flatMap((row) => [
         // An answer for a whole `forEach` also covers the items whose compensation was skipped before.
         [`compensate_${row.step}`, rows.filter(({ step }) => step === row.step)] as const,

@@ -1,45 +1,110 @@
 // The operators' work once no fault or deploy is in progress. The simulation and the fault test share it.
+import { rootOf } from "../children.ts";
+import type { Dice, Order } from "../scenario.ts";
 import type { Report } from "../world.ts";
-import type { Action } from "./actions.ts";
-import { advisedOperator } from "./advised-operator.ts";
-import { everySagaIsSettled, judge, SAFETY } from "./family-rules.ts";
-import { type Desk, type Operator, playTurn } from "./operators.ts";
+import type { Action, Taken } from "./actions.ts";
+import { advisedOperator, followAll, readCauses } from "./advised-operator.ts";
+import { judge, SAFETY, SETTLED } from "./family-rules.ts";
+import { membersOf } from "./findings.ts";
+import { anyOperator, checkAdvice, type Desk, playTurn, shuffle } from "./operators.ts";
+import { harmIsReported } from "./queue-rules.ts";
 
 /** The most actions that settling a family may take. */
 const SETTLING_TURNS_MAX = 30;
 
 export interface FamilyRun {
   readonly violations: readonly string[];
-  readonly taken: readonly Action[];
+  readonly taken: readonly Taken[];
   readonly roots: readonly Report[];
 }
 
-/** Check the books after each of an operator's turns. Then the advice must settle every family. */
+/** In a turn, one operator takes `any` action, or `two` follow different parts of the same diagnosis. */
+export type Turn = "any" | "two";
+
+/**
+ * Check the books after each turn, and whenever the providers have worked through a queue. Then the advice must settle
+ * every family.
+ */
 export async function operateAtRest(
   desk: Desk,
-  operator: Operator,
-  turns: number,
+  dice: Dice,
+  turns: readonly Turn[],
 ): Promise<FamilyRun> {
-  const { taken } = desk;
-  for (let turn = 0; turn <= turns; turn += 1) {
-    const roots = await desk.rest();
-    const violations = judge(SAFETY, roots, taken);
-    if (violations.length > 0) return { violations, taken, roots };
-    if (turn === turns || !(await playTurn(desk, operator, roots))) break;
+  const { world, taken } = desk;
+  const { providers } = world;
+  const violations: string[] = [];
+  const checkedAdvice = new Set<string>();
+  let roots: readonly Report[] = [];
+
+  const inspect = async (): Promise<void> => {
+    roots = await desk.rest();
+    if (violations.length > 0) return;
+    violations.push(
+      ...judge(SAFETY, roots, taken),
+      ...(await checkAdvice(desk, roots, checkedAdvice)),
+    );
+  };
+
+  const releaseQueues = async (families: readonly Order[]): Promise<void> => {
+    const landed = providers.queued().filter(({ order }) => families.includes(rootOf(order)));
+    if (landed.length === 0) return;
+    for (const request of shuffle(dice, landed)) providers.release(request);
+    await inspect();
+    const shown = new Map<Order, readonly unknown[]>();
+    for (const member of roots.flatMap(membersOf))
+      if (member.children.length > 0 && families.includes(rootOf(member.order)))
+        shown.set(
+          member.order,
+          (await readCauses(world, member)).map(({ letterId }) => letterId),
+        );
+    violations.push(...judge([harmIsReported(landed, shown)], roots, taken));
+  };
+
+  /** The second operator acts on what it read before the first one acted, and before any late reply. */
+  const playTwoOperators = async (): Promise<void> => {
+    const choices = new Map<Order, readonly Action[]>();
+    for (const root of roots)
+      choices.set(root.order, followAll(root, await readCauses(world, root)));
+    const choose = async ({ order }: Report) => shuffle(dice, choices.get(order) ?? []).slice(0, 1);
+    await playTurn(desk, choose, roots);
+    await releaseQueues([...choices.keys()].filter(() => dice.chance(0.2)));
+    const stale = async (root: Report) =>
+      (await choose(root)).map((one) => ({ ...one, isStale: true }));
+    await playTurn(desk, stale, roots);
+  };
+
+  await inspect();
+  for (const turn of turns) {
+    if (violations.length > 0) break;
+    await (turn === "any" ? playTurn(desk, anyOperator(dice), roots) : playTwoOperators());
+    await inspect();
   }
-  const roots = await settle(desk, advisedOperator);
-  return { violations: judge([...SAFETY, everySagaIsSettled], roots, taken), taken, roots };
+  providers.recover();
+  if (violations.length === 0) await releaseQueues(roots.map(({ order }) => order));
+  await settle(desk, roots, async () => {
+    await inspect();
+    return violations.length > 0 ? [] : roots;
+  });
+  if (violations.length === 0) violations.push(...judge(SETTLED, roots, taken));
+  return { violations, taken, roots };
 }
 
-/** Stop the providers' faults, and let the operator act until it has nothing left to do. */
-export async function settle(desk: Desk, operator: Operator): Promise<readonly Report[]> {
-  let roots = await desk.rest();
-  desk.world.providers.recover();
+/**
+ * Follow the advice until none is left.
+ *
+ * @param rest - waits after each turn, and reports on the families to go on with
+ */
+export async function settle(
+  desk: Desk,
+  first: readonly Report[],
+  rest: Desk["rest"] = desk.rest,
+): Promise<readonly Report[]> {
+  let roots = first;
   for (
     let turn = 0;
-    turn < SETTLING_TURNS_MAX && (await playTurn(desk, operator, roots));
+    turn < SETTLING_TURNS_MAX && (await playTurn(desk, advisedOperator, roots));
     turn += 1
   )
-    roots = await desk.rest();
+    roots = await rest();
   return roots;
 }

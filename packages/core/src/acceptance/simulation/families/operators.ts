@@ -1,13 +1,15 @@
+import { withAnswer } from "../../../operations/diagnosis/advice.ts";
 import type { ReplayReport } from "../../../operations/letters/replay-report.ts";
 import type { Dice, Order } from "../scenario.ts";
 import type { Report, World } from "../world.ts";
-import { type Action, listActions, request } from "./actions.ts";
+import { type Action, listActions, request, type Taken } from "./actions.ts";
+import { readCauses, withResult } from "./advised-operator.ts";
 
 /** An operator's view of the system. */
 export interface Desk {
   readonly world: World;
-  /** Every action that was requested for real, in order. */
-  readonly taken: Action[];
+  /** In order. */
+  readonly taken: Taken[];
   /** Wait until the workers have run the stored commands. */
   runCommands(): Promise<void>;
   /** Wait until neither the workers nor the providers have work left, and report on each family. */
@@ -17,20 +19,24 @@ export interface Desk {
 /** Returns the actions to consider for a family, best first. The first one that its dry run allows is taken. */
 export type Operator = (root: Report, desk: Desk) => Promise<readonly Action[]>;
 
-/** Dry runs are requested in batches, because most are refused and each wait for the workers is slow. */
-const DRY_RUNS_AT_ONCE = 6;
+/** Dry runs are requested in growing batches, because each wait for the workers is slow. */
+const FIRST_DRY_RUNS = 2;
+
+export function shuffle<Item>(dice: Dice, items: Iterable<Item>): Item[] {
+  const result: Item[] = [];
+  for (const item of items) result.splice(dice.int(0, result.length), 0, item);
+  return result;
+}
 
 /** Takes any action. It draws the kind first, so that a kind with many targets is not favoured. */
 export function anyOperator(dice: Dice): Operator {
-  const shuffled = <Item>(items: Iterable<Item>): Item[] => {
-    const result: Item[] = [];
-    for (const item of items) result.splice(dice.int(0, result.length), 0, item);
-    return result;
-  };
   return async (root, { world }) => {
     const actions = listActions(world, root);
-    return shuffled(new Set(actions.map(({ name }) => name))).flatMap((name) =>
-      shuffled(actions.filter((action) => action.name === name)),
+    return shuffle(dice, new Set(actions.map(({ name }) => name))).flatMap((name) =>
+      shuffle(
+        dice,
+        actions.filter((action) => action.name === name),
+      ),
     );
   };
 }
@@ -52,35 +58,74 @@ export async function playTurn(
   const queues = new Map<Order, Action[]>();
   for (const root of roots) queues.set(root.order, [...(await operator(root, desk))]);
   const takenBefore = taken.length;
-  while (queues.size > 0) {
+  for (let size = FIRST_DRY_RUNS; queues.size > 0; size *= 2) {
     const tried: { readonly root: Order; readonly action: Action; readonly id: string }[] = [];
     for (const [root, queue] of queues) {
       if (queue.length === 0) queues.delete(root);
-      for (const action of queue.splice(0, DRY_RUNS_AT_ONCE))
-        tried.push({ root, action, id: await request(world, action, true) });
+      for (const action of queue.splice(0, size))
+        tried.push({ root, action, id: await request(world, action.command, true) });
     }
     if (tried.length > 0) await desk.runCommands();
     for (const { root, action, id } of tried) {
-      const command = await world.backend.findCommand(id);
-      if (!isAllowed(action, command?.result) || !queues.delete(root)) continue;
+      if (!queues.has(root)) continue;
+      const report = await readDryRun(world, id);
+      if (isRefused(report) || !isTruthful(action, report)) continue;
+      queues.delete(root);
       for (const entry of action.undoes ?? []) world.providers.undoByHand(entry);
-      await request(world, action, false);
-      taken.push(action);
+      const wasWarned = report.checks.some(({ code }) => code === "open_request");
+      taken.push({ ...action, queued: world.providers.queued(), wasWarned });
+      await request(world, action.command, false);
     }
   }
   if (taken.length > takenBefore) await desk.runCommands();
   return taken.length > takenBefore;
 }
 
-function isAllowed({ order, about, isInEffect }: Action, dryRun: unknown): boolean {
-  const {
-    outcome = "refused",
-    refusals = [],
-    checks = [],
-    cause = { subject: order.subject, machineId: order.saga.name },
-  }: Partial<ReplayReport> = Object(dryRun);
+/**
+ * Ask for a dry run of each piece of advice for these families, with each answer that it offers.
+ *
+ * @param checked - the requests that need no dry run. Those that get one are added.
+ * @returns a violation for each refusal
+ */
+export async function checkAdvice(
+  { world, runCommands }: Desk,
+  roots: readonly Report[],
+  checked: Set<string>,
+): Promise<readonly string[]> {
+  const causes = await Promise.all(roots.map((root) => readCauses(world, root)));
+  const ids = new Map<string, string>();
+  for (const advice of causes.flat().flatMap(({ actions }) => actions)) {
+    const answered = advice.answers?.map((answer) => withAnswer(advice, answer));
+    for (const command of answered ?? [withResult(advice, null)]) {
+      const text = JSON.stringify(command);
+      if (!checked.has(text)) ids.set(text, await request(world, command, true));
+      checked.add(text);
+    }
+  }
+  if (ids.size > 0) await runCommands();
+  const violations: string[] = [];
+  for (const [text, id] of ids) {
+    const report = await readDryRun(world, id);
+    if (isRefused(report))
+      violations.push(`adviceIsAllowed: ${text} is refused: ${report.refusals}`);
+  }
+  return violations;
+}
+
+type DryRun = Pick<ReplayReport, "outcome" | "refusals" | "checks" | "cause">;
+
+async function readDryRun({ backend }: World, id: string): Promise<DryRun> {
+  const command = await backend.findCommand(id);
+  return { outcome: "refused", refusals: [], checks: [], ...Object(command?.result) };
+}
+
+function isRefused({ outcome, refusals }: DryRun): boolean {
+  return outcome === "refused" || refusals.length > 0;
+}
+
+function isTruthful({ order, about, isInEffect }: Action, { checks, cause }: DryRun): boolean {
+  const { subject } = cause ?? order;
   // Only the provider knows whether a late success came before or after the compensation, so the dry run asks.
   const asksForEffect = checks.some(({ code }) => code === "earlier_compensation");
-  const isTrue = (about ?? cause).subject === cause.subject && (isInEffect || !asksForEffect);
-  return outcome !== "refused" && refusals.length === 0 && isTrue;
+  return (about?.subject ?? subject) === subject && (isInEffect || !asksForEffect);
 }

@@ -1,3 +1,5 @@
+import { rootOf } from "../children.ts";
+import { PROJECT } from "../project.ts";
 import {
   createDice,
   DELAY_TICKS_MAX,
@@ -8,16 +10,15 @@ import {
 } from "../scenario.ts";
 import { type Backend, createWorld, startWorker, type Worker } from "../worker.ts";
 import { playCustomer, type Report, readReports } from "../world.ts";
-import { advisedOperator } from "./advised-operator.ts";
-import { everySagaIsSettled, judge, SAFETY, wrappingChangesNothing } from "./family-rules.ts";
+import { judge, SAFETY, SETTLED, wrappingChangesNothing } from "./family-rules.ts";
 import { type FamilyScenario, START_TICK_MAX } from "./family-scenario.ts";
 import { membersOf } from "./findings.ts";
-import { type FamilyRun, operateAtRest, settle } from "./operate.ts";
+import { type FamilyRun, operateAtRest, settle, type Turn } from "./operate.ts";
 import { anyOperator, type Desk, playTurn, restartingOperator } from "./operators.ts";
 
 /** The ticks in which customers, deploys and the operator all act. */
 const BUSY_TICKS = START_TICK_MAX + 8;
-const CALM_TURNS = 6;
+const CALM_TURNS: readonly Turn[] = ["any", "two", "any", "two", "two", "any", "two"];
 const TICKS_MAX = 2_000;
 
 /** The workers of one database, on a manual clock. */
@@ -58,10 +59,13 @@ export async function simulateAnyOperator(
     );
     await playTurn(stack, operator, await readReports(world, watched));
   }
-  return operateAtRest(stack, operator, CALM_TURNS);
+  return operateAtRest(stack, dice, CALM_TURNS);
 }
 
-/** Run the orders flat and nested, against the same faults, and compare the books after the repairs and after a restart. */
+/**
+ * Run the orders flat and nested, against the same faults, and compare the books after the repairs and after a restart.
+ * Nothing is refused for good, because passing over a child leaves out more than passing over one of its steps.
+ */
 export async function simulateBothForms(
   { seed, families, orders }: FamilyScenario,
   openBackend: () => Promise<Backend>,
@@ -69,18 +73,20 @@ export async function simulateBothForms(
   const play = async (formOf: (saga: Saga) => Saga) => {
     const sagas = orders
       .filter(({ saga }) => !saga.isXState)
-      .map((order) => ({ ...order, saga: formOf(order.saga) }));
+      .map((order) => ({ ...order, saga: formOf(order.saga), queueRate: 0, refusalRate: 0 }));
     const stack = await startStack(seed, sagas, await openBackend(), { avoidsTies: true });
     for (let tick = 0; tick <= BUSY_TICKS; tick += 1) await stack.playTick();
-    const paused = (await stack.rest()).filter(isPausedAtChild).map(({ order }) => order);
-    const repaired = await settle(stack, advisedOperator);
+    const found = await stack.rest();
+    const paused = found.filter(isPausedAtChild).map(({ order }) => order);
+    stack.world.providers.recover();
+    const repaired = await settle(stack, found);
     const taken = [...stack.taken];
     await playTurn(stack, restartingOperator, repaired);
     return {
       paused,
       repaired,
       taken,
-      restarted: await settle(stack, advisedOperator),
+      restarted: await settle(stack, await stack.rest()),
       all: stack.taken,
     };
   };
@@ -92,10 +98,8 @@ export async function simulateBothForms(
   const comparable = nested.repaired.filter(({ order }) => !nested.paused.includes(order));
   const repaired = judge([wrappingChangesNothing(flat.repaired)], comparable, nested.taken);
   const violations = [
-    ...judge([...SAFETY, everySagaIsSettled], flat.restarted, flat.all).map(
-      (one) => `${one} (flat)`,
-    ),
-    ...judge([...SAFETY, everySagaIsSettled], nested.restarted, nested.all),
+    ...judge([...SAFETY, ...SETTLED], flat.restarted, flat.all).map((one) => `${one} (flat)`),
+    ...judge([...SAFETY, ...SETTLED], nested.restarted, nested.all),
     ...(repaired.length > 0
       ? repaired
       : judge([wrappingChangesNothing(flat.restarted)], nested.restarted, nested.all)),
@@ -131,9 +135,15 @@ async function startStack(
     for (let passes = 0; ; passes += 1) {
       let isBusy = false;
       for (const worker of workers) isBusy = (await worker.run()) || isBusy;
-      if (!isBusy || workers.length === 1) return isBusy || passes > 0;
+      const replies = world.remote.takeReplies();
+      if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
+      else if (!isBusy || workers.length === 1) return isBusy || passes > 0;
     }
   };
+  // Reading a family is expensive. Once at rest, only an action, a queue or a machine's timeout can change it.
+  const reports = new Map<Order, { readonly mark: string; readonly report: Report }>();
+  const markOf = (root: Order): string =>
+    `${[stack.taken, world.providers.queued()].map((all) => all.filter(({ order }) => rootOf(order) === root).length)}`;
   const stack: Stack = {
     world,
     workers,
@@ -157,9 +167,18 @@ async function startStack(
       return wasBusy;
     },
     async rest() {
-      for (let quietTicks = 0; quietTicks <= DELAY_TICKS_MAX; )
-        quietTicks = (await stack.playTick()) ? 0 : quietTicks + 1;
-      return readReports(world, orders);
+      // The last check does not advance the clock, so nothing is due when the operator looks.
+      for (let quietTicks = 0; quietTicks < DELAY_TICKS_MAX || (await runWorkers()); )
+        quietTicks =
+          quietTicks === DELAY_TICKS_MAX || (await stack.playTick()) ? 0 : quietTicks + 1;
+      const outdated = orders.filter((order) => {
+        const { mark, report } = reports.get(order) ?? {};
+        const isTimed = order.saga.isXState && report?.state?.status === "active";
+        return isTimed || mark !== markOf(order);
+      });
+      for (const report of await readReports(world, outdated))
+        reports.set(report.order, { mark: markOf(report.order), report });
+      return orders.flatMap((order) => reports.get(order)?.report ?? []);
     },
   };
   await stack.addWorker(0);

@@ -1,0 +1,90 @@
+// The one limit of a safe repair: a request in a queue can land after a truthful answer, and the engine cannot stop it.
+import { descendsFrom, keyAt } from "../children.ts";
+import type { Entry, Request } from "../providers.ts";
+import type { Order } from "../scenario.ts";
+import type { Taken } from "./actions.ts";
+import type { FamilyRule } from "./family-rules.ts";
+import { entriesOf, membersOf } from "./findings.ts";
+
+/**
+ * The position of the first answer about a request's step that was given while the request was queued, or -1. For a
+ * command, an answer counts only if its operator ignored the warning of the dry run.
+ */
+function findOverruled(taken: readonly Taken[], request: Request | "hand" | undefined): number {
+  if (request === undefined || request === "hand") return -1;
+  const { order, step, stepKey: id } = request;
+  return taken.findIndex(
+    ({ order: named, about = named, rows = [], queued, wasWarned }) =>
+      queued.includes(request) &&
+      (wasWarned || !step.isRequest) &&
+      (about === order || descendsFrom(order, about)) &&
+      rows.some(({ key }) => key === keyAt(about, { id, order })),
+  );
+}
+
+/** Whether a request stayed in its queue while an operator answered for its step. */
+export function outlastedAnswer(taken: readonly Taken[], request: Request | "hand"): boolean {
+  return findOverruled(taken, request) >= 0;
+}
+
+/** Whether it also stayed there while an operator ran a saga again. Resuming a parent restarts its failed child. */
+export function outlastedRestart(
+  taken: readonly Taken[],
+  request: Request | "hand" | undefined,
+): boolean {
+  const at = findOverruled(taken, request);
+  const isRerun = ({ name, queued }: Taken): boolean =>
+    /restart|resume|replay/.test(name) && queued.some((one) => one === request);
+  return at >= 0 && taken.slice(at).some(isRerun);
+}
+
+/**
+ * Require an open dead letter, which every ancestor's diagnosis shows, for each effect that these requests have just
+ * doubled, undone a second time, or taken from a saga that has used its key again.
+ *
+ * @param shown - by parent, the dead letters in its diagnosis
+ */
+export function harmIsReported(
+  landed: readonly Request[],
+  shown: ReadonlyMap<Order, readonly unknown[]>,
+): FamilyRule {
+  return function* harmIsReported(root, taken) {
+    const entries = entriesOf(root);
+    for (const { order, state, letters, requests, entries: own } of membersOf(root))
+      for (const entry of own) {
+        const harm = harmOf(entry, landed, entries, requests);
+        // A saga does not know of a compensation that outlasted its restart, and runs its own. That one was reported.
+        const [first] = entry.undoneBy;
+        const isKnown = !landed.some((one) => one === first) && outlastedRestart(taken, first);
+        const row = state?.ledger?.findLast(({ key }) => key === entry.id);
+        // Of two effects, the one that the saga was still waiting for is not the duplicate.
+        const isWanted = !entry.isUndone && row?.state === "applied" && !row.isSuperseded;
+        if (harm === undefined || isKnown || isWanted) continue;
+        const letterId = row?.deadLetterId;
+        if (!letters.some(({ id }) => id === letterId))
+          yield `${entry.id} ${harm}, and has no open dead letter`;
+        else
+          for (const [parent, letterIds] of shown)
+            if (descendsFrom(order, parent) && !letterIds.includes(letterId))
+              yield `${entry.id} ${harm}, and the diagnosis of ${parent.subject} does not show it`;
+      }
+  };
+}
+
+function harmOf(
+  { id, request, isUndone, undoneBy }: Entry,
+  landed: readonly Request[],
+  entries: readonly Entry[],
+  requests: readonly Request[],
+): string | undefined {
+  const hasTwin = entries.some(
+    (one) => one.id !== id && !one.isUndone && one.request?.place === request?.place,
+  );
+  if (request && landed.includes(request) && !isUndone && hasTwin) return "is a duplicate";
+  const undo = landed.find((one) => undoneBy.includes(one));
+  if (undo === undefined) return undefined;
+  if (undoneBy.length > 1) return "was undone twice";
+  // A saga that has used the key again relies on the effect, unless it has since asked for its compensation again.
+  const last = requests.slice(requests.indexOf(undo)).findLast(({ stepKey }) => stepKey === id);
+  return last?.isCompensation ? undefined : "was undone after its key was used again";
+}
