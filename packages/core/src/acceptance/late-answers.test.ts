@@ -112,6 +112,7 @@ describe("a charge command that waits in a queue", () => {
     await run("restart");
     await work();
     expect(bank.books()).toEqual(["charge", "charge"]);
+    expect(diagnose().causes[0]?.problem).toMatchObject({ hasSucceeded: true, isDuplicate: true });
     expect(diagnose().summary).toContain("would be a duplicate");
     expect(kinds()).toEqual(["replay", "resolve"]);
     await run("replay");

@@ -1,4 +1,5 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { ANSWERS, type Answer } from "./answer.ts";
 import type { InstancePhase } from "./step-commit.ts";
 
 /** See {@link LedgerEntry.state}. */
@@ -11,11 +12,7 @@ export const LEDGER_STATES = [
   "declared",
 ] as const;
 
-/** See {@link Answer}. */
-export const ANSWERS = ["no-effect", "kept", "undone"] as const;
-
-/** What an operator found out about a step: it had no effect, it took effect and stays, or it was undone by hand. */
-export type Answer = (typeof ANSWERS)[number];
+export { ANSWERS, type Answer };
 
 /** The `resolution` of a dead letter that an operator resolved with each answer. */
 export const ANSWER_RESOLUTIONS = {

@@ -159,7 +159,9 @@ function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
     return `The service confirmed late that it undid ${step}, after an operator had answered for that step`;
   const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
   return [
-    `${step} may have taken effect${because(error)}${replay}`,
+    problem.hasSucceeded
+      ? `${step} succeeded after the saga had stopped waiting for it`
+      : `${step} may have taken effect${because(error)}${replay}`,
     isDuplicate && "It has also run under another key, so this effect would be a duplicate",
     compensation === "sent" && "Its compensation was sent, and the service has not replied yet",
   ]

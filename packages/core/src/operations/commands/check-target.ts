@@ -11,17 +11,10 @@ import {
 } from "../../ports/ledger-standing.ts";
 import type { CommandRecord, Seen } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
+import type { CheckedTarget } from "../instances/action-context.ts";
 import { loadSagaLedger, type SagaLedger } from "../ledger/saga-ledger.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { type Repairing, seenOf, targetsOf } from "./seen-facts.ts";
-
-/** The result of {@link checkTarget}. */
-export interface CheckedTarget {
-  /** Only refusals. */
-  readonly findings: readonly Finding[];
-  /** For a dry run: the facts that it was planned on. */
-  readonly seen?: Seen | undefined;
-}
 
 /**
  * Check the conditions of a command's target.

@@ -45,8 +45,12 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   const letters = facts.letters.filter((letter) => letter.subject === subject);
   const own = facts.instances
     .filter((instance) => instance.subject === subject)
-    .map((instance) => ({ instance, found: causesOf(inquiry, instance) }));
-  const instances = own.map(({ instance, found }) => {
+    .map((instance) => ({
+      instance,
+      found: causesOf(inquiry, instance),
+      below: lettersBelow(inquiry, instance),
+    }));
+  const instances = own.map(({ instance, found, below }) => {
     const {
       chart: _chart,
       calls: _calls,
@@ -59,7 +63,10 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       effects: _effects,
       ...shown
     } = instance;
-    return { ...shown, diagnosis: toDiagnosis(facts, found, effectsOf(facts, [instance])) };
+    return {
+      ...shown,
+      diagnosis: toDiagnosis(facts, [...found, ...below], effectsOf(facts, [instance])),
+    };
   });
   const causes = own.flatMap(({ found }) => found);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
@@ -68,7 +75,7 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   const all = [
     ...causes,
     ...(isBlocked ? [] : asides(inquiry, sources, letters, causes)),
-    ...sources.flatMap((instance) => lettersBelow(inquiry, instance)),
+    ...own.flatMap(({ below }) => below),
     ...(own.length > 0 ? [] : queued(facts, subject)),
   ];
   return {

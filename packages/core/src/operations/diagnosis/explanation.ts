@@ -104,6 +104,8 @@ interface UnknownOutcome {
    * `repeats` if it has run once already. `sent`: a replay waits for its reply. `confirmed`: the service has confirmed it.
    */
   readonly compensation: "available" | "none" | "owed" | "repeats" | "sent" | "confirmed";
+  /** Set if the service has reported the step's success, and no compensation has run. */
+  readonly hasSucceeded?: true | undefined;
   /** Set if the step has run again under another key, so that this key's effect would be a second one. */
   readonly isDuplicate?: true | undefined;
 }

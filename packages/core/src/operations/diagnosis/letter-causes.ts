@@ -59,6 +59,9 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     error: entry?.error?.message,
     ...(isReport ? { report: letter.error } : { replayError: letter.error }),
     ...(letter.isRetryRefused && { isRetryRefused: true }),
+    ...(letter.errorName === "LateSuccess" &&
+      entry?.hasSucceeded &&
+      !entry.compensation && { hasSucceeded: true }),
     ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
     compensation: replayOf(letter, found),
   };

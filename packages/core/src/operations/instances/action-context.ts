@@ -5,10 +5,9 @@ import { isError } from "../../kernel/realm.ts";
 import { describeThrown } from "../../kernel/thrown.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
-import type { CommandRecord, InstanceRecord, InstanceWork } from "../../ports/records.ts";
+import type { CommandRecord, InstanceRecord, InstanceWork, Seen } from "../../ports/records.ts";
 import { type AuditEntry, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
-import type { CheckedTarget } from "../commands/check-target.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { type Finding, finding, statusText, summarizeFindings } from "../findings.ts";
 import type { Family } from "./family.ts";
@@ -28,6 +27,14 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   /** How many other descendants the command resumes too, if `instance` is a descendant of its target. */
   readonly furtherCauses?: number;
   readonly target?: CheckedTarget;
+}
+
+/** The result of `checkTarget`. */
+export interface CheckedTarget {
+  /** Only refusals. */
+  readonly findings: readonly Finding[];
+  /** For a dry run: the facts that it was planned on. */
+  readonly seen?: Seen | undefined;
 }
 
 /** An {@link ActionContext} before its action is chosen. */

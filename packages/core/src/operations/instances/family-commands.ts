@@ -1,5 +1,6 @@
 // How one operator command repairs a family: it acts on the deepest cause, and follow-up commands do the rest.
 
+import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { continueAfterChild } from "../../planner/saga/continue-parent.ts";
 import { parentOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
@@ -120,9 +121,10 @@ export function passedSkipFindings(
   { instance: child }: Situation,
   causes: readonly InstanceKey[],
 ): readonly Finding[] {
-  const refuse = (why: string): readonly Finding[] => [finding("Target", "refusal", why)];
+  const refuse = (name: CheckName, why: string): Finding[] => [finding(name, "refusal", why)];
   if (causes.length > 1)
     return refuse(
+      "Child",
       `${causes.length} child sagas have stopped, and an answer is for one: use the command that the diagnosis gives for each`,
     );
   const { error } = contextOf(instance.snapshot) as Partial<SagaContext<unknown, unknown>>;
@@ -130,6 +132,7 @@ export function passedSkipFindings(
   const isOutdated = reported && !reported.path.includes(failureIn(child.snapshot)?.step ?? "");
   return action.ifRevision !== undefined && isOutdated
     ? refuse(
+        "Revision",
         `revision ${action.ifRevision} stopped at the compensation of '${reported.step}', and its child saga has moved on since: use the command that the diagnosis gives now`,
       )
     : [];

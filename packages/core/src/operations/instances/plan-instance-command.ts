@@ -1,9 +1,15 @@
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { CommandRecord } from "../../ports/records.ts";
-import { type CheckedTarget, checkTarget, roleFindings } from "../commands/check-target.ts";
+import { checkTarget, roleFindings } from "../commands/check-target.ts";
 import { OperationRefusedError } from "../errors.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
-import { type InstancePlan, refusedPlan, reportOf, type Situation } from "./action-context.ts";
+import {
+  type CheckedTarget,
+  type InstancePlan,
+  refusedPlan,
+  reportOf,
+  type Situation,
+} from "./action-context.ts";
 import { causesOfResume } from "./deepest-cause.ts";
 import { loadFamily } from "./family.ts";
 import {
