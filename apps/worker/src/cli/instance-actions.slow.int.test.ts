@@ -333,7 +333,11 @@ describe("operating on a saga from the CLI", () => {
     bank.isDown = false;
     const [, command = ""] =
       /^next +sagascope (.*)$/m.exec((await cli("dlq", "show", id)).stdout) ?? [];
-    expect(command).toBe(`instances resume trip/t-4 --letter ${id}`);
+    expect(command).toMatch(
+      new RegExp(
+        `^instances resume trip/t-4 --letter ${id} --if-entry trip/t-4/book/1 --if-state applied[.]\\w+$`,
+      ),
+    );
 
     expect(await cli(...command.split(" "), ...REAL)).toMatchObject({
       code: 0,
@@ -367,7 +371,12 @@ describe("operating on a saga from the CLI", () => {
     expect(stdout).toContain("bank down (in undo book)");
     expect(stdout).toContain("compensation 'undo book'. The step may still have taken effect");
     expect(stdout).toMatch(/^step +book\nidempotency key +trip\/t-5\/book\/1$/m);
-    expect(stdout).toMatch(new RegExp(`^next +sagascope dlq replay ${id}$`, "m"));
+    expect(stdout).toMatch(
+      new RegExp(
+        `^next +sagascope dlq replay ${id} --if-entry trip/t-5/book/1 --if-state unknown[.]\\w+$`,
+        "m",
+      ),
+    );
     expect(replayed.stderr).toContain("bank down");
     expect((await cli("dlq", "list")).stdout).not.toContain("invoke.");
   });

@@ -312,7 +312,7 @@ it("a saga that is paused at its failed child names the grandchild's error, and 
   expect(diagnosis.causes).toMatchObject([
     {
       problem: { kind: "stopped", error: "declined", pivot: "after" },
-      actions: [{ kind: "resume" }, { kind: "skip" }],
+      actions: [{ kind: "resume" }, { kind: "skip" }, { kind: "pass-over" }],
     },
   ]);
   expect(diagnosis.summary).toMatch(
