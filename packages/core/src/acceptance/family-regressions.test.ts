@@ -258,6 +258,22 @@ describe("a replayed compensation that succeeds after its timeout", () => {
   });
 });
 
+describe("a late success after a skip with the answer kept", () => {
+  it("can be answered as undone, although a later compensation was resumed", async () => {
+    const bank = createBank({ "undo reserve": "refused" });
+    const order = sagaBuilder("order")
+      .step("reserve", bank.step("reserve"))
+      .request("charge", { ...CHARGE, compensateOnFailure: true })
+      .machine();
+    const { work, run, advice } = await startIncident(bank, [order]);
+    await run("skip", { answer: "kept" });
+    bank.faults.clear();
+    await run("resume");
+    await work();
+    expect(advice("resolve").answers).toContain("undone");
+  });
+});
+
 describe("an answer about a whole child", () => {
   /** Abandoning the child as the pivot gives the parent an unknown outcome of its own. */
   async function withSkippedRefund() {

@@ -113,9 +113,11 @@ function reliesOnKeptKey({ instance, entry, letter }: LetterEntry): boolean {
   const isRestarted =
     (runOf(snapshot)?.number ?? 0) > Math.max(letter.revision ?? 0, ofSkip?.revision ?? 0);
   if ((ofLetter ?? (isRestarted ? ofSkip?.answer : undefined)) !== "kept") return false;
-  return (
-    status === "active" || entry.answer === undefined || (phase === "completed" && isRestarted)
-  );
+  if (status === "active") return true;
+  // A dead letter that has opened since asks again, unless it only reports the success that a completed saga uses.
+  if (letter.resolution === null)
+    return phase === "completed" && isRestarted && letter.errorName !== "UnknownOutcome";
+  return entry.answer === undefined || (phase === "completed" && isRestarted);
 }
 
 /** Whether the saga has had a result for the entry's key since the dead letter's latest occurrence. */
