@@ -46,5 +46,6 @@ describe("random sagas on PostgreSQL", () => {
   };
 
   simulationContract({ scenarios: sized(1, 10), orders: sized(90, 200) }, openBackend);
-  familyContract({ scenarios: sized(1, 20), families: sized(3, 10) }, openBackend);
+  const sample = { seed: 6, situations: ["machine resumed", "stale action"] };
+  familyContract({ scenarios: sized(1, 20), families: sized(3, 10), sample }, openBackend);
 });

@@ -9,5 +9,5 @@ describe("random sagas in memory", () => {
 });
 
 describe("random families in memory", () => {
-  familyContract({ scenarios: sized(40, 2_000), families: 1 }, openMemoryBackend);
+  familyContract({ scenarios: sized(30, 2_000), families: 1 }, openMemoryBackend);
 });

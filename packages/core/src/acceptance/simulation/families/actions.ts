@@ -43,6 +43,10 @@ export interface Taken extends Action {
   readonly queued: readonly Request[];
   /** Whether its dry run warned that a command may still be delivered. */
   readonly wasWarned: boolean;
+  /** Whether its dry run said that a failed child runs again. */
+  readonly restartsChild: boolean;
+  /** How many requests the providers had received from its family. */
+  readonly requestCount: number;
 }
 
 /** The actions that declare something are listed only if every request of the family has taken effect or is in a queue. */

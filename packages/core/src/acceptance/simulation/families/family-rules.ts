@@ -153,6 +153,14 @@ function* noDuplicateRemains(root: Report, taken: readonly Taken[]): Iterable<st
       yield `${id} and ${earlier.id} are both in effect`;
 }
 
+/** Require a machine's advised resume to reach a provider, if its dry run said that it restarts the failed saga. */
+export function* resumeRestartsChild(root: Report, taken: readonly Taken[]): Iterable<string> {
+  const total = membersOf(root).flatMap(({ requests }) => requests).length;
+  for (const { name, order, restartsChild, requestCount } of taken)
+    if (name === "advised resume" && order.saga.isXState && restartsChild && requestCount === total)
+      yield "its resume did not run the failed saga again";
+}
+
 /** Whether every saga of the family has ended, has finished compensating, and has no open dead letter. */
 function isSettled(root: Report): boolean {
   return membersOf(root).every(

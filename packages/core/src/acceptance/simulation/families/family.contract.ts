@@ -16,6 +16,8 @@ import {
 interface Size {
   readonly scenarios: number;
   readonly families: number;
+  /** The first seed outside the soak test, with the situations for which it was chosen. */
+  readonly sample?: { readonly seed: number; readonly situations: readonly string[] };
 }
 
 /**
@@ -23,11 +25,11 @@ interface Size {
  * chooses the scenarios.
  */
 export function familyContract(
-  { scenarios, families }: Size,
+  { scenarios, families, sample }: Size,
   openBackend: () => Promise<Backend>,
 ): void {
   const chosen = env.SAGASCOPE_TEST_FAMILY_SEEDS?.split("-").map(Number);
-  const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(1, Date.now()));
+  const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(sample?.seed ?? 1, Date.now()));
   const [first = start, last = first] = chosen ?? [start, start + scenarios - 1];
   const check =
     (required: readonly string[], simulate: (scenario: FamilyScenario) => Promise<FamilyRun>) =>
@@ -40,22 +42,23 @@ export function familyContract(
         for (const situation of listSituations(run)) occurred.add(situation);
       }
       expect(violations).toEqual([]);
-      const isLarge = (last - first + 1) * families >= 40;
-      if (isLarge) expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
+      expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
     };
+  const isLarge = (last - first + 1) * families >= 30;
   const rare = (last - first + 1) * families >= RARE_FAMILIES_MIN ? RARE : [];
+  const sampled = first === sample?.seed ? sample.situations : [];
   const timeoutMs = 600_000 + (last - first) * families * 5_000;
 
   it(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
-    check([...OF_ANY_OPERATOR, ...rare], async (scenario) =>
+    check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (scenario) =>
       simulateAnyOperator(scenario, await openBackend()),
     ),
     timeoutMs,
   );
   it(
     "moving steps into children changes nothing in the providers' books",
-    check(OF_BOTH_FORMS, (scenario) => simulateBothForms(scenario, openBackend)),
+    check(isLarge ? OF_BOTH_FORMS : [], (scenario) => simulateBothForms(scenario, openBackend)),
     timeoutMs,
   );
 }

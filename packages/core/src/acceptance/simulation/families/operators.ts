@@ -1,5 +1,6 @@
 import { withAnswer } from "../../../operations/diagnosis/advice.ts";
 import type { ReplayReport } from "../../../operations/letters/replay-report.ts";
+import { rootOf } from "../children.ts";
 import type { Dice, Order } from "../scenario.ts";
 import type { Report, World } from "../world.ts";
 import { type Action, listActions, request, type Taken } from "./actions.ts";
@@ -72,8 +73,13 @@ export async function playTurn(
       if (isRefused(report) || !isTruthful(action, report)) continue;
       queues.delete(root);
       for (const entry of action.undoes ?? []) world.providers.undoByHand(entry);
-      const wasWarned = report.checks.some(({ code }) => code === "open_request");
-      taken.push({ ...action, queued: world.providers.queued(), wasWarned });
+      taken.push({
+        ...action,
+        queued: world.providers.queued(),
+        wasWarned: report.checks.some(({ code }) => code === "open_request"),
+        restartsChild: report.checks.some(({ detail }) => /runs again from its first/.test(detail)),
+        requestCount: world.providers.requests.filter(({ order }) => rootOf(order) === root).length,
+      });
       await request(world, action.command, false);
     }
   }

@@ -10,7 +10,13 @@ import {
 } from "../scenario.ts";
 import { type Backend, createWorld, startWorker, type Worker } from "../worker.ts";
 import { playCustomer, type Report, readReports } from "../world.ts";
-import { judge, SAFETY, SETTLED, wrappingChangesNothing } from "./family-rules.ts";
+import {
+  judge,
+  resumeRestartsChild,
+  SAFETY,
+  SETTLED,
+  wrappingChangesNothing,
+} from "./family-rules.ts";
 import { type FamilyScenario, START_TICK_MAX } from "./family-scenario.ts";
 import { membersOf } from "./findings.ts";
 import { type FamilyRun, operateAtRest, settle, type Turn } from "./operate.ts";
@@ -59,7 +65,10 @@ export async function simulateAnyOperator(
     );
     await playTurn(stack, operator, await readReports(world, watched));
   }
-  return operateAtRest(stack, dice, CALM_TURNS);
+  const run = await operateAtRest(stack, dice, CALM_TURNS);
+  // With real workers, the machine's timeout could cancel the saga before its first call.
+  const ofResumes = judge([resumeRestartsChild], run.roots, run.taken);
+  return { ...run, violations: [...run.violations, ...ofResumes] };
 }
 
 /**

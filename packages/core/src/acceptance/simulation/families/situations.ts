@@ -43,9 +43,11 @@ export function listSituations({ taken, roots }: FamilyRun): readonly string[] {
       name,
       `${name} ${order.parent ? "below" : "at the root"}`,
     ]),
-    ...taken.flatMap(({ name, order, isStale }) => [
+    ...taken.flatMap(({ name, order, isStale, restartsChild }) => [
       ...(isStale ? ["stale action"] : []),
-      ...(order.saga.isXState && name.endsWith("resume") ? ["machine resumed"] : []),
+      ...(order.saga.isXState && name === "advised resume" && restartsChild
+        ? ["machine resumed"]
+        : []),
     ]),
     ...members.flatMap(({ requests }) =>
       requests
