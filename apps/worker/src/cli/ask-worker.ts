@@ -152,7 +152,9 @@ const SUCCESS_OUTCOMES: ReadonlySet<string> = new Set(["processed", "duplicate",
 /** @throws {UsageError | CommandFailedError} if the command was refused, or a real run did not succeed */
 export function throwUnlessDone(kind: string, report: CommandReport): void {
   if (report.outcome === "refused") {
-    const forcible = report.checks.some((check) => !check.ok && check.forcible === true);
+    const isOutdated = report.checks.some(({ code }) => code === "target");
+    const forcible =
+      !isOutdated && report.checks.some((check) => !check.ok && check.forcible === true);
     const hint = forcible ? " (use --force to override)" : "";
     throw new UsageError(`refused: ${report.refusals.join("; ")}${hint}`);
   }

@@ -227,7 +227,7 @@ describe("a step that was undone twice", () => {
 });
 
 describe("the late success of a request whose compensation a replay has sent", () => {
-  it("makes the dry runs warn of that command", async () => {
+  it("makes the dry run of an answer warn of that command", async () => {
     const order = sagaBuilder("order").request("charge", CHARGE).machine();
     const { queue, work, run } = await startIncident(createBank(), [order]);
     await run("replay");
@@ -235,7 +235,6 @@ describe("the late success of a request whose compensation a replay has sent", (
     const warning = (code: string) => ({
       checks: expect.arrayContaining([expect.objectContaining({ code })]),
     });
-    expect(await run("replay", { dryRun: true })).toMatchObject(warning("earlier_compensation"));
     const answer = await run("resolve", { answer: "kept", dryRun: true });
     expect(answer).toMatchObject(warning("open_request"));
   });

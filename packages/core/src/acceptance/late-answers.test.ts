@@ -63,7 +63,9 @@ describe.each(["request", "call", "item"] as const)("the late refund of a %s", (
     expect(await summary()).toMatchObject({ state: "completed", letters: 1 });
     expect(diagnose().summary).toContain("is no longer in effect");
     expect(kinds()).toEqual(["resolve"]);
-    await run("resolve");
+    expect((await run("resolve")).warnings).toEqual([
+      expect.stringContaining("repeat the step by hand"),
+    ]);
     expect(await summary()).toMatchObject({
       entries: expect.arrayContaining(["charge: undone"]),
       letters: 0,
@@ -166,6 +168,24 @@ describe("a charge command that waits in a queue", () => {
     expect((await run("resolve", { answer: "no-effect" })).refusals).toEqual([
       expect.stringContaining("its service has reported that step 'charge' succeeded"),
     ]);
+  });
+
+  it("is not refunded again if its first refund was queued behind it", async () => {
+    const { bank, run, queue, work, kinds, diagnose, summary } = await withQueuedCharge();
+    await run("replay");
+    await work(queue.splice(0, 1));
+    expect(kinds()).toEqual(["resolve"]);
+    const letterId = diagnose().causes[0]?.letterId ?? "";
+    const replay = { kind: "replay", request: { kind: "replay", target: { letterId } } } as const;
+    expect((await run(replay)).refusals).toEqual([
+      expect.stringContaining("may still be delivered"),
+    ]);
+    await work();
+    expect(diagnose().summary).toContain("has confirmed both the step and a compensation");
+    expect(kinds()).toEqual(["resolve", "replay"]);
+    expect(await run("resolve", { answer: "undone" })).toMatchObject({ warnings: [] });
+    expect(await summary()).toMatchObject({ letters: 0 });
+    expect(bank.books()).toEqual([]);
   });
 
   it("is not advised a second refund while the first is on its way, and that refund overrides kept", async () => {

@@ -154,3 +154,11 @@ it("resuming a parent succeeds once after the repair of its child has set it goi
   expect(await run(onOrder({ kind: "resume" }))).toMatchObject({ outcome: "refused" });
   expect(bank.books()).toEqual([]);
 });
+
+it("a child's entry that is given with the parent's key is refused with the child's key", async () => {
+  const { advice, run } = await withFailedRefunds("child");
+  const { seen } = advice("resume").request.target;
+  expect((await run(onOrder({ kind: "resume" }, { seen }))).refusals).toEqual([
+    expect.stringContaining("the child saga payment/order/o-1/pay/1: name that saga instead"),
+  ]);
+});

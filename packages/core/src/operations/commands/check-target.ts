@@ -72,6 +72,11 @@ async function describeChange(
     ({ key, step, isSuperseded }) =>
       seen.entry === undefined || key === seen.entry || (step === seen.entry && !isSuperseded),
   );
+  const owner = childrenOf(read.ledger).find(({ ledger }) =>
+    ledger.some(({ key }) => key === seen.entry),
+  );
+  if (owner !== undefined && seen.entry !== undefined)
+    return `'${seen.entry}' is an entry of the child saga ${owner.machineId}/${owner.subject}: name that saga instead`;
   const actions = await commands.listLastActions?.([read.instance, ...childrenOf(entries)]);
   const last = actions?.find(({ isFollowUp }) => !isFollowUp);
   const letters = entries.filter(awaitsOperator).map(({ deadLetterId }) => deadLetterId);

@@ -309,19 +309,20 @@ function leftInChild(cause: Explanation): readonly string[] {
   )
     return [`${lead} ${clauseOf(problem)}.`];
   const error = isStated ? "" : because(problem.error);
-  return [
-    `${lead} step ${stepText(problem)} may have taken effect${error}.`,
-    `${unknownOutcomeAdvice(problem)}.`,
-  ];
+  const what = problem.hasSucceeded
+    ? "succeeded after the saga had stopped waiting for it"
+    : `may have taken effect${error}`;
+  return [`${lead} step ${stepText(problem)} ${what}.`, `${unknownOutcomeAdvice(problem)}.`];
 }
 
 const REPLAY_ADVICE = {
   available: "A replay of the dead letter runs the compensation",
-  repeats: "A replay of the dead letter runs the compensation",
+  repeats:
+    "A replay of the dead letter runs the compensation again, so first check whether the step is still in effect",
   none: "Check the step in its service, then resolve the dead letter",
   owed: "The saga has yet to run the step's compensation, so settle the dead letter after that",
-  sent: "Its compensation was sent, and the reply resolves the dead letter. If none comes, check the step in its service",
-  confirmed: "Correct that in its service if necessary, then resolve the dead letter",
+  sent: "Its compensation was sent, so wait for the reply. If none comes, check the step in its service",
+  confirmed: "First correct that in its service, then resolve the dead letter",
 } as const satisfies Record<ProblemOf<"unknown-outcome">["compensation"], string>;
 
 function unknownOutcomeAdvice({ compensation, isDuplicate }: ProblemOf<"unknown-outcome">): string {

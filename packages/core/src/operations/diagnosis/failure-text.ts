@@ -27,7 +27,7 @@ function remainderSentences(summary: LedgerSummary): readonly string[] {
     ...listing("Kept by an operator", summary.kept),
     ...listing("Undone by hand", summary.undoneByHand),
     ...listing("May have taken effect, and not compensated", unknown),
-    ...listing("Not known, because the child saga cannot be read", summary.missing),
+    ...listing("Not known, because a child saga was erased or is hidden", summary.missing),
     ...listing(
       "Unknown outcome resolved by an operator, without running the compensation",
       resolved,

@@ -3,7 +3,13 @@ import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { allows } from "../findings.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
 import { doubleCompensationFindings } from "../letters/double-compensation.ts";
-import { type LetterEntry, letterEntryOf, whyOwed } from "../letters/letter-entry.ts";
+import {
+  awaitsReply,
+  type LetterEntry,
+  letterEntryOf,
+  requestLettersOf,
+  whyOwed,
+} from "../letters/letter-entry.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Problem, ProblemOf } from "./explanation.ts";
 import { placeOfCall } from "./situation.ts";
@@ -79,7 +85,9 @@ function replayOf(
   const { child, compensation } = found.entry;
   // A child that has ended without completing has run all the compensations that it has.
   if (child && child.phase !== "completed" && child.ledger.some(remainsInEffect)) return "none";
-  if (!allows(doubleCompensationFindings(found))) return "none";
-  if (found.letter.isSent) return "sent";
-  return compensation !== undefined && compensation.error === undefined ? "repeats" : "available";
+  if (requestLettersOf(found).some(awaitsReply)) return "sent";
+  const findings = doubleCompensationFindings(found);
+  if (!allows(findings)) return "none";
+  const hasRun = compensation === undefined ? findings.length > 0 : !compensation.error;
+  return hasRun ? "repeats" : "available";
 }

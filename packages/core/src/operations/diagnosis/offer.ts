@@ -6,6 +6,7 @@ import { seenOf, targetsOf } from "../commands/seen-facts.ts";
 import { allows } from "../findings.ts";
 import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
 import { checkSkipAnswer } from "../instances/skip-answer.ts";
+import { doubleCompensationFindings } from "../letters/double-compensation.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
 import { type SuggestedAction, type SuggestedRequest, withAnswer } from "./advice.ts";
@@ -50,6 +51,7 @@ function passes(facts: SubjectFacts, instance: InstanceFacts, request: Suggested
   if (facts.isPartial && targets.some(({ isChildMissing }) => isChildMissing)) return false;
   if (request.kind !== "instance") {
     const found = letterEntryOf(reading, request.target.letterId);
+    if (request.kind === "replay") return allows(doubleCompensationFindings(found));
     return !found || !request.answer || allows(letterAnswerFindings(found, request.answer));
   }
   const { action } = request;

@@ -5,7 +5,7 @@ import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type Finding, finding } from "../findings.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import { type LetterEntry, sentLettersOf, whyOwed } from "./letter-entry.ts";
+import { awaitsReply, type LetterEntry, requestLettersOf, whyOwed } from "./letter-entry.ts";
 
 /**
  * Check whether replaying an unknown outcome could undo its step twice, or could not undo it. A replay does not share its
@@ -42,7 +42,12 @@ export function doubleCompensationFindings(
     const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
-  const wasSent = sentLettersOf(found).some(({ id }) => id !== letter.id);
+  const others = requestLettersOf(found).filter(({ id }) => id !== letter.id);
+  if (others.some(awaitsReply)) {
+    const detail = `a compensation of '${step.name}' was sent and may still be delivered, so a replay could undo it twice: wait for its reply`;
+    return [finding("Earlier compensation", "forcible", detail)];
+  }
+  const wasSent = others.some(({ resolution }) => resolution === "compensated");
   const compensation = skip?.isCompensated || wasSent ? { error: undefined } : entry.compensation;
   if (entry.state !== "unknown" || compensation === undefined || entry.isPending) return [];
   if (compensation.error !== undefined) {

@@ -61,9 +61,14 @@ export function letterEntryOf(
   return { ...read, letter, entry, step, hasResult, undoKeys };
 }
 
-/** The dead letters of the entry's request whose replay has sent a compensating command. A late success gets a new one. */
-export function sentLettersOf({ records, entry }: LetterEntry): readonly PastLetter[] {
-  return records.letters.filter((one) => one.isSent && requestOfLetter(one)?.ofStep === entry.key);
+/** The dead letters of the entry's request. A late success gets a new one. */
+export function requestLettersOf({ records, entry }: LetterEntry): readonly PastLetter[] {
+  return records.letters.filter((one) => requestOfLetter(one)?.ofStep === entry.key);
+}
+
+/** Whether a replay of this dead letter has sent a compensating command that has had no reply. */
+export function awaitsReply({ isSent, resolution }: PastLetter): boolean {
+  return isSent === true && resolution !== "compensated";
 }
 
 /** What to do first, if the saga has yet to run the entry's compensation itself. */

@@ -14,7 +14,13 @@ import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { Proposal } from "./conclude.ts";
-import { findLetterEntry, type LetterEntry, sentLettersOf, whyOwed } from "./letter-entry.ts";
+import {
+  awaitsReply,
+  findLetterEntry,
+  type LetterEntry,
+  requestLettersOf,
+  whyOwed,
+} from "./letter-entry.ts";
 import { releaseParent, type UndeliveredCommand } from "./parent-command-letter.ts";
 
 /**
@@ -39,8 +45,14 @@ export async function planResolution(
   const manual = answer ? ANSWER_RESOLUTIONS[answer] : "resolved";
   const resolution = isUndone || isOutdated ? "compensated" : manual;
   const checks = answer === undefined ? [] : checkAnswer(letter, isOfStep, found, answer);
+  const uncorrected =
+    "this only closes the report: first repeat the step by hand if it is still needed, or reverse a second compensation";
   return {
-    findings: [...findings, ...checks],
+    findings: [
+      ...findings,
+      ...checks,
+      ...(isUndone ? [finding("Compensation", "warning", uncorrected)] : []),
+    ],
     prepare: ({ warnings }) => ({
       prediction: {
         outcome: "processed",
@@ -95,7 +107,7 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
   const earlier = answerOfResolution(letter.resolution);
   if (answer === earlier && entry.declared === "undone" && (entry.answer ?? answer) !== answer)
     return refuse(`a later skip of the compensation of '${entry.step}' has replaced this answer`);
-  const isUndoOpen = sentLettersOf(found).some(({ resolution }) => resolution !== "compensated");
+  const isUndoOpen = requestLettersOf(found).some(awaitsReply);
   const successor = answer === "kept" && successorOf(ledger, entry);
   const twice = `step '${entry.step}' has also run under another key, so this keeps a duplicate`;
   return [

@@ -261,9 +261,25 @@ function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
     const why = `${request.service} replied '${event.type}' to '${request.command}'`;
     return reported(reply, key, { evidence: { kind: "undo-rejected", why } });
   }
+  if (entry !== undefined && isConfirmed(entry) && key.undo === "undo-unconfirmed")
+    return planOvertakenUndo(reply, key, entry);
   if (entry !== undefined && !awaitsCompensation(entry)) return planLateCompensation(reply);
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
   return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
+}
+
+/** Plan the confirmation of a compensation that was sent before the step's success arrived, and so may have done nothing. */
+function planOvertakenUndo(reply: Reply, key: RequestLetterKey, entry: LedgerEntry): Plan {
+  const plan = awaitsCompensation(entry)
+    ? reported(reply, { ...key, undo: "undo-late" }, { evidence: { kind: "undone-unordered" } })
+    : planLateCompensation(reply);
+  // The timeout's dead letter, which the success has replaced, records that its command is no longer on its way.
+  const confirmed = { evidence: { kind: "undone-late" }, resolution: "compensated" } as const;
+  const record = reported(reply, key, confirmed).commit?.deadLetters ?? [];
+  const { commit } = plan;
+  return commit
+    ? { ...plan, commit: { ...commit, deadLetters: [...record, ...commit.deadLetters] } }
+    : plan;
 }
 
 /** The `.compensated` event of a step that this reply leaves without any effect. */
