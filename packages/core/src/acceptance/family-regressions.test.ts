@@ -273,6 +273,26 @@ describe("a late success after a skip with the answer kept", () => {
   });
 });
 
+describe("a request with an unknown outcome", () => {
+  const order = sagaBuilder("order").request("charge", CHARGE).machine();
+
+  it("is not refunded after an undo by hand, although its success arrives twice", async () => {
+    const { queue, work, run, kinds } = await startIncident(createBank(), [order]);
+    await run("resolve", { answer: "undone" });
+    await work([...queue, ...queue]);
+    expect(kinds()).toEqual(["resolve"]);
+  });
+
+  it("takes a new answer if its id was kept after a late success, and then timed out again", async () => {
+    const { work, run, summary } = await startIncident(createBank(), [order]);
+    await work();
+    await run("resolve", { answer: "kept" });
+    await run("restart");
+    await run("resolve", { answer: "undone" });
+    expect((await summary()).entries).toEqual(["charge: undone-by-hand"]);
+  });
+});
+
 describe("an answer about a whole child", () => {
   /** Abandoning the child as the pivot gives the parent an unknown outcome of its own. */
   async function withSkippedRefund() {
@@ -332,6 +352,20 @@ describe("a retry that is refused again is advised last", () => {
     expect(shop.kinds()).toEqual(["resume", "skip"]);
     await shop.run("resume");
     expect(shop.kinds()).toEqual(["skip", "resume"]);
+  });
+
+  it("for a paused request, whose first refusal may arrive after its timeout", async () => {
+    const bank = createBank({ charge: "refused" });
+    const order = sagaBuilder("order")
+      .step("ship", { invoke: bank.step("ship").invoke, pivot: true })
+      .request("charge", { ...CHARGE, compensate: null })
+      .machine();
+    const { work, run, kinds, prompt } = await startIncident(bank, [order]);
+    await work();
+    expect(kinds()[0]).toBe("resume");
+    prompt.add("charge");
+    await run("resume");
+    expect(kinds()[0]).toBe("pass-over");
   });
 
   it("for a pivot child whose compensation fails too", async () => {

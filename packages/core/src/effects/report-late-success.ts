@@ -5,7 +5,11 @@ import { positionOf } from "../planner/instance-letter.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { isItem } from "../planner/saga/item-groups.ts";
-import { judgeLateCompensation, judgeLateSuccess } from "../planner/saga/late-answers.ts";
+import {
+  judgeLateCompensation,
+  judgeLateSuccess,
+  wasUndoneByHand,
+} from "../planner/saga/late-answers.ts";
 import {
   reportUnknownOutcome,
   type UnknownOutcome,
@@ -113,9 +117,7 @@ async function outcomeOfCall(
     step.kind === "forEach"
       ? await outcomeOfItem(store, step, effect, stored?.status)
       : outcomeOfStep(runtime, step, instance, effect);
-  return outcome && entry?.answer === "undone"
-    ? { ...outcome, ...judgeLateSuccess(entry) }
-    : outcome;
+  return outcome && wasUndoneByHand(entry) ? { ...outcome, ...judgeLateSuccess(entry) } : outcome;
 }
 
 /** A saga, with the ledger entry of the key that a compensation has undone. */

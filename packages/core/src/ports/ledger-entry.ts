@@ -64,8 +64,9 @@ export interface LedgerEntry {
   readonly hasSucceeded?: true;
   readonly attempts: number;
   /**
-   * The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. It is a
-   * `LateCompensation` while such a dead letter is open, and if a late compensation may have undone the step twice.
+   * The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. An open
+   * dead letter that reports a late compensation, or a late success after an undo by hand, takes its place. So does a late
+   * compensation that may have undone the step twice.
    */
   readonly error?: Pick<ErrorRecord, "name" | "message" | "code">;
   /** Present once a compensation has been requested. */

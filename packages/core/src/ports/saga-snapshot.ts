@@ -70,7 +70,7 @@ export type SagaRun = {
   /** The keys of the steps that have not been called since the restart. */
   readonly reused?: ReusedKeys;
   readonly isRestarted?: true;
-  /** The step whose failed compensation an operator last resumed. */
+  /** The ref of the failed compensation, or the name of the paused request, that an operator last repeated. */
   readonly retried?: string;
   /** The id of the envelope that first asked for a cancellation. */
   readonly cancellationId?: string;

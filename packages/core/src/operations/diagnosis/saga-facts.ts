@@ -58,7 +58,7 @@ function isRetryRefused(
   snapshot: unknown,
   calls: FailedSaga["calls"],
 ): boolean {
-  const isResumed = runOf(snapshot as JsonValue)?.retried === step;
+  const isResumed = runOf(snapshot as JsonValue)?.retried === COMPENSATION_PREFIX + step;
   const own = calls.filter(({ ref }) => groupRefOf(ref) === COMPENSATION_PREFIX + step);
   return isResumed && isRefusal(own.at(-1)?.errors.at(-1) ?? { name: type });
 }

@@ -1,5 +1,6 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { JsonObject } from "../../kernel/json.ts";
+import { runOf } from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import type { OwnCause } from "./letter-causes.ts";
@@ -56,6 +57,8 @@ function pauseCause(
 ): OwnCause {
   const { machineId, subject, chart, ledger } = instance;
   const letter = letters.filter(isAt(instance)).find(({ reason }) => reason === "paused");
+  // The dead letter also gets a second occurrence if the first refusal arrives after the timeout.
+  const isResent = runOf(instance.reading?.instance.snapshot)?.retried === step;
   const entry = ledger?.findLast((one) => one.step === step && !one.isSuperseded);
   return {
     status: "blocked",
@@ -70,7 +73,7 @@ function pauseCause(
       error: letter?.error,
       isPaused: true,
       isInDoubt: letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true,
-      ...(letter?.isRetryRefused && { isRetryRefused: true }),
+      ...(isResent && letter?.isRetryRefused && { isRetryRefused: true }),
       pivot: pivotOf(chart, step),
     },
   };

@@ -1,4 +1,4 @@
-import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
@@ -15,10 +15,11 @@ import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
 import { requestEvidence } from "./request-evidence.ts";
 import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
 
-const UNDONE_LATE = {
-  name: LATE_COMPENSATION,
-  message: "its service confirmed a compensation late",
-} as const;
+/** The reports that an entry shows as its error, so that a further reply does not replace them. */
+const LATE_REPORTS = [
+  { name: LATE_COMPENSATION, message: "its service confirmed a compensation late" },
+  { name: LATE_SUCCESS_AFTER_UNDO, message: "it succeeded after it was undone by hand" },
+] as const;
 
 /**
  * What a running or finished saga has done: one entry per idempotency key or request id, in step order and then oldest
@@ -120,8 +121,10 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   // A read-only step that failed had no effect, whatever became of its call.
   const isHarmless = records.step?.isReadOnly && verdict.state === "unknown" && !step.isPending;
   const wasCompensated = evidence.isAnswered && compensation?.outcome === "succeeded";
-  const isUndoneLate =
-    letter?.resolution === null ? letter.errorName === LATE_COMPENSATION : evidence.isUndoneTwice;
+  const twice = evidence.isUndoneTwice ? LATE_COMPENSATION : undefined;
+  const report = LATE_REPORTS.find(
+    ({ name }) => name === (letter?.resolution === null ? letter.errorName : twice),
+  );
   const isOpen = verdict.state === "unknown" || verdict.state === "declared";
   return {
     step: name,
@@ -129,7 +132,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(key !== undefined && { key }),
     ...(isHarmless ? { state: "assumed" } : verdict),
     ...(isOpen && evidence.isConfirmed && !wasCompensated && { hasSucceeded: true }),
-    ...shownAttempts(isUndoneLate ? { ...step, error: UNDONE_LATE } : step),
+    ...shownAttempts(report ? { ...step, error: report } : step),
     ...(compensation && { compensation: shownAttempts(compensation) }),
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...((step.isPending || compensation?.isPending) && { isPending: true }),

@@ -27,10 +27,15 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
   const ofEarlier = records.step?.compensation === undefined ? "unknown" : "assumed";
   return [...earlier, ...(isSent || currentId !== undefined ? [currentId] : [])].map((key) => {
     const own = letters.filter(({ ofStep }) => ofStep === key);
-    const letter =
-      own.find(({ resolution }) => resolution === null) ??
-      own.find(({ undo }) => undo === "undo-late") ??
-      own[0];
+    const late = own.find(({ undo }) => undo === "undo-late");
+    // A restart can repeat the id after its late success, and that copy's timeout then takes a later answer.
+    const later = own.find(
+      ({ revision, resolution }) =>
+        (revision ?? 0) > (late?.revision ?? Infinity) &&
+        resolution !== "failure reply" &&
+        resolution !== "superseded",
+    );
+    const letter = own.find(({ resolution }) => resolution === null) ?? later ?? late ?? own[0];
     const recorded = key === undefined ? undefined : records.answers.get(key);
     const answer = latestAnswer(letter, recorded);
     const isCurrent = key === currentId;

@@ -1,6 +1,6 @@
 // What a service says overrides what an operator said. These rules are the same for calls and requests.
 
-import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { awaitsOperator, isConfirmed, standingOf } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
@@ -15,7 +15,12 @@ import type { Judgement } from "./report-unknown-outcome.ts";
 
 /** A step's success that its saga no longer waited for. Reopening a dead letter discards its answer, which a replay needs to know of. */
 export function judgeLateSuccess(entry: LedgerEntry | undefined): Judgement {
-  return { evidence: { kind: entry?.answer === "undone" ? "late-after-undo" : "late" } };
+  return { evidence: { kind: wasUndoneByHand(entry) ? "late-after-undo" : "late" } };
+}
+
+/** Whether an operator has answered `undone`, even if a late success has since reopened the dead letter. */
+export function wasUndoneByHand(entry: LedgerEntry | undefined): boolean {
+  return entry?.answer === "undone" || entry?.error?.name === LATE_SUCCESS_AFTER_UNDO;
 }
 
 /** A step's refusal that its saga no longer waited for. Undefined unless an operator has settled the step differently. */

@@ -3,7 +3,9 @@ import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type ReusedKeys, runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
+import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
+import { RESEND_EVENT } from "./paused-request.ts";
 
 /** The events of operator actions that may return a saga to a step that it has already performed. */
 const MOVES: readonly string[] = ["operator.rewind", "operator.resume", "operator.migrate"];
@@ -29,6 +31,10 @@ export function runOfStep(
   if (stored?.revision !== instance.revision) return undefined;
   if (MOVES.includes(cause.event))
     return { ...stored, revision, number: revision, ...retriedIn(instance) };
+  const resent = saga.steps.find(
+    (step) => step.kind === "request" && instance.states.some((one) => one === step.request.paused),
+  );
+  if (resent && cause.event === RESEND_EVENT) return { ...stored, revision, retried: resent.name };
   const isCancellation = cause.kind === "event" && cause.event === CANCEL_EVENT;
   return { ...(isCancellation && { cancellationId: cause.id }), ...stored, revision };
 }
@@ -36,7 +42,7 @@ export function runOfStep(
 function retriedIn(instance: InstanceRecord): Pick<SagaRun, "retried"> {
   const { context } = instance.snapshot as { readonly context?: { readonly error?: JsonObject } };
   const step = hasFailedToCompensate(instance) ? context?.error?.step : undefined;
-  return typeof step === "string" ? { retried: step } : {};
+  return typeof step === "string" ? { retried: COMPENSATION_PREFIX + step } : {};
 }
 
 /** The run without the reused keys of the steps in `called`. A key is reused once, because the saga may then undo it. */
