@@ -368,6 +368,19 @@ describe("a retry that is refused again is advised last", () => {
     expect(kinds()[0]).toBe("pass-over");
   });
 
+  it("for a pivot child in doubt, which a cancelled saga does not restart", async () => {
+    const bank = createBank({ post: "resent" });
+    const shipment = sagaBuilder("shipment").step("post", bank.step("post")).machine();
+    const order = sagaBuilder("order")
+      .step("ship", { invoke: shipment, input, pivot: true })
+      .machine();
+    const { engine, kinds } = await startIncident(bank, [order, shipment]);
+    await engine.client.cancel("order", "o-1");
+    await engine.advance(HOUR_MS);
+    expect(kinds()).toContain("abandon-pivot");
+    expect(kinds().at(-1)).toBe("resume");
+  });
+
   it("for a pivot child whose compensation fails too", async () => {
     const bank = createBank({ post: "refused", "undo pack": "refused" });
     const shipment = sagaBuilder("shipment")

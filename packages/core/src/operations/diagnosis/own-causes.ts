@@ -1,6 +1,7 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry } from "../../kernel/display-status.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
+import { standingOf } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { answerLetter, onInstance } from "./advice.ts";
@@ -212,7 +213,13 @@ function pausedAtChild(
   ];
   const restart = onInstance("restart", child, { kind: "restart", repeat });
   const actions = [...answers, ...(repeat.length > 0 && child.failure ? [restart] : [])];
-  const refused = isRefusedAgain(child) && { isRetryRefused: true };
+  // A saga that is being cancelled only reads its pivot child's outcome again, and stays paused unless all of it is cleared.
+  const isOnlyRead =
+    parent.isCancelling &&
+    pivotOf(parent.chart, cause.problem.step) === "at" &&
+    child.phase !== "completed" &&
+    child.ledger?.some((entry) => standingOf(entry) !== "cleared");
+  const refused = (isOnlyRead || isRefusedAgain(child)) && { isRetryRefused: true };
   const problem = { ...cause.problem, error, thrownAt, ...refused };
   return { ...cause, problem, actions: refused ? answers : actions };
 }
