@@ -1,8 +1,8 @@
+import type { Desk } from "../../packages/core/src/acceptance/simulation/families/desk.ts";
 import {
   operateAtRest,
   type Turn,
 } from "../../packages/core/src/acceptance/simulation/families/operate.ts";
-import type { Desk } from "../../packages/core/src/acceptance/simulation/families/operators.ts";
 import { createDice } from "../../packages/core/src/acceptance/simulation/scenario.ts";
 import { readReports, type World } from "../../packages/core/src/acceptance/simulation/world.ts";
 import type { Deployment } from "./deployment.ts";

@@ -8,7 +8,7 @@ import { ROOT } from "./paths.mjs";
  * unfinished files of a stage that it had to stop.
  */
 export default class ProgressReporter {
-  /** @type {Set<import("@playwright/test/reporter").TestCase>} */
+  /** @type {Set<{ location: { file: string } }>} Playwright's test cases. */
   #unfinished = new Set();
 
   /** @param {readonly import("vitest/node").TestSpecification[]} specifications */

@@ -6,7 +6,7 @@ import { effectFindings } from "../failures/effect-findings.ts";
 import { consumersOf, parentFinding } from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
-import type { FoundCause } from "./diagnosis.ts";
+import type { Explanation } from "./explanation.ts";
 import { remainingEffectsOf } from "./in-effect.ts";
 import { isAt } from "./place.ts";
 import { childrenOf } from "./situation.ts";
@@ -24,11 +24,11 @@ export function restartActions(instance: InstanceFacts): readonly SuggestedActio
  * The cause for a machine in a dead-letter state, whose sagas have nothing open. If the failure of a saga led there, a
  * resume restarts that saga, which needs its answers first.
  */
-export function stoppedByChild(
+export function stoppedByChild<Cause extends Explanation>(
   facts: SubjectFacts,
   machine: InstanceFacts,
-  cause: FoundCause,
-): FoundCause {
+  cause: Cause,
+): Cause & { readonly actions?: readonly SuggestedAction[] | undefined } {
   const letter = facts.letters.find(({ id }) => id === cause.problem.letterId);
   const child = childrenOf(facts, machine)
     .map(({ instance }) => instance)

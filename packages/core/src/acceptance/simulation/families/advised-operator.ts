@@ -9,6 +9,7 @@ import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { nameOfRow } from "../case.ts";
 import type { Report, World } from "../world.ts";
 import type { Action } from "./actions.ts";
+import type { Operator } from "./desk.ts";
 import {
   childrenOf,
   currentRows,
@@ -20,7 +21,6 @@ import {
   standingPlacesOf,
   trueAnswers,
 } from "./findings.ts";
-import type { Operator } from "./operators.ts";
 
 /** Does only what the root's diagnosis advises, in its order, and looks into the books where the advice asks for that. */
 export const advisedOperator: Operator = async (root, { world }) => {

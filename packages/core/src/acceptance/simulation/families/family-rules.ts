@@ -1,4 +1,5 @@
 // The rules for a family. They judge by the providers' books, and use none of the engine's own predicates.
+
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
 import { keyAt, placeOf, rootOf } from "../children.ts";
@@ -7,10 +8,9 @@ import type { Entry } from "../providers.ts";
 import { isIrreversible, stepsUpTo } from "../scenario.ts";
 import type { Report } from "../world.ts";
 import type { Taken } from "./actions.ts";
+import type { FamilyRule } from "./desk.ts";
 import { entriesOf, membersOf, placesOf, standingPlacesOf } from "./findings.ts";
 import { outlastedAnswer, outlastedRestart } from "./queue-rules.ts";
-
-export type FamilyRule = (root: Report, taken: readonly Taken[]) => Iterable<string>;
 
 /** These hold whenever the workers and the providers are at rest, whatever an operator has done. */
 export const SAFETY: readonly FamilyRule[] = [

@@ -4,9 +4,10 @@ import type { Dice, Order } from "../scenario.ts";
 import type { Report } from "../world.ts";
 import type { Action, Taken } from "./actions.ts";
 import { advisedOperator, followAll, readCauses } from "./advised-operator.ts";
+import type { Desk } from "./desk.ts";
 import { judge, SAFETY, SETTLED } from "./family-rules.ts";
 import { membersOf } from "./findings.ts";
-import { anyOperator, checkAdvice, type Desk, playTurn, shuffle } from "./operators.ts";
+import { anyOperator, checkAdvice, playTurn, shuffle } from "./operators.ts";
 import { harmIsReported } from "./queue-rules.ts";
 
 /** The most actions that settling a family may take. */

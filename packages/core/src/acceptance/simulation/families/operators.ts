@@ -3,22 +3,9 @@ import type { ReplayReport } from "../../../operations/letters/replay-report.ts"
 import { rootOf } from "../children.ts";
 import type { Dice, Order } from "../scenario.ts";
 import type { Report, World } from "../world.ts";
-import { type Action, listActions, request, type Taken } from "./actions.ts";
+import { type Action, listActions, request } from "./actions.ts";
 import { readCauses, withResult } from "./advised-operator.ts";
-
-/** An operator's view of the system. */
-export interface Desk {
-  readonly world: World;
-  /** In order. */
-  readonly taken: Taken[];
-  /** Wait until the workers have run the stored commands. */
-  runCommands(): Promise<void>;
-  /** Wait until neither the workers nor the providers have work left, and report on each family. */
-  rest(): Promise<readonly Report[]>;
-}
-
-/** Returns the actions to consider for a family, best first. The first one that its dry run allows is taken. */
-export type Operator = (root: Report, desk: Desk) => Promise<readonly Action[]>;
+import type { Desk, Operator } from "./desk.ts";
 
 /** Dry runs are requested in growing batches, because each wait for the workers is slow. */
 const FIRST_DRY_RUNS = 2;

@@ -3,7 +3,7 @@ import { descendsFrom, keyAt } from "../children.ts";
 import type { Entry, Request } from "../providers.ts";
 import type { Order } from "../scenario.ts";
 import type { Taken } from "./actions.ts";
-import type { FamilyRule } from "./family-rules.ts";
+import type { FamilyRule } from "./desk.ts";
 import { entriesOf, membersOf } from "./findings.ts";
 
 /**

@@ -10,6 +10,7 @@ import {
 } from "../scenario.ts";
 import { type Backend, createWorld, startWorker, type Worker } from "../worker.ts";
 import { playCustomer, type Report, readReports } from "../world.ts";
+import type { Desk } from "./desk.ts";
 import {
   judge,
   resumeRestartsChild,
@@ -20,7 +21,7 @@ import {
 import { type FamilyScenario, START_TICK_MAX } from "./family-scenario.ts";
 import { membersOf } from "./findings.ts";
 import { type FamilyRun, operateAtRest, settle, type Turn } from "./operate.ts";
-import { anyOperator, type Desk, playTurn, restartingOperator } from "./operators.ts";
+import { anyOperator, playTurn, restartingOperator } from "./operators.ts";
 
 /** The ticks in which customers, deploys and the operator all act. */
 const BUSY_TICKS = START_TICK_MAX + 8;
