@@ -83,8 +83,9 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       return createOnceRunner({ ...parts, stores: wrap(stores) });
     };
     const send = (...envelopes: ReturnType<typeof event>[]) => under.publish("in", envelopes);
+    // Timers first: scheduled events have no deliveries until they are promoted, and the timers wait for that.
     const isIdle = async () =>
-      (await under.inspect.deliveries()).length + (await under.inspect.timers()).length === 0;
+      (await under.inspect.timers()).length + (await under.inspect.deliveries()).length === 0;
     await send(...subjects.map((subject) => event("OPEN", "", subject)));
     await (await join("first")).runUntilQuiet();
     await under.storesOf("first").workers.leave();
