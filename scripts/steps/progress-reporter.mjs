@@ -2,13 +2,15 @@ import { appendFileSync } from "node:fs";
 import path from "node:path";
 import { ROOT } from "./paths.mjs";
 
+/** @typedef {{ location: { file: string } }} BrowserTest A Playwright test case. */
+
 /**
  * A reporter for both Vitest and Playwright, which write their JSON reports only at the end. It appends the lines
  * `planned FILE`, `started FILE` and `ended FILE` to the file in SAGASCOPE_TEST_PROGRESS, so that `.ci/run` can name the
  * unfinished files of a stage that it had to stop.
  */
 export default class ProgressReporter {
-  /** @type {Set<{ location: { file: string } }>} Playwright's test cases. */
+  /** @type {Set<BrowserTest>} */
   #unfinished = new Set();
 
   /** @param {readonly import("vitest/node").TestSpecification[]} specifications */
@@ -26,25 +28,25 @@ export default class ProgressReporter {
     record("ended", moduleId);
   }
 
-  /** @param {import("@playwright/test/reporter").Suite} suite */
+  /** @param {{ allTests(): BrowserTest[] }} suite */
   onBegin(_config, suite) {
     this.#unfinished = new Set(suite.allTests());
     for (const file of new Set(suite.allTests().map(fileOf))) record("planned", file);
   }
 
-  /** @param {import("@playwright/test/reporter").TestCase} test */
+  /** @param {BrowserTest} test */
   onTestBegin(test) {
     record("started", fileOf(test));
   }
 
-  /** @param {import("@playwright/test/reporter").TestCase} test */
+  /** @param {BrowserTest} test */
   onTestEnd(test) {
     this.#unfinished.delete(test);
     if (![...this.#unfinished].map(fileOf).includes(fileOf(test))) record("ended", fileOf(test));
   }
 }
 
-/** @param {import("@playwright/test/reporter").TestCase} test */
+/** @param {BrowserTest} test */
 const fileOf = (test) => test.location.file;
 
 /**
