@@ -230,3 +230,33 @@ it("a call takes no answer that denies its late success", async () => {
     checks: expect.arrayContaining([expect.objectContaining({ code: "evidence", ok: false })]),
   });
 });
+
+describe("a refund command that waits in a queue after a late charge", () => {
+  async function withQueuedRefund() {
+    const order = sagaBuilder("order")
+      .request("charge", { ...CHARGE, compensateOnFailure: true })
+      .machine();
+    const shop = await startIncident(createBank(), [order]);
+    await shop.work(shop.queue.splice(0, 1));
+    expect(await shop.summary()).toMatchObject({ state: "compensationFailed", letters: 2 });
+    return shop;
+  }
+  const codesOf = ({ checks }: { readonly checks: readonly { readonly code?: string }[] }) =>
+    checks.map(({ code }) => code);
+
+  it("refuses an answer that was offered before the refund was confirmed", async () => {
+    const { advice, run, work } = await withQueuedRefund();
+    const stale = advice("skip");
+    expect(codesOf(await run(stale, { answer: "undone", dryRun: true }))).toContain("open_request");
+    await work();
+    const report = await run(stale, { answer: "undone" });
+    expect(report.refusals).toEqual([expect.stringContaining("since this action was offered")]);
+    expect(codesOf(report)).not.toContain("open_request");
+  });
+
+  it("makes a replay warn of that command after it was skipped", async () => {
+    const { run } = await withQueuedRefund();
+    await run("skip", { answer: "kept" });
+    expect(codesOf(await run("replay", { dryRun: true }))).toContain("open_request");
+  });
+});

@@ -47,12 +47,12 @@ export function seenOf(read: SagaLedger, repair: Repairing): Seen | undefined {
   const entries = targetsOf(read, repair);
   const worst = mostSerious(entries);
   const letters = new Map(records.letters.map((letter) => [letter.id, letter]));
-  // Errors are left out, because a late report can change them without changing the facts.
+  // The texts of errors are left out, because a late report can change them without changing the facts.
   const factsOf = (entry: LedgerEntry): unknown => {
     const { resolution, revision, errorName, isSent } = letters.get(entry.deadLetterId ?? "") ?? {};
     return [
       [entry.step, entry.key, dispositionOf(entry), entry.hasSucceeded, entry.isPending],
-      [entry.attempts, entry.compensation?.attempts],
+      [entry.attempts, entry.compensation?.attempts, entry.compensation?.error !== undefined],
       [entry.deadLetterId, resolution, revision, errorName, isSent === true],
       [entry.child?.phase, entry.child?.ledger.map(factsOf)],
     ];

@@ -58,11 +58,14 @@ function checkCompensation(
   );
   const entries = remaining.length > 0 ? remaining : failed;
   const step = findStep(saga, name);
+  const { compensation, isPending } = entries[0] ?? {};
   const isRejected = step && progressOf(step, instance).compensationFailure?.type === "Rejected";
+  // A late confirmation clears the compensation's error.
+  const isUndoOpen = !isRejected && (compensation?.error !== undefined || isPending === true);
   return {
     findings: [
       ...answerFindings(answer, entries),
-      ...deliveryFindings(step, entries[0], !isRejected),
+      ...deliveryFindings(step, entries[0], isUndoOpen),
     ],
     entries: entries.filter(({ state }) => state !== "refused"),
   };

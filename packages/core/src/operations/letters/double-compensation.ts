@@ -57,7 +57,20 @@ export function doubleCompensationFindings(
   }
   // If another attempt gave the result, a service that honours the key did nothing for the late one.
   const detail = `'${step.name}' has been compensated once, and a replay compensates it again under another key: ${advice}`;
-  return [finding("Earlier compensation", hasResult ? "forcible" : "warning", detail)];
+  return [
+    finding("Earlier compensation", hasResult ? "forcible" : "warning", detail),
+    ...skippedCommandFindings(found),
+  ];
+}
+
+/** Skipping the compensation of a request does not withdraw its command. */
+function skippedCommandFindings({ instance, entry, step }: LetterEntry): readonly Finding[] {
+  const isSkipped =
+    step.kind === "request" &&
+    !entry.isSuperseded &&
+    progressOf(step, instance).call?.compensationReply === "operator";
+  const detail = `an operator skipped the saga's own compensation of '${step.name}', and a replay could undo the step twice if that command is still delivered: first check that it is in no queue`;
+  return isSkipped ? [finding("Open request", "warning", detail)] : [];
 }
 
 /** Whether the saga repeats a call that an earlier run abandoned. That call may succeed late, before or during the new run. */
