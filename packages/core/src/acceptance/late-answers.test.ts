@@ -259,4 +259,22 @@ describe("a refund command that waits in a queue after a late charge", () => {
     await run("skip", { answer: "kept" });
     expect(codesOf(await run("replay", { dryRun: true }))).toContain("open_request");
   });
+
+  it.each([
+    ["skipped", [0, 1]],
+    ["replayed", [1, 0]],
+  ])("reports a second refund if the %s one lands first", async (_first, order) => {
+    const { run, queue, work, summary, ledger } = await withQueuedRefund();
+    await run("skip", { answer: "kept" });
+    await run("replay");
+    const [first, second] = order.map((at) => queue.slice(at, at + 1));
+    expect(queue.map(({ type }) => type)).toEqual(["refund", "refund"]);
+    await work(first);
+    await work(second);
+    expect(await summary()).toMatchObject({ letters: 1 });
+    expect((await ledger())[0]?.error?.name).toBe("LateCompensation");
+    const report = await run("resolve");
+    expect(codesOf(report)).not.toContain("open_request");
+    expect(await summary()).toMatchObject({ entries: ["charge: undone"], letters: 0 });
+  });
 });

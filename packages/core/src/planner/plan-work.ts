@@ -122,6 +122,7 @@ function deliveryWork(
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     ledger: instance && loaded.ledger?.(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
+    sentLetters: instance && loaded.sentLetters?.(instance),
     undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,
   };

@@ -42,6 +42,8 @@ export interface LoadedWork {
   ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
   /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
   isUndoneAbove?(key: InstanceKey): boolean;
+  /** For such a saga: the dead letters of its ledger whose compensating command a replay has sent. */
+  sentLetters?(key: InstanceKey): readonly LetterRecord[] | undefined;
 }
 
 /** What a commit wrote. */

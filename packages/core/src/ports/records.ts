@@ -146,6 +146,8 @@ export interface LetterRecord {
   readonly redactedEnvelope?: JsonValue;
   readonly sealed?: Uint8Array;
   readonly occurrences: number;
+  /** Whether a replay has sent a message or a compensating command since the latest occurrence. */
+  readonly isSent?: true;
   readonly resolvedAt?: Date;
   readonly resolution?: string;
   /** The key shared by the imported dead letters of one message; empty if the message has no identity. */

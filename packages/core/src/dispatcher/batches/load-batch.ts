@@ -5,7 +5,7 @@ import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
+import type { InstanceRecord, LetterRecord } from "../../ports/records.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { isUndoneAbove } from "./undone-above.ts";
@@ -84,8 +84,11 @@ async function withLedgers(
 ): Promise<LoadedWork> {
   const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
   const undoneAbove = new Set<string>();
+  const sentLetters = new Map<string, readonly LetterRecord[]>();
   for (const lane of lanes) {
-    ledgers.set(laneKey(lane), await store.findLedger?.(lane));
+    const ledger = await store.findLedger?.(lane);
+    ledgers.set(laneKey(lane), ledger);
+    sentLetters.set(laneKey(lane), await findSentLetters(store, ledger ?? []));
     if (await isUndoneAbove(store, lane)) undoneAbove.add(laneKey(lane));
   }
   return {
@@ -93,7 +96,21 @@ async function withLedgers(
     receipt: (key) => loaded.receipt(key),
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
+    sentLetters: (key) => sentLetters.get(laneKey(key)),
   };
+}
+
+async function findSentLetters(
+  store: LoadDependencies["store"],
+  ledger: readonly LedgerEntry[],
+): Promise<readonly LetterRecord[]> {
+  const sent: LetterRecord[] = [];
+  for (const { deadLetterId, item } of ledger) {
+    if (deadLetterId === undefined || item !== undefined) continue;
+    const letter = await store.findLetter?.(deadLetterId);
+    if (letter?.isSent) sent.push(letter);
+  }
+  return sent;
 }
 
 async function prepareChartsOf(

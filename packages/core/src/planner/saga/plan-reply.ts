@@ -6,10 +6,14 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { isConfirmed } from "../../ports/ledger-standing.ts";
+import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { findStepCall, skipAnswersOf } from "../../ports/saga-snapshot.ts";
-import { type RequestLetterKey, resolveRequestLetter } from "../../ports/saga-work-keys.ts";
+import {
+  type RequestLetterKey,
+  requestOfLetter,
+  resolveRequestLetter,
+} from "../../ports/saga-work-keys.ts";
 import { type EventWrite, type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import { parseRequestId, REQUEST_ID, type RequestId } from "../../sagas/request-id.ts";
@@ -171,13 +175,11 @@ function isWaitingFor({ status, states }: InstanceRecord, request: ChartRequest)
  * resolved, because the operator may have undone the step a second time.
  */
 function planAfterCompensation(reply: Reply): Plan {
-  const { handling, instance, request, id, event, entry } = reply;
+  const { handling, instance, request, id, event } = reply;
   const { env, runtime, envelope, settlements } = handling;
   if (event.type !== request.success) return settled(handling, "ignored");
   if (!isCurrent(instance, id) || failedCompensationOf(runtime, instance) !== request)
-    return wasSkipped(instance, id) && entry?.state !== "undone"
-      ? planLateCompensation(reply)
-      : settled(handling, "ignored");
+    return wasSkipped(instance, id) ? planSkippedUndo(reply) : settled(handling, "ignored");
   const { step, service, command } = request;
   const update = {
     name: LATE_COMPENSATION,
@@ -197,6 +199,27 @@ function wasSkipped(instance: InstanceRecord, id: RequestId): boolean {
   if (skip !== undefined) return !skip.isCompensated;
   const call = isCurrent(instance, id) ? findStepCall(instance.snapshot, id.step) : undefined;
   return call?.compensationReply === "operator";
+}
+
+/** Plan the confirmation of a compensation that an operator has skipped, and may have replaced with a replay. */
+function planSkippedUndo(reply: Reply): Plan {
+  const second = planSecondUndo(reply);
+  if (second !== undefined) return second;
+  const isKnown = reply.entry?.state === "undone";
+  return isKnown ? settled(reply.handling, "ignored") : planLateCompensation(reply);
+}
+
+/** Report a confirmed compensation that is not the step's only one. Undefined unless a replay has sent a command. */
+function planSecondUndo(reply: Reply): Plan | undefined {
+  const { handling, id, entry } = reply;
+  const letter = handling.work.sentLetters?.find((one) => one.id === entry?.deadLetterId);
+  const key = letter && requestOfLetter(letter);
+  if (letter === undefined || key === undefined) return undefined;
+  // The new occurrence must not hide that the replay's command is still on its way.
+  const isStillSent = id.undo !== key.undo && letter.resolution !== "compensated";
+  const occurrence = letter.occurrences + 1;
+  const sent: Settlement = { kind: "letter-sent", letterId: letter.id, occurrence };
+  return reported(reply, key, { evidence: { kind: "undone-twice" } }, isStillSent ? [sent] : []);
 }
 
 function planLateCompensation(reply: Reply): Plan {
@@ -263,7 +286,8 @@ function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   }
   if (entry !== undefined && isConfirmed(entry) && key.undo === "undo-unconfirmed")
     return planOvertakenUndo(reply, key, entry);
-  if (entry !== undefined && !awaitsCompensation(entry)) return planLateCompensation(reply);
+  if (entry !== undefined && !awaitsCompensation(entry))
+    return (awaitsOperator(entry) && planSecondUndo(reply)) || planLateCompensation(reply);
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
   return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
 }

@@ -22,6 +22,7 @@ export function sentLettersContract(options: EngineContractOptions): void {
         commitOf("o-1", [{ kind: "letter-sent", letterId: "l-1", occurrence: 1 }]),
       ]);
       expect(await readLetters()).toMatchObject([{ isSent: true }]);
+      expect(await stores.lanes.findLetter?.("l-1")).toMatchObject({ isSent: true });
       await stores.lanes.commit([commitOf("o-1", [], { deadLetters })]);
       expect(await readLetters()).toMatchObject([{ isSent: false }]);
     });
