@@ -76,6 +76,7 @@ export {
   type ErasureTarget,
 } from "./operations/erasure/erasure.ts";
 export { effectFindings } from "./operations/failures/effect-findings.ts";
+export { failurePattern } from "./operations/failures/failure-group.ts";
 export {
   appliesToFailed,
   type BulkAction,
@@ -143,6 +144,7 @@ export { wrongSealKey } from "./runtime/seal-guard.ts";
 export { childSagasOf } from "./sagas/chart-children.ts";
 export { requestsOf } from "./sagas/chart-requests.ts";
 export { parseRequestId } from "./sagas/request-id.ts";
+export { COMPENSATION_PREFIX } from "./sagas/saga-names.ts";
 export { nextOccurrences, SKIP_REASONS } from "./schedules/schedule-state.ts";
 export { compileSchema } from "./schemas/compile-schema.ts";
 export { partOf, resolved } from "./schemas/resolve-schema.ts";
@@ -208,6 +210,11 @@ export {
   countOpenLetters,
   type LetterCounts,
 } from "./stores/postgres/dead-letters/count-letters.ts";
+export {
+  type DescribedLetter,
+  describeLetters,
+  type LetterWork,
+} from "./stores/postgres/dead-letters/describe-letters.ts";
 export { getCause } from "./stores/postgres/dead-letters/get-cause.ts";
 export {
   LETTER_STATES,
@@ -347,7 +354,9 @@ export { readDeclaredNames } from "./stores/postgres/projects/read-declared-name
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
 export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
+export type { LetterAction } from "./stores/postgres/replay-jobs/describe-selection.ts";
 export { findSelection, type SelectionView } from "./stores/postgres/replay-jobs/find-selection.ts";
+export { freezeAnswer } from "./stores/postgres/replay-jobs/freeze-answer.ts";
 export {
   countLeftToRetry,
   freezeFailedInstances,
@@ -375,6 +384,7 @@ export {
 } from "./stores/postgres/replay-jobs/list-jobs.ts";
 export { setJobPace } from "./stores/postgres/replay-jobs/set-job-pace.ts";
 export { startReplayJob } from "./stores/postgres/replay-jobs/start-job.ts";
+export { summarizeDryRun } from "./stores/postgres/replay-jobs/summarize-dry-run.ts";
 export { countWouldSucceed } from "./stores/postgres/replay-jobs/would-succeed.ts";
 export { listPartitions, type PartitionView } from "./stores/postgres/retention/list-partitions.ts";
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";

@@ -13,6 +13,8 @@ export interface RepairResult {
   readonly error?: string | undefined;
   /** Why it failed, or what it waits for, as text. */
   readonly detail?: string | undefined;
+  /** Set for a cancellation that is recorded, but compensates nothing until an operator settles the step that has stopped. */
+  readonly isDeferred?: true | undefined;
   /** If the work that followed the command failed: the path to each problem, starting with that of `error`. */
   readonly paths?: readonly (readonly PathLevel[])[] | undefined;
 }
@@ -46,7 +48,7 @@ export interface RepairedInstance {
 }
 
 /** The status of a repair, with the reason if the diagnosis does not show it. */
-export type RepairVerdict = Pick<RepairResult, "status" | "detail">;
+export type RepairVerdict = Pick<RepairResult, "status" | "detail" | "isDeferred">;
 
 const STEPPING: readonly string[] = ["resume", "compensate", "skip"];
 
@@ -96,12 +98,21 @@ export function judgeRepair(repair: Repair, line: readonly RepairedInstance[]): 
     (one, at) => statuses[at] === "failed" && one.displayStatus === "stuck",
   );
   if (!isPaused && statuses.includes("running")) return { status: "running" };
+  if (isPaused && isDeferred(repair, own))
+    return { status: "failed", detail: DEFERRED, isDeferred: true };
   if (statuses.includes("failed")) return { status: "failed" };
   // A saga that completes or passes its pivot has kept its effects. Any other machine may handle a cancellation by completing.
   if (repair.kind !== "compensate" || !own.isSaga || !goesForward(own))
     return { status: "succeeded" };
   const what = own.phase === "completed" ? "completed" : "passed its pivot";
   return { status: "failed", detail: `the saga ${what} before the cancellation could take effect` };
+}
+
+const DEFERRED =
+  "the cancellation is recorded, and compensation starts once the step that has stopped is retried or settled";
+
+function isDeferred({ kind }: Repair, { isCancelling, phase }: RepairedInstance): boolean {
+  return kind === "compensate" && isCancelling === true && phase === "running";
 }
 
 function goesForward({ phase }: RepairedInstance): boolean {

@@ -13,7 +13,9 @@ import { releaseNextItems, type Turn } from "./pass-turns.ts";
 const PICK_LETTERS = `
   SELECT i.ctid AS address, i.ordinal, i.lane, i.turn, l.subject, coalesce(l.machine_id, l.consumer) AS machine_id,
          l.id IS NOT NULL AND l.resolved_at IS NULL AS is_open,
-         json_build_object('letterId', i.letter_id) AS target, json_build_object('jobId', $5::text) AS parameters
+         json_build_object('letterId', i.letter_id) AS target, json_strip_nulls(json_build_object('jobId', $5::text, 'answer', (
+           SELECT s.parameters -> 'answer' FROM sagascope.letter_selection s
+           WHERE s.no = (SELECT selection_no FROM sagascope.replay_job WHERE no = $1)))) AS parameters
   FROM sagascope.replay_item i LEFT JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE i.job_no = $1 AND i.state = 'ready' ORDER BY i.ordinal LIMIT $2`;
 

@@ -3,6 +3,7 @@ import type { LetterSelection } from "../../../ports/replay-jobs.ts";
 import { GROUPED_SAMPLE } from "../dead-letters/cause-sql.ts";
 import { type CauseSample, titleCauses } from "../dead-letters/title-causes.ts";
 import type { Sql } from "../sql.ts";
+import type { LetterAction } from "./describe-selection.ts";
 
 /** The largest selection that is broken down by kind. Scanning a larger one would make its preview too slow. */
 const DESCRIBED_MAX = 100_000;
@@ -17,8 +18,7 @@ const named = (ids: string): string => `(
   FROM sagascope.dead_letter l WHERE l.id = ANY (${ids}))`;
 
 const FIND_SELECTION = `
-  SELECT no, id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut", filter,
-         created_by AS "createdBy", coalesce(cardinality(excluded_ids), 0) AS "excludedCount",
+  SELECT no, id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut", filter, action, created_by AS "createdBy", coalesce(cardinality(excluded_ids), 0) AS "excludedCount",
          ${named(`ARRAY(SELECT letter_id FROM sagascope.letter_selection_item WHERE selection_no = s.no AND ordinal <= ${SAMPLE_MAX})`)} AS sample,
          ${named(`s.excluded_ids[1:${EXCLUDED_MAX}]`)} AS excluded
   FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NULL`;
@@ -60,6 +60,7 @@ export interface SelectionView extends LetterSelection {
   /** The filter that selected the dead letters. */
   readonly filter: JsonObject;
   readonly createdBy: string;
+  readonly action?: LetterAction | null;
   /** The selection's oldest dead letters. */
   readonly sample: readonly NamedLetter[];
   /** The first `EXCLUDED_MAX` dead letters that were excluded by id. */

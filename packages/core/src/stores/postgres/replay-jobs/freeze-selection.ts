@@ -7,6 +7,7 @@ import type {
   SelectionPurpose,
 } from "../../../ports/replay-jobs.ts";
 import type { SqlPool } from "../sql.ts";
+import { describeSelection } from "./describe-selection.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
 import { wouldSucceedIn } from "./would-succeed.ts";
 
@@ -95,7 +96,10 @@ export async function freezeSelection(
   ];
   const [row] = await sql.transaction("freeze selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);
-    return tx.query<LetterSelection>("freeze selection", FREEZE, values);
+    const rows = await tx.query<LetterSelection>("freeze selection", FREEZE, values);
+    if (rows[0] && (purpose === "replay" || purpose === "resolve"))
+      await describeSelection(tx, rows[0].id);
+    return rows;
   });
   if (row === undefined) throw new Error("a selection was not written"); // unreachable: the INSERT always returns one row
   return row;

@@ -27,6 +27,7 @@ const LIST_JOBS = `
   SELECT ${VIEW_COLUMNS} ${FROM}
   WHERE ($2::text IS NULL OR (j.created_at, j.id) < (SELECT created_at, id FROM sagascope.replay_job WHERE id = $2))
     AND ($3::text IS NULL OR s.id = $3)
+    AND ($4::text IS NULL OR NOT j.dry_run) AND ($4::text IS DISTINCT FROM 'unfinished' OR j.state IN ('running', 'paused'))
   ORDER BY j.created_at DESC, j.id DESC LIMIT $1`;
 const FIND_JOB = `SELECT ${VIEW_COLUMNS} ${FROM} WHERE j.id = $1`;
 
@@ -131,7 +132,7 @@ export interface ReplayJobView extends JobSends {
   readonly cutOffAt: Date;
   readonly subjects: number;
   readonly leftOut: Readonly<Record<string, number>>;
-  /** For a job on instances, where `letters` counts instances: their machine and the masked action. */
+  /** For a job on instances, where `letters` counts instances: their machine and the masked action. For dead letters, `action` is a `LetterAction`. */
   readonly machineId?: string | null;
   readonly action?: JsonObject | null;
   /** Set only by `findReplayJob`, for a dry run of dead letters that is no longer running. */
@@ -172,14 +173,21 @@ export interface ReplayItemView {
 /** Bulk jobs, newest first, optionally after a given job or for one selection. */
 export function listReplayJobs(
   sql: Sql,
-  page: { readonly limit: number; readonly afterId?: string; readonly selectionId?: string },
+  page: {
+    readonly limit: number;
+    readonly afterId?: string;
+    readonly selectionId?: string;
+    /** Both values leave out dry runs. */
+    readonly only?: "real" | "unfinished";
+  },
 ): Promise<readonly ReplayJobView[]> {
-  const { limit, afterId = null, selectionId = null } = page;
+  const { limit, afterId = null, selectionId = null, only = null } = page;
   return readWithSends<ReplayJobView>(sql, () =>
     sql.query<ReplayJobView & SendRow>("list replay jobs", LIST_JOBS, [
       limit,
       afterId,
       selectionId,
+      only,
     ]),
   );
 }

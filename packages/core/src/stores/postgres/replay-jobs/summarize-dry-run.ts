@@ -1,5 +1,6 @@
 import { checkCodeOf } from "../../../dead-letters/check-codes.ts";
 import type { ReplayCheck } from "../../../operations/letters/replay-report.ts";
+import { callLabel } from "../../../sagas/call-labels.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
 
@@ -10,7 +11,8 @@ const SAME_MESSAGE =
   "the same message failed in other consumers: one send resolves all of its dead letters";
 
 const LIST_REPORTS = `
-  SELECT i.letter_id AS "letterId", c.result -> 'checks' AS checks, c.result -> 'covers' AS covers
+  SELECT i.letter_id AS "letterId", c.result -> 'checks' AS checks, c.result -> 'covers' AS covers,
+         c.result -> 'effects' AS effects
   FROM (SELECT letter_id, command_id, state FROM sagascope.replay_item
         WHERE job_no = (SELECT no FROM sagascope.replay_job WHERE id = $1) ORDER BY ordinal LIMIT ${ITEMS_MAX}) i
   LEFT JOIN sagascope.operator_command c ON c.id = i.command_id AND i.state = 'succeeded'`;
@@ -19,6 +21,7 @@ interface Row {
   readonly letterId: string;
   readonly checks: readonly ReplayCheck[] | null;
   readonly covers: readonly string[] | null;
+  readonly effects: readonly { readonly src: string }[] | null;
 }
 
 /** What the reports of a bulk dry run have in common. */
@@ -34,16 +37,21 @@ export interface DryRunSummary {
    * message.
    */
   readonly covered: number;
+  /** The steps or services that the job would call first, each with the number of its items that call it. */
+  readonly calls?: readonly { readonly name: string; readonly count: number }[];
 }
 
 /** Summarize the first reports of a bulk dry run. */
 export async function summarizeDryRun(sql: Sql, jobId: string): Promise<DryRunSummary> {
   const rows = await sql.query<Row>("list reports of dry run", LIST_REPORTS, [jobId]);
   const counts = new Map<string, number>();
+  const calls = new Map<string, number>();
   const coveredIds = new Set<string>();
   let covered = 0;
-  for (const { letterId, checks, covers } of rows) {
+  for (const { letterId, checks, covers, effects } of rows) {
     if (checks === null) continue;
+    for (const name of new Set(effects?.map(({ src }) => callLabel(src))))
+      calls.set(name, (calls.get(name) ?? 0) + 1);
     for (const check of checks.filter(({ ok }) => !ok)) {
       const text = checkCodeOf(check) === "same_message" ? SAME_MESSAGE : check.detail;
       counts.set(text, (counts.get(text) ?? 0) + 1);
@@ -60,5 +68,6 @@ export async function summarizeDryRun(sql: Sql, jobId: string): Promise<DryRunSu
     warnings: await maskTexts(sql, warnings, "text"),
     moreWarnings: counts.size - warnings.length,
     covered,
+    ...(calls.size > 0 && { calls: [...calls].map(([name, count]) => ({ name, count })) }),
   };
 }

@@ -58,7 +58,10 @@ export async function readRepairResult(
   }
   const [judged] = await judgeRepairs(sql, [id]);
   if (judged === undefined || judged.status === "succeeded") return { status: "succeeded" };
-  if (judged.detail !== undefined) return { status: judged.status, detail: judged.detail };
+  if (judged.detail !== undefined) {
+    const { detail, isDeferred } = judged;
+    return { status: judged.status, detail, ...(isDeferred && { isDeferred }) };
+  }
   const found = await explain(sql, judged.root);
   return judged.status === "failed"
     ? { status: "failed", ...found }

@@ -1,0 +1,161 @@
+import { parseChart } from "../../../charts/parse-chart.ts";
+import { isOutcomeReport } from "../../../dead-letters/saga-errors.ts";
+import { isInDoubt, stepRefOfLetter } from "../../../operations/diagnosis/letter-step.ts";
+import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
+import { failureIn } from "../../../operations/failures/step-failure.ts";
+import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
+import { itemIndexOf } from "../../../ports/item-groups.ts";
+import { workLabel } from "../../../sagas/call-labels.ts";
+import { findStep, type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
+import { serviceOfGroup, stepOfCompensation } from "../../../sagas/saga-names.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import type { Sql } from "../sql.ts";
+
+/** The work that a dead letter is about, by the names that its author declared. */
+export interface LetterWork {
+  readonly consumer: string;
+  readonly source: string;
+  readonly reason: string;
+  /** The saga's step, or else the service, the dead-letter state or the event's type. */
+  readonly name: string;
+  /** Set if `name` is a saga's step. */
+  readonly step?: {
+    /** Whether the step's compensation has failed, and not the step. */
+    readonly isCompensation: boolean;
+    readonly isItem: boolean;
+    readonly hasCompensation: boolean;
+  };
+}
+
+export interface DescribedLetter extends LetterWork {
+  readonly id: string;
+  /** What the service or the code threw, masked. If nothing was thrown, what the dead letter reports. */
+  readonly error: string;
+  /** Whether any attempt may have taken effect. */
+  readonly isInDoubt: boolean;
+}
+
+const READ_LETTERS = `
+  SELECT l.id, l.consumer, l.source, l.reason, l.machine_id AS "machineId", l.subject, l.work_key AS "workKey",
+         l.event_type AS "eventType", l.cause_title AS title, l.errors, l.states, l.chart_id AS "chartId",
+         CASE WHEN l.source = 'state' THEN l.snapshot END AS snapshot,
+         (SELECT e.ref FROM sagascope.effect e WHERE e.id = l.effect_id) AS ref,
+         (SELECT v.content_hash FROM sagascope.machine_version v WHERE v.id = l.chart_id) AS hash
+  FROM sagascope.dead_letter l WHERE l.id = ANY ($1::text[])`;
+
+const READ_CALLS = `
+  SELECT k.id, e.errors
+  FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS k (id, machine_id, subject, ref)
+  CROSS JOIN LATERAL (
+    SELECT errors FROM sagascope.effect
+    WHERE machine_id = k.machine_id AND subject = k.subject AND ref = k.ref AND errors::text <> '[]'
+    ORDER BY revision DESC LIMIT 1) e`;
+
+const READ_CHARTS =
+  "SELECT content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1::int[])";
+
+interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reason"> {
+  readonly machineId: string | null;
+  readonly subject: string;
+  readonly workKey: string;
+  readonly eventType: string;
+  readonly title: string;
+  readonly errors: readonly { readonly name?: string; readonly source?: string }[];
+  readonly states: readonly string[] | null;
+  readonly chartId: number | null;
+  readonly hash: string | null;
+  readonly snapshot: unknown;
+  readonly ref: string | null;
+}
+
+const CACHED_MAX = 500;
+const sagasByHash = new Map<string, SagaModel | undefined>();
+
+/** Describe a few dead letters, such as one of each cause. Ids that do not exist are left out. */
+export async function describeLetters(
+  sql: Sql,
+  ids: readonly string[],
+): Promise<readonly DescribedLetter[]> {
+  if (ids.length === 0) return [];
+  const rows = await sql.query<Row>("read dead letters to describe", READ_LETTERS, [ids]);
+  // The dead letter of an unknown outcome holds a report. The call has the error that was thrown.
+  const unknown = rows.filter(({ errors }) => errors.at(-1)?.name === "UnknownOutcome");
+  const [sagas, redaction, calls] = await Promise.all([
+    readSagas(sql, rows),
+    readDisplayRedaction(sql),
+    sql.query<Pick<Row, "id" | "errors">>("read errors of unknown outcomes", READ_CALLS, [
+      unknown.map(({ id }) => id),
+      unknown.map(({ machineId }) => machineId),
+      unknown.map(({ subject }) => subject),
+      unknown.map(({ workKey }) => stepRefOfLetter(workKey) ?? ""),
+    ]),
+  ]);
+  return rows.map((row) => {
+    const { id, consumer, source, reason } = row;
+    const redactor = redaction.of(row.machineId ?? undefined);
+    const { errors } = calls.find((call) => call.id === id) ?? row;
+    return {
+      ...{ id, consumer, source, reason },
+      ...placeOf(row, sagas.get(row.hash ?? "")),
+      error: lastErrorText(errors, redactor) ?? redactor.redactText(row.title),
+      isInDoubt: reason === "unknown_outcome" || (source === "effect" && isInDoubt(row.errors)),
+    };
+  });
+}
+
+function placeOf(row: Row, saga: SagaModel | undefined): Pick<LetterWork, "name" | "step"> {
+  const found = saga && stepOf(row, saga);
+  if (saga === undefined || found === undefined)
+    return { name: (row.source === "state" && row.states?.[0]) || workLabel(row.eventType) };
+  const { step: name, isCompensation, isItem = false } = found;
+  const hasCompensation = findStep(saga, name)?.compensation !== undefined;
+  return { name, step: { isCompensation, isItem, hasCompensation } };
+}
+
+function stepOf(
+  { source, reason, workKey, ref: callRef, errors, snapshot, states }: Row,
+  saga: SagaModel,
+): { step: string; isCompensation: boolean; isItem?: boolean } | undefined {
+  const ref = stepRefOfLetter(workKey) ?? callRef;
+  if (ref !== null) {
+    const { step, isCompensation } = ownerOfCall(saga, { ref });
+    // A replay of an unknown outcome runs the compensation, whose error then replaces the report.
+    const hasUndoFailed = reason === "unknown_outcome" && !isOutcomeReport(errors.at(-1)?.name);
+    const isItem = itemIndexOf(ref) !== undefined;
+    return { step, isCompensation: isCompensation || hasUndoFailed, isItem };
+  }
+  if (source === "state") {
+    const step =
+      failureIn(snapshot)?.step ??
+      saga.steps.find(({ name }) => errors.some((one) => isErrorOfUndo(one, name)))?.name;
+    return step === undefined ? undefined : { step, isCompensation: true };
+  }
+  const paused = saga.steps.find(
+    (step) => step.kind === "request" && states?.includes(step.request.paused ?? ""),
+  );
+  return paused && reason === "paused" ? { step: paused.name, isCompensation: false } : undefined;
+}
+
+/** For a machine that leaves its snapshot out of dead letters. */
+function isErrorOfUndo({ source = "" }: Row["errors"][number], step: string): boolean {
+  return stepOfCompensation(serviceOfGroup(source) ?? source) === step;
+}
+
+async function readSagas(
+  sql: Sql,
+  rows: readonly Row[],
+): Promise<ReadonlyMap<string, SagaModel | undefined>> {
+  const sagas = new Map(sagasByHash);
+  const missing = rows.flatMap(({ hash, chartId }) => (hash && !sagas.has(hash) ? chartId : []));
+  if (missing.length === 0) return sagas;
+  const charts = await sql.query<{ hash: string; chart: unknown }>("read charts", READ_CHARTS, [
+    missing,
+  ]);
+  if (sagasByHash.size > CACHED_MAX) sagasByHash.clear();
+  for (const { hash, chart } of charts) {
+    const saga = sagaModelOf(parseChart(chart));
+    sagas.set(hash, saga);
+    sagasByHash.set(hash, saga);
+  }
+  return sagas;
+}
