@@ -5,6 +5,7 @@ import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { readMetricFacts } from "../apps/web/src/server/metrics/read-metric-facts.ts";
+import { listIncidents } from "../apps/web/src/server/reads/incidents/list-incidents.ts";
 import { listFacets } from "../apps/web/src/server/reads/instances/list-facets.ts";
 import { listInstances } from "../apps/web/src/server/reads/instances/list-instances.ts";
 
@@ -33,7 +34,7 @@ beforeAll(async () => {
     ${insertInstances("failed", FAILED, 30, "'done', 'compensated', '{failed}'")}
     ${insertInstances("completed", COMPLETED, 20, "'done', 'completed', '{completed}'")}
     ${insertInstances("asleep", ASLEEP, 10, "'active', 'running', '{asleep}'")}
-    UPDATE sagascope.saga_failure SET fingerprint = 'declined';
+    UPDATE sagascope.saga_failure SET fingerprint = 'declined', step = 'charge', reason = 'error', error = 'card declined';
     INSERT INTO sagascope.timer (machine_id, subject, ref, project, shard, revision, event, label, state, cause_event_id, cause_depth, due_at)
     SELECT 'order', subject, 'after', 'shop', 0, 1, 'after', 'after', 'asleep', 'e', 0, now() + interval '1 year'
     FROM sagascope.instance WHERE status = 'active'`);
@@ -85,6 +86,14 @@ describe("reads among many sleeping and finished sagas", () => {
       expect(statuses).toContainEqual({ value: "done", count: 10_000, atLeast: true });
     });
     expect(read).toBeLessThan(FAILED + ASLEEP + COMPLETED + 11_000);
+  });
+
+  it("list the incidents without reading the sagas of a group", async () => {
+    const read = await rowsRead(["instance"], async () => {
+      const { quiet } = await listIncidents({ prisma, pool }, undefined, new Date());
+      expect(quiet).toMatchObject([{ error: "card declined", parts: [{ count: FAILED }] }]);
+    });
+    expect(read).toBeLessThan(100);
   });
 
   it("list held instances without reading those of versions that no worker lacks", async () => {

@@ -6,6 +6,7 @@ import { getConversation } from "../../apps/web/src/server/reads/conversations/g
 import { listCauses } from "../../apps/web/src/server/reads/dead-letters/list-causes.ts";
 import { listFacets as listLetterFacets } from "../../apps/web/src/server/reads/dead-letters/list-facets.ts";
 import { listLetters } from "../../apps/web/src/server/reads/dead-letters/list-letters.ts";
+import { listIncidents } from "../../apps/web/src/server/reads/incidents/list-incidents.ts";
 import type { InstanceFilter } from "../../apps/web/src/server/reads/instances/instance-filter.ts";
 import { listFacets } from "../../apps/web/src/server/reads/instances/list-facets.ts";
 import { listInstances } from "../../apps/web/src/server/reads/instances/list-instances.ts";
@@ -108,6 +109,7 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
       what: "a subject's timeline",
       run: ({ prisma }) => listTimeline(prisma, "order-42"),
     },
+    { kind: "list", what: "incidents", run: (handles) => listIncidents(handles, "7d", new Date()) },
     ...INSTANCE_FILTERS.map(
       (filter): MeasuredRead => ({
         kind: "list",

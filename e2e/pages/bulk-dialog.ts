@@ -8,6 +8,7 @@ export function bulkDialog(page: Page) {
     dryRunReport: dialog.getByRole("region", { name: "Dry run" }),
     listed: (name: "Included" | "Excluded") =>
       dialog.getByRole("list", { name }).getByRole("listitem"),
+    advanced: dialog.getByText("Advanced", { exact: true }),
     first: dialog.getByLabel(/^Canary size/),
     rate: dialog.getByLabel(/^Rate limit/),
     reason: dialog.getByLabel(/^Reason/),

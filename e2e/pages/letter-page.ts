@@ -20,7 +20,8 @@ export function letterPage(page: Page) {
     },
     form,
     reason: form.getByLabel(/^Reason/),
-    replay: form.getByRole("button", { name: "Replay 1 dead letter" }),
+    /** The confirm button. For a call, it follows the choice of the same name. */
+    replay: form.getByRole("button", { name: /^(Replay 1 dead letter|Retry the call)$/ }).last(),
     resolved: page.getByRole("main").getByText("resolved", { exact: true }),
     history: page.getByRole("region", { name: "History" }),
   };

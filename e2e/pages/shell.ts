@@ -2,13 +2,11 @@ import { expect, type Page } from "@playwright/test";
 
 /** A link in the navigation rail. */
 export type Place =
-  | "Overview"
+  | "Incidents"
   | "Instances"
-  | "Failures"
   | "Machines"
   | "Dead letters"
   | "AsyncAPI"
-  | "Jobs"
   | "Runtime"
   | "Settings";
 

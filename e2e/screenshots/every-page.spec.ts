@@ -31,7 +31,6 @@ const SLOW = { latencyMinMs: 4_000, latencyMaxMs: 4_000 };
 const USUAL = { latencyMinMs: 400, latencyMaxMs: 1_200 };
 
 const PAGES = {
-  overview: "/",
   instances: "/instances",
   "instance-order": "/instances/order/order-43",
   subject: "/subjects/order-48",
@@ -135,15 +134,21 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   await expect(instance.answers).toContainText(/running [1-9]/);
   await take("instance");
 
+  await page.goto("/");
+  await page.getByRole("button", { name: /^Retry \d+ capturePayment calls$/ }).click();
+  await expect(page.getByText("Would call")).toBeVisible();
+  await take("incidents");
+
   await letters.open();
   await letters.chooseEverything();
   await letters.act("Replay…");
   await expect(bulk.dryRunReport).toContainText("dead letters checked; nothing was changed");
   await take("bulk-replay");
+  await bulk.advanced.click();
   await bulk.first.fill("1");
   await bulk.reason.fill("does the card company answer again?");
   await bulk.confirm(/^Replay \d+ dead letters$/).click();
-  await expect(job.title).toHaveText(/^Replay of \d+ dead letters$/);
+  await expect(job.title).toHaveText(/^Replay \d+ dead letters$/);
   await expect(job.letters).toContainText("order-4");
   await take("replay-job");
 

@@ -68,10 +68,11 @@ test.describe("keyboard-only use", () => {
       await keys.press(page.getByRole("button", { name: /^Select all/ }));
       await keys.press(page.getByRole("button", { name: "Replay…", exact: true }));
       await expect(bulk.dryRunReport).toContainText("2 dead letters checked; nothing was changed");
+      await keys.press(bulk.advanced);
       await keys.write(bulk.first, "1");
       await keys.write(bulk.reason, "the card company answers");
-      await keys.press(bulk.confirm(/^Replay 2 dead letters$/));
-      await expect(job.title).toHaveText("Replay of 2 dead letters");
+      await keys.press(bulk.confirm(/^Retry 2 capturePayment calls$/));
+      await expect(job.title).toHaveText("Retry 2 capturePayment calls");
       await expect(job.state("Done")).toBeVisible(UNTIL_DEAD_LETTERED);
     });
   });

@@ -19,10 +19,10 @@ interface PageStates {
 
 const PAGES: readonly PageStates[] = [
   {
-    name: "Overview",
+    name: "Incidents",
     path: "/",
     empty: { tables: ["machine"], says: "No machine is registered yet." },
-    viewer: { sees: "Queues and workers", lacks: ["Start an instance"] },
+    viewer: { sees: "Incidents", lacks: ["Start an instance", "Retry", "Restart"] },
   },
   {
     name: "Queues and workers",

@@ -19,10 +19,20 @@ const CUT_OFF = `[...document.querySelectorAll("main :is(a, button, textarea, in
   .filter((element) => !element.closest(".react-flow, .overflow-x-auto") && element.getBoundingClientRect().right > innerWidth)
   .map((element) => element.textContent || element.outerHTML)`;
 
+/** The boxes of the page's drawings that are not wholly inside their canvas. */
+const OUTSIDE = `(() => {
+  const boxes = [...document.querySelectorAll(".react-flow :is(.react-flow__node, .placed-leaf)")];
+  return boxes.length === 0 ? ["nothing is drawn"] : boxes.filter((box) => {
+    const [own, canvas] = [box, box.closest(".react-flow")].map((element) => element.getBoundingClientRect());
+    return own.left < canvas.left - 1 || own.right > canvas.right + 1 || own.top < canvas.top - 1 || own.bottom > canvas.bottom + 1;
+  }).map((box) => box.textContent);
+})()`;
+
+const expectWhole = (page: Page) => expect.poll(() => page.evaluate(OUTSIDE)).toEqual([]);
 const expectReadable = (page: Page) =>
   expect.poll(() => page.evaluate<number>(SMALLEST_LABEL)).toBeGreaterThanOrEqual(11);
 
-test("graph labels are at least 11 px by default, and the pages for replaying a dead letter fit a phone screen", async ({
+test("drawings open whole, a chart's labels are at least 11 px on a desktop, and the pages for replaying a dead letter fit a phone screen", async ({
   page,
   shell,
   instance,
@@ -48,7 +58,8 @@ test("graph labels are at least 11 px by default, and the pages for replaying a 
       "/choreography",
     ]) {
       await page.goto(path);
-      await expectReadable(page);
+      await expectWhole(page);
+      if (path.startsWith("/instances")) await expectReadable(page);
     }
     await expect(page.locator(".react-flow__node [data-place='machine:order']")).toBeInViewport();
     await expect(page.locator(".react-flow__edge [data-arrow]").first()).toBeAttached();
@@ -63,10 +74,10 @@ test("graph labels are at least 11 px by default, and the pages for replaying a 
       }
     });
 
-    await test.step("the overview links to an instance that is on hold, and its page does not say that it will continue", () =>
+    await test.step("the list of incidents links to an instance that is on hold, and its page does not say that it will continue", () =>
       database.withHeldVersion("payment", "its logic is missing", async () => {
         await page.goto("/");
-        const needs = page.getByRole("region", { name: "Needs attention" });
+        const needs = page.getByRole("region", { name: "Needs a person" });
         const held = needs.getByRole("listitem").filter({ hasText: "held because" });
         await expect(held).toContainText(/of payment (is|are) held because its logic is missing/);
         await held.getByRole("link").click();
@@ -79,10 +90,10 @@ test("graph labels are at least 11 px by default, and the pages for replaying a 
       expect(await page.evaluate(CUT_OFF)).toEqual([]);
     };
     await instance.open("payment", SUBJECT);
-    await expectReadable(page);
+    await expectWhole(page);
     await instance.chart.scrollIntoViewIfNeeded();
     await expect(instance.tokens.first()).toBeInViewport({ ratio: 0.9 });
-    await expect(page.getByRole("img", { name: "Map of the chart" })).toBeVisible();
+
     expect(
       await instance.answers
         .locator("div")
@@ -92,18 +103,19 @@ test("graph labels are at least 11 px by default, and the pages for replaying a 
     await letters.open(`?q=${SUBJECT}`);
     await letters.link(SUBJECT).click();
     await expect(letter.verdict).toContainText("Would be retried");
-    await expectReadable(page);
+    await expectWhole(page);
     await expectFitting();
 
     await page.goBack();
     await letters.chooseEverything();
     await expectFitting();
     await letters.act("Replay…");
+    await bulk.advanced.click();
     await bulk.first.fill("0");
     await bulk.dialog.getByLabel(/^Pause above/).fill("100");
     await bulk.reason.fill("the card service is still down");
     await expectFitting();
-    await bulk.confirm(/^Replay 1 dead letter$/).click();
+    await bulk.confirm(/^Retry 1 capturePayment call$/).click();
     await expect(job.state("Failed")).toBeVisible({ timeout: 60_000 });
     await expect(job.letters).toContainText("card answered 503");
     await expectFitting();

@@ -101,7 +101,7 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(diagnosis()).toContainText(/prepayImportDutiesAndTaxes.*customs\/.*"bk_6"/);
   await expect(page.getByRole("list", { name: "Steps of customs" })).toContainText("Undo failed");
   await expect(form()).toContainText("Calls undo prepayImportDutiesAndTaxes.");
-  await expect(form().getByRole("button", { name: "Resume 1 instance" })).toBeInViewport({
+  await expect(form().getByRole("button", { name: "Retry the compensation" })).toBeInViewport({
     ratio: 1,
   });
   await expect(page.getByRole("figure", { name: "Saga diagram" })).toBeInViewport({ ratio: 1 });
@@ -113,7 +113,7 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(page.getByRole("main")).toContainText(
     "This dead letter is in order › shipment › customs.",
   );
-  await confirm("Resume 1 instance");
+  await confirm("Retry the compensation");
   await expect(form()).toContainText(
     "Did not succeed: retrying the compensation of prepayImportDutiesAndTaxes. the bank refused to refund it",
   );
@@ -126,12 +126,12 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(form().getByRole("radio", { checked: true })).toHaveCount(0);
   await form().getByLabel("Retry the compensation").check();
   setFaults({ "undo payment": "refused" });
-  await confirm("Resume 1 instance");
+  await confirm("Retry the compensation");
   await expect(form()).toContainText(
     /Stopped at another step after retrying the compensation of prepayImportDutiesAndTaxes.\s*Undoing captureCustomerPayment failed: the bank refused/,
   );
   setFaults({});
-  await confirm("Resume 1 instance");
+  await confirm("Retry the compensation");
   await expect(form()).toContainText("Succeeded: retrying the compensation of captureCustomer");
   await expect(diagnosis()).toContainText("No step is still in effect.");
   expect(books("refund-1")).toEqual([]);
@@ -148,9 +148,14 @@ test("a colleague's failed retry changes neither the choice nor the reason in an
   await otherForm.getByLabel(/^Reason/).fill("refunded by bank transfer");
   await expect(skip).toBeEnabled();
 
-  await confirm("Resume 1 instance");
+  await confirm("Retry the compensation");
   await expect(form()).toContainText("Did not succeed");
   await expect(otherForm).toContainText("A retry was refused too.");
+  await expect(other.getByRole("region", { name: "Already tried" })).toContainText(
+    new RegExp(
+      `Retry the compensation of captureCustomerPayment: did not succeed.*${ADMIN.email}.*checked with the bank`,
+    ),
+  );
   await expect(otherForm).toContainText(new RegExp(`The saga has changed.*by ${ADMIN.email}`));
   await expect(choice).toBeChecked();
   await expect(otherForm.getByLabel(/^Reason/)).toHaveValue("refunded by bank transfer");
@@ -168,6 +173,7 @@ test("of two unknown transfers, the one that arrived is kept", async () => {
     /Sellers\[0\] may have taken effect.*Sellers\[2\] may have/,
   );
   await expect(form().getByRole("radio", { checked: true })).toHaveCount(0);
+  await expect(form()).toContainText(/Sellers\[0\].*"anna"/);
   await form().getByLabel("Yes, keep it").check();
   await confirm("Record the answer");
   await expect(form()).toContainText(
@@ -183,8 +189,8 @@ test("of two unknown transfers, the one that arrived is kept", async () => {
 });
 
 for (const [fault, choice, verb, ending, expected] of [
-  ["lost", "Not sure: retry with the same key", "Resume 1 instance", "order completed", ALL],
-  ["lost", "Yes, continue with its result", "Continue with this result", "order completed", ALL],
+  ["lost", "Not sure: retry with the same key", "Retry the step", "order completed", ALL],
+  ["lost", "Yes, continue with its result", "Continue with its result", "order completed", ALL],
   ["dropped", "No, cancel and compensate", "Cancel and compensate", "order was cancelled", []],
 ] as const) {
   test(`a paused pivot is settled with '${choice}'`, async () => {

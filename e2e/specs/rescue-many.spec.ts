@@ -38,23 +38,28 @@ test.describe("bulk replay of dead letters", () => {
     });
 
     await test.step("a dry run of the selected dead letters predicts the outcome and changes nothing", async () => {
-      await expect(bulk.dialog).toHaveAccessibleName("Replay 4 dead letters");
+      await expect(bulk.dialog).toHaveAccessibleName("Retry 4 capturePayment calls");
       await expect(bulk.dryRunReport).toContainText("4 dead letters checked; nothing was changed");
-      await expect(bulk.dryRunReport).toContainText("would call a service again");
+      await expect(bulk.dryRunReport).toContainText("Would call capturePayment (4)");
       for (const order of ORDERS) expect(await charges(order)).toBe(0);
     });
 
     await test.step("the replay requires a reason", async () => {
       await expect(bulk.reason).toBeFocused();
-      await expect(bulk.confirm(/^Replay 4 dead letters$/)).toBeDisabled();
+      await expect(bulk.confirm(/^Retry 4 capturePayment calls$/)).toBeDisabled();
     });
 
     await world.change({ card: { down: false } });
     await test.step("the job replays one dead letter as a canary, then the rest, and finishes", async () => {
+      await expect(bulk.first).toBeHidden();
+      await bulk.advanced.click();
       await bulk.first.fill("1");
       await bulk.reason.fill(REASON);
-      await bulk.confirm(/^Replay 4 dead letters$/).click();
-      await expect(job.title).toHaveText("Replay of 4 dead letters");
+      await bulk.confirm(/^Retry 4 capturePayment calls$/).click();
+      await expect(job.title).toHaveText("Retry 4 capturePayment calls");
+      await expect(page.getByRole("main")).toContainText(
+        "card answered 503 at payment › capturePayment",
+      );
       await expect(job.state("Done")).toBeVisible(UNTIL_DEAD_LETTERED);
       await expect(job.progress).toContainText("4 of 4");
       await expect(job.which(/^Succeeded 4$/)).toBeVisible();

@@ -80,11 +80,11 @@ test.describe("bulk replay of one cause among many dead letters", () => {
     await test.step("a dry run predicts the outcome of every selected dead letter and changes none", async () => {
       await letters.chooseEverything();
       await letters.act("Replay…");
-      await expect(bulk.dialog).toHaveAccessibleName(`Replay ${GROUP} dead letters`);
+      await expect(bulk.dialog).toHaveAccessibleName(`Retry ${GROUP} capturePayment calls`);
       await expect(bulk.dryRunReport).toContainText(
         `${GROUP} dead letters checked; nothing was changed`,
       );
-      await expect(bulk.dryRunReport).toContainText("would call a service again");
+      await expect(bulk.dryRunReport).toContainText(`Would call capturePayment (${GROUP})`);
     });
     const selection = new URL(page.url()).searchParams.get("selection") ?? "";
     const { dryRuns } = await database.jobsOf(selection);
@@ -100,6 +100,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
         await other.goto(page.url());
         const forms = [bulk, bulkDialog(other)];
         for (const form of forms) {
+          await form.advanced.click();
           await form.first.fill(String(CANARY));
           await form.rate.fill(String(RATE));
           await form.reason.fill(REASON);
@@ -121,9 +122,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
         const { real } = await database.jobsOf(selection);
         expect(real).toHaveLength(1);
         const loser = started().includes(page) ? other : page;
-        await expect(bulkDialog(loser).dialog).toContainText(
-          "is replaying these dead letters already",
-        );
+        await expect(bulkDialog(loser).dialog).toContainText("has started this job already");
         await loser.getByRole("link", { name: "Open the job" }).click();
         await expect(loser).toHaveURL(new RegExp(`/replay-jobs/${real[0]}`));
         await other.context().close();
@@ -141,7 +140,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
     };
 
     await test.step("the canary replays run while the remaining dead letters wait", async () => {
-      await expect(job.title).toHaveText(`Replay of ${GROUP} dead letters`);
+      await expect(job.title).toHaveText(`Retry ${GROUP} capturePayment calls`);
       await expect(job.state("Canary")).toBeVisible();
       await expect
         .poll(() => database.jobLetters(id))
@@ -213,7 +212,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
   });
 });
 
-const START = new RegExp(`^Replay ${GROUP} dead letters$`);
+const START = new RegExp(`^Retry ${GROUP} capturePayment calls$`);
 const PAGE_LETTERS = 50;
 const PAGE_ITEMS = 100;
 

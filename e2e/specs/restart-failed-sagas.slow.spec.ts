@@ -1,11 +1,12 @@
+import { seriousViolations } from "../fixtures/axe.ts";
 import { expect, test } from "../fixtures/test.ts";
-import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 
 /** Enough orders for their failures to show as a spike among the sagas of other specs. */
 const ORDERS = Array.from({ length: 20 }, (_, n) => `outage-${n + 1}`);
 
-test("an operator follows the Overview page to the sagas that failed during an outage, sees the cause, and restarts them", async ({
+test("an operator sees an outage as one incident, follows it to its sagas, and restarts them from its row", async ({
   page,
+  shell,
   instance,
   instances,
   till,
@@ -21,29 +22,30 @@ test("an operator follows the Overview page to the sagas that failed during an o
   for (const order of ORDERS) await till.startSaga(order);
 
   await page.goto("/");
-  const needs = page.getByRole("region", { name: "Needs attention" });
-  // Other tests' dead letters may fill the collapsed list.
+  const needs = page.getByRole("region", { name: "Needs a person" });
+  // Other tests' dead letters may fill the list.
   await page.addLocatorHandler(needs.getByRole("button", { name: /^Show \d+ more$/ }), (more) =>
     more.click(),
   );
-  const need = needs
+  const group = needs
     .getByRole("listitem")
-    .filter({ hasText: `ship failed in ${ORDERS.length} fulfil sagas` });
-  await expect(need).toContainText("carrier answered 503", { timeout: 60_000 });
-  await expect(
-    page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: /^Failures\s*\d+/ }),
-  ).toBeVisible();
+    .filter({ hasText: "carrier answered 503 at fulfil › ship" });
+  const sagas = group.getByRole("link", { name: `${ORDERS.length} sagas compensated` });
+  await expect(sagas).toBeVisible({ timeout: 60_000 });
+  await expect(group).toHaveCount(1);
+  await expect(async () => {
+    const rows = await needs.locator("> div > ul > li").count();
+    await expect(shell.place("Incidents")).toHaveText(`Incidents${rows}`, { timeout: 1_000 });
+  }).toPass();
   await world.change({ carrier: { down: false } });
-  await need.getByRole("link", { name: "Open group" }).click();
-
-  const group = page
-    .getByRole("region", { name: "Step failures" })
-    .getByRole("listitem")
-    .filter({ hasText: "carrier answered 503" });
-  await group.getByRole("link", { name: `${ORDERS.length} sagas` }).click();
+  await sagas.click();
   await expect(instances.rows).toHaveCount(ORDERS.length + 1);
   await page.goBack();
-  await group.getByRole("link", { name: /^outage-/ }).click();
+  await group.getByRole("button", { name: /^carrier answered 503/ }).click();
+  await group
+    .getByRole("link", { name: /^outage-/ })
+    .first()
+    .click();
   await expect(instance.diagnosis).toContainText(
     "fulfil failed at step ship (carrier answered 503).",
   );
@@ -56,27 +58,27 @@ test("an operator follows the Overview page to the sagas that failed during an o
   await expect(page.getByRole("region", { name: "Details of charge" })).toContainText("/charge/");
   await page.goBack();
 
-  const job = instanceJobDialogs(page);
-  await group.getByRole("button", { name: "Restart…" }).click();
-  await page.getByRole("button", { name: "Start dry run" }).click();
-  await expect(job.rows.filter({ hasText: "would be" })).toHaveCount(ORDERS.length);
+  const restart = group.getByRole("button", { name: `Restart ${ORDERS.length} sagas` });
+  await restart.click();
+  await expect(group.getByRole("region", { name: "Dry run" })).toContainText(
+    `would be restarted${ORDERS.length}`,
+  );
+  expect(await seriousViolations(page)).toEqual([]);
   for (const order of ORDERS) expect(await carriedOut(order)).toEqual(failedRun);
-  await job.review.click();
-  await job.reason.fill("the carrier is back");
-  await job.apply.click();
-  await expect(job.title).toHaveText(`Bulk restart of ${ORDERS.length} instances`);
+  await group.getByLabel(/^Reason/).fill("the carrier is back");
+  await restart.click();
+  await expect(group.getByRole("region", { name: "Job" })).toContainText(
+    `${ORDERS.length} of ${ORDERS.length} restarted`,
+    { timeout: 60_000 },
+  );
 
   await instances.open("?machine=fulfil&phase=completed&q=outage");
   await expect(instances.rows).toHaveCount(ORDERS.length + 1, { timeout: 30_000 });
   // Calls are listed by their key's first request, and a step keeps its key after a 503.
   const bothRuns = [...failedRun.toSpliced(2, 0, "carrier/shipments"), reserve, charge];
   for (const order of ORDERS) expect(await carriedOut(order)).toEqual(bothRuns);
-  await page
-    .getByRole("navigation", { name: "Main" })
-    .getByRole("link", { name: "Failures" })
-    .click();
-  await expect(page.getByRole("region", { name: "Step failures" })).toContainText(
-    /No step failures|Latest:/,
-  );
+  await shell.place("Incidents").click();
+  await expect(shell.loading).toHaveCount(0);
+  await expect(needs).toBeVisible();
   await expect(group).toHaveCount(0);
 });

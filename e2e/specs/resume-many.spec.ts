@@ -19,16 +19,17 @@ test("an operator resumes the listed instances in bulk, after running a dry run 
   await bulk.open.click();
   await bulk.action("Resume").click();
   await bulk.dryRun.click();
-  await expect(bulk.title).toHaveText("Dry run: bulk resume of 3 instances");
+  await expect(bulk.title).toHaveText("Dry run: Resume 3 instances");
   await expect(bulk.rows.filter({ hasText: "would" })).toHaveCount(ORDERS.length);
 
   await bulk.review.click();
   await expect(bulk.apply).toBeDisabled();
+  await bulk.advanced.click();
   await bulk.canary.fill("1");
   await bulk.reason.fill("the card service is back");
   await bulk.apply.click();
-  await expect(bulk.title).toHaveText("Bulk resume of 3 instances");
-  await expect(bulk.rows.filter({ hasText: "applied" })).toHaveCount(ORDERS.length);
+  await expect(bulk.title).toHaveText("Resume 3 instances");
+  await expect(bulk.rows.filter({ hasText: "resumed" })).toHaveCount(ORDERS.length);
 
   await instances.open("?machine=order&phase=completed&q=resume");
   await expect(instances.rows).toHaveCount(ORDERS.length + 1);

@@ -27,7 +27,7 @@ test.describe("themes and keyboard shortcuts", () => {
     await goBy(page, shell, "g d", "Dead letters");
     await goBy(page, shell, "g a", "AsyncAPI");
     await goBy(page, shell, "g p", "Queues and workers");
-    await goBy(page, shell, "g o", "Overview");
+    await goBy(page, shell, "g o", "Incidents");
 
     await shell.chooseTheme("Light");
     await expect(shell.theme).toHaveAttribute("data-theme", "light");

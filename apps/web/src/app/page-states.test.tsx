@@ -6,8 +6,6 @@ import { ChannelsPage } from "@/features/alerts/channels-page.tsx";
 import { AuditPage } from "@/features/audit/audit-page.tsx";
 import { LetterPage } from "@/features/dead-letters/letter-page.tsx";
 import { LettersPage } from "@/features/dead-letters/letters-page.tsx";
-import { FailedSagasPage } from "@/features/failed-sagas/failed-sagas-page.tsx";
-import { RetryingPage } from "@/features/failed-sagas/retrying-page.tsx";
 import { OverviewPage } from "@/features/overview/overview-page.tsx";
 import { PipesPage } from "@/features/pipes/pipes-page.tsx";
 import { JobPage } from "@/features/replay-jobs/job-page.tsx";
@@ -28,7 +26,8 @@ vi.mock("next/navigation", () => ({
 
 /** Each entry holds the name of the data that the page loads, the page itself, and its empty-state text. */
 const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
-  ["the overview", <OverviewPage key="page" />, /^No machine is registered/],
+  ["the incidents", <OverviewPage key="page" />, /^Nothing needs a person/],
+  ["the totals", <OverviewPage key="page" />, /^No machine is registered/],
   ["queues and workers", <PipesPage key="page" />, /^Nothing was dispatched/],
   ["alerts", <AlertsPage key="page" />, /^No (alert rules|active alerts)/],
   ["channels", <ChannelsPage key="page" />, /^No alert channels/],
@@ -36,8 +35,6 @@ const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["dead letters", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["causes", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["the dead letter", <LetterPage key="page" id="l-1" renderChart={() => null} />, /not found/],
-  ["step failures", <FailedSagasPage key="page" />, /^No step failures/],
-  ["retries", <RetryingPage key="page" />, /^No instance is retrying/],
   ["replay jobs", <JobsPage key="page" />, /^No replay jobs/],
   ["the job", <JobPage key="page" id="j-1" />, /not found/],
 ];

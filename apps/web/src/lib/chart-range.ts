@@ -15,14 +15,6 @@ export const RANGE_WORDS = {
   "7d": "7 d",
 } as const satisfies Record<ChartRange, string>;
 
-/**
- * The time range used for dead-letter trends. Dead letters are counted per hour, so ranges of an hour or less are
- * widened to 24 h.
- */
-export function letterRangeOf(range: ChartRange): Exclude<ChartRange, "15m" | "1h"> {
-  return range === "7d" ? "7d" : "24h";
-}
-
 /** Parse a range from the URL, or return `fallback` if it is invalid. */
 export function chartRangeOf<Fallback extends ChartRange | undefined>(
   text: string | undefined,

@@ -13,7 +13,7 @@ export interface Place {
   readonly clientHeight: number;
 }
 
-/** The minimum initial zoom. A drawing's smallest text is 11 px, which would be hard to read if scaled down. */
+/** A drawing's smallest text is 11 px, which is hard to read below this zoom. */
 export const READABLE_ZOOM = 1;
 
 interface Size {
@@ -21,15 +21,14 @@ interface Size {
   readonly height: number;
 }
 
-/** The layout with the largest visible fraction at `READABLE_ZOOM`. On a tie, returns the first. */
+/** The layout that fits whole at the largest zoom, up to `READABLE_ZOOM`. On a tie, returns the first. */
 export function bestFitting<Layout extends Size>(
   layouts: readonly [Layout, ...Layout[]],
   place: Place,
 ): Layout {
-  const visible = ({ width, height }: Size) =>
-    Math.min(1, place.clientWidth / (width * READABLE_ZOOM)) *
-    Math.min(1, place.clientHeight / (height * READABLE_ZOOM));
-  return layouts.reduce((best, layout) => (visible(layout) > visible(best) ? layout : best));
+  const zoomOf = ({ width, height }: Size) =>
+    Math.min(READABLE_ZOOM, place.clientWidth / width, place.clientHeight / height);
+  return layouts.reduce((best, layout) => (zoomOf(layout) > zoomOf(best) ? layout : best));
 }
 
 /** Whether a drawing is larger than its canvas at a zoom, and so needs a minimap. */

@@ -215,6 +215,7 @@ async function outputs(run: number): Promise<Record<string, unknown>> {
       step: api.instances.step({ ...key, revision }),
       "command line": api.commandLine.instance(key),
       timeline: api.subjects.timeline(key),
+      incidents: api.incidents.list({}),
       diagnosis: api.subjects.diagnosis(key),
       envelopes: api.envelopes.list(key),
       search: api.search.all({ text: subject }),

@@ -29,6 +29,8 @@ const DISABLED =
   "disabled:cursor-not-allowed disabled:text-ink-3 disabled:shadow-none disabled:hover:opacity-100";
 const DISABLED_FILL = "disabled:border-line disabled:bg-surface-2";
 
+const WRAPPING = "h-auto! max-w-full py-1 leading-5 whitespace-normal! wrap-anywhere";
+
 function buttonClass(kind: ButtonKind, size: "md" | "sm", iconOnly: boolean): string {
   return cx(
     "inline-flex flex-none items-center justify-center rounded-2 border font-medium whitespace-nowrap",
@@ -63,13 +65,18 @@ export function Button({
   children,
   type = "button",
   disabled,
+  wraps,
   ...rest
-}: Appearance & ButtonHTMLAttributes<HTMLButtonElement>) {
+}: Appearance &
+  ButtonHTMLAttributes<HTMLButtonElement> & {
+    /** For a label that contains a user's name, which may be longer than the line. */
+    readonly wraps?: boolean;
+  }) {
   const waits = !useHydrated() && type === "submit";
   return (
     <button
       type={type}
-      className={cx(buttonClass(kind, size, false), className)}
+      className={cx(buttonClass(kind, size, false), wraps && WRAPPING, className)}
       disabled={disabled || waits}
       {...rest}
     >

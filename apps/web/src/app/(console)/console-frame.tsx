@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { bannersOf } from "@/features/live/banners.tsx";
+import { useIncidentCount } from "@/features/overview/use-situation.ts";
 import { HitPreview } from "@/features/search/hit-preview.tsx";
 import { usePalettePins } from "@/features/search/use-palette-pins.ts";
 import { usePaletteSearch } from "@/features/search/use-palette-search.ts";
@@ -15,10 +16,9 @@ import { useLiveState } from "@/trpc/live-provider.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { usePendingApprovals } from "@/trpc/use-pending-approvals.ts";
 import { navSections } from "./nav.ts";
 
-const REFRESH_MS = 1_000; // the sidebar's counts need not update faster
+const REFRESH_MS = 1_000; // the banners need not update faster
 
 /** Supplies the app shell with its data: counts, live status and search. */
 export function ConsoleFrame(props: {
@@ -34,15 +34,14 @@ export function ConsoleFrame(props: {
   const { data: counts, error } = useLiveQuery(
     trpc.shell.counts.queryOptions(),
     { anyInstance: true, deadLetters: true, workers: true },
-    // No notification follows the grouping of a failure.
-    { intervalMs: REFRESH_MS, pollWhile: ({ failures }) => failures?.isGrouping },
+    { intervalMs: REFRESH_MS },
   );
-  const approvalsPending = usePendingApprovals();
+  const incidentCount = useIncidentCount();
   const banners = bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined);
   return (
     <AppShell
       project={{ name: projectName(counts?.projects) }}
-      nav={navSections(counts ?? {}, approvalsPending)}
+      nav={navSections(counts ?? {}, incidentCount)}
       user={props.user}
       onSignOut={signOut}
       live={error && state !== "paused" ? "unavailable" : state}

@@ -12,8 +12,8 @@ it("has at most nine entries, two of which open Dead letters and AsyncAPI", () =
 });
 
 it("keeps the released shortcuts, and gives no key to two pages", () => {
-  const keys = sections.flatMap(({ pages }) =>
-    pages.flatMap(({ key, href }) => (key ? [[key, href] as const] : [])),
+  const keys = sections.flatMap(({ pages, otherPages = [] }) =>
+    [...pages, ...otherPages].flatMap(({ key, href }) => (key ? [[key, href] as const] : [])),
   );
   expect(new Map(keys).size).toBe(keys.length);
   expect(Object.fromEntries(keys)).toMatchObject({
@@ -35,6 +35,7 @@ it.each([
   ["/subjects/order-42", "Instances"],
   ["/conversations/abc", "Instances"],
   ["/audit", "Settings"],
+  ["/replay-jobs/j-1", "Incidents"],
   ["/search", undefined],
 ])("places %s in the section %s", (pathname, label) => {
   expect(findSection(sections, pathname)?.label).toBe(label);
@@ -42,11 +43,17 @@ it.each([
 
 it("hides the sections about machines in a project that has only dead-letter sources", () => {
   expect(navSections({ hasOnlySources: true }).map(({ label }) => label)).toEqual([
-    "Overview",
+    "Incidents",
     "Dead letters",
-    "Jobs",
     "AsyncAPI",
     "Runtime",
     "Settings",
   ]);
+});
+
+it("has one count, that of what needs a person", () => {
+  const counted = navSections({ instancesActive: 201, lettersOpen: 202 }, 3).filter(
+    ({ count }) => count,
+  );
+  expect(counted).toMatchObject([{ label: "Incidents", count: 3 }]);
 });

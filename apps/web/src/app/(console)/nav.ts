@@ -5,17 +5,28 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 /** The one table behind the sidebar, the section tabs, the `g` shortcuts and the palette's "Go to" list. */
 export function navSections(
   counts: Partial<RouterOutputs["shell"]["counts"]>,
-  approvalsPending = 0,
+  incidentCount?: number,
 ): readonly NavSection[] {
   const sections: readonly NavSection[] = [
     {
-      label: "Overview",
-      pages: [{ href: paths.overview(), label: "Overview", glyph: "overview", key: "o" }],
+      label: "Incidents",
+      count: incidentCount || undefined,
+      pages: [{ href: paths.overview(), label: "Incidents", glyph: "alert", key: "o" }],
+      otherPages: [
+        {
+          href: paths.failedSagas(),
+          label: "Compensated sagas",
+          glyph: "st-compensated",
+          key: "f",
+        },
+        { href: paths.retrying(), label: "Retrying", glyph: "replay" },
+        { href: paths.replayJobs(), label: "Jobs", glyph: "replay", key: "r" },
+      ],
     },
     {
       label: "Instances",
       needsMachines: true,
-      count: counts.instancesActive,
+
       otherPaths: ["/subjects"],
       pages: [
         { href: paths.instances(), label: "Instances", glyph: "instances", key: "i" },
@@ -23,27 +34,9 @@ export function navSections(
       ],
     },
     {
-      label: "Failures",
-      needsMachines: true,
-      count: counts.failures?.count || undefined,
-      countMeaning: "sagas failed in the last 24 hours",
-      tone: counts.failures?.hasRisen ? "bad" : undefined,
-      pages: [
-        { href: paths.failedSagas(), label: "Step failures", glyph: "st-failed", key: "f" },
-        { href: paths.retrying(), label: "Retrying", glyph: "replay" },
-      ],
-    },
-    {
       label: "Dead letters",
-      count: counts.lettersOpen,
-      tone: "bad",
+
       pages: [{ href: paths.deadLetters(), label: "Dead letters", glyph: "st-dead", key: "d" }],
-    },
-    {
-      label: "Jobs",
-      count: approvalsPending || undefined,
-      tone: "bad",
-      pages: [{ href: paths.replayJobs(), label: "Jobs", glyph: "replay", key: "r" }],
     },
     {
       label: "Machines",

@@ -7,6 +7,10 @@ import { type CommandAnswer, changeOf, type Report, runsCompensation } from "./r
 /** A real run's verdict. Its report says only what the command started, so the result of that work takes precedence. */
 export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "repair">): Verdict {
   if (repair === undefined || (verdict.tone !== "green" && verdict.tone !== "teal")) return verdict;
+  if (repair.isDeferred) {
+    const detail = "Nothing is compensated until the step that has stopped is retried or settled.";
+    return { title: "Cancellation recorded", detail, tone: "amber", glyph: "st-stuck" };
+  }
   if (repair.status === "failed") {
     const detail = repair.error ?? sentence(repair.detail ?? "");
     return { title: "Did not succeed", detail, tone: "red", glyph: "st-failed" };
@@ -127,14 +131,14 @@ export function changedVerdict(report: Report): Verdict | undefined {
 function compensationVerdict(report: Report): Verdict {
   if (report.outcome === "processed") {
     return {
-      title: "Compensated",
+      title: "Undone",
       detail: "The compensation succeeded. The dead letter is resolved.",
       tone: "green",
       glyph: "st-done",
     };
   }
   return {
-    title: report.dryRun ? "Would run the compensation" : "Compensating",
+    title: report.dryRun ? "Would undo the step" : "Undoing the step",
     detail: `${calledServices(report)} ${report.dryRun ? "would be" : "is being"} called to undo the step. The step itself is not retried.`,
     tone: "teal",
     glyph: "call",

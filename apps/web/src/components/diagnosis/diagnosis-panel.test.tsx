@@ -94,7 +94,7 @@ it("follows a repair's work, and offers the choices again only once it has faile
     "deadLetters.replay": () => answer(false, repair),
     "deadLetters.command": () => answer(false, repair),
   });
-  await confirm("Yes, undo it", "Run the compensation");
+  await confirm("Yes, undo it", "Undo the step");
   await screen.findByText("In progress: undoing pay[1].");
   expect(screen.queryByRole("radio")).toBeNull();
   repair = { status: "failed", error: "disputed" };
@@ -119,7 +119,7 @@ it.each([
     "deadLetters.replay": failed,
     "deadLetters.command": failed,
   });
-  await confirm("Yes, undo it", "Run the compensation");
+  await confirm("Yes, undo it", "Undo the step");
   const note = (await screen.findByText(title)).parentElement?.textContent;
   expect(note).toContain(text);
   expect(note).toContain("disputed");
@@ -148,6 +148,65 @@ it("withdraws the dry run of a paused pivot when its result changes, and runs it
   expect(screen.queryByText(prediction)).toBeNull();
   await screen.findByText(prediction, {}, { timeout: 30_000 });
   expect(callsOf("operations.skip").at(-1)?.input).toMatchObject({ output: { id: 7 } });
+});
+
+it("names the child and the item that the form is about, with its data and what was already tried", async () => {
+  const child = { machineId: "parcel", subject: "payout/p-1/send/1/1" };
+  const path = [
+    { ...AT, step: "send", item: 1 },
+    { ...child, step: "pay" },
+  ];
+  const cause = { ...unknownItem(0), path, problem: { kind: "unknown-outcome", step: "pay" } };
+  const attempt = {
+    id: "c-0",
+    at: new Date(0),
+    actor: "mara",
+    action: "Undo pay",
+    reason: "asked twice",
+    result: "did not succeed (locked)",
+  };
+  renderWithMockServer(
+    <DiagnosisPanel diagnosis={{ ...DIAGNOSIS, causes: [cause] } as unknown as Diagnosis} />,
+    {
+      "instances.saga": () => null,
+      "session.me": () => ({ role: "tester", permissions: ["resolve"] }),
+      "instances.sagaStep": ({ item }: { item: number }) => ({
+        entries: [{ input: { seller: ["anna", "ben"][item] } }],
+      }),
+      "subjects.attempts": () => [attempt],
+    },
+  );
+  await waitFor(() =>
+    expect(screen.getByRole("region", { name: "What to do" }).textContent).toMatch(
+      /pay in payout › parcel\[1\]send\[1\] is .*"ben"/,
+    ),
+  );
+  expect((await screen.findByRole("region", { name: "Already tried" })).textContent).toMatch(
+    /Undo pay: did not succeed \(locked\)mara.*asked twice/,
+  );
+});
+
+it("reports a cancellation that waits for a paused step as recorded", async () => {
+  const request = { kind: "instance", target: AT, action: { kind: "compensate" } };
+  const cause = {
+    ...unknownItem(0),
+    problem: { kind: "stopped", step: "pay" },
+    actions: [{ kind: "compensate", request }],
+  };
+  const deferred = ({ dryRun = false }) =>
+    answer(dryRun, dryRun ? undefined : { status: "failed", isDeferred: true });
+  renderWithMockServer(
+    <DiagnosisPanel diagnosis={{ ...DIAGNOSIS, causes: [cause] } as unknown as Diagnosis} />,
+    {
+      "instances.saga": () => null,
+      "session.me": () => ({ role: "tester", permissions: ["operate"] }),
+      "operations.compensate": deferred,
+      "deadLetters.command": deferred,
+    },
+  );
+  await confirm("Cancel and compensate", "Cancel and compensate");
+  await screen.findByText(/^Cancellation recorded/);
+  expect(document.body.textContent).not.toContain("Did not succeed");
 });
 
 it("offers a viewer no repair", async () => {
@@ -200,7 +259,9 @@ describe("when the facts change under an open form", () => {
     await screen.findByText("Would retry the compensation of pay");
     if (choice) fireEvent.click(screen.getByLabelText(choice));
     fireEvent.change(reason(), { target: { value: "refunded by transfer" } });
-    await waitFor(() => expect(button(choice ? SKIP : "Resume 1 instance").disabled).toBe(false));
+    await waitFor(() =>
+      expect(button(choice ? SKIP : "Retry the compensation").disabled).toBe(false),
+    );
     const change = (...causes: object[]): void => {
       server.state = "second";
       draw(panelOf(...causes));
@@ -241,7 +302,7 @@ describe("when the facts change under an open form", () => {
     expect([selected(), reason().value]).toEqual([undefined, "refunded by transfer"]);
     fireEvent.click(screen.getByLabelText("Retry the compensation"));
     await screen.findByText(/^Would retry/);
-    expect(button("Resume 1 instance").disabled).toBe(true);
+    expect(button("Retry the compensation").disabled).toBe(true);
   });
 
   it("does not report the operator's own repair as a change", async () => {

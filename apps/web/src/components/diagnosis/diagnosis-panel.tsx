@@ -10,6 +10,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+import { AttemptsList } from "./attempts-list.tsx";
 import {
   backgroundOf,
   headlineOf,
@@ -20,6 +21,7 @@ import {
   stepName,
 } from "./cause-words.ts";
 import { InEffectList } from "./in-effect-list.tsx";
+import { ItemData } from "./item-data.tsx";
 import { choicesOf } from "./repair-choices.ts";
 import { begin, findDrafted, offerOf } from "./repair-draft.ts";
 import { RepairForm } from "./repair-form.tsx";
@@ -39,8 +41,12 @@ const APPEARANCES = {
   finished: { tone: "plain", glyph: "st-visited", box: PLAIN },
 } as const satisfies Record<Diagnosis["status"], { tone: Tone; glyph: GlyphName; box: string }>;
 
-/** The style for a failed saga. Its status is `finished`, but it must not look like a success. */
-const SAGA_FAILED = { tone: "amber", glyph: "st-failed", box: AMBER } as const;
+/** A saga that was undone has the colour of its status, Compensated, and must not look like a success. */
+const SAGA_FAILED = {
+  tone: "violet",
+  glyph: "st-compensated",
+  box: "border-violet-line bg-violet-tint",
+} as const;
 
 const CAUSES_SHOWN = 4;
 
@@ -70,8 +76,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
     if (offer && cause !== chosen) repair.setDraft(begin(repair.draft, offer));
   };
   const hasFailed = causes.some(({ isFailedSaga }) => isFailedSaga);
-  const { tone, glyph, box } =
-    hasFailed && status === "finished" ? SAGA_FAILED : APPEARANCES[status];
+  const { tone, glyph, box } = appearanceOf(diagnosis);
   const isRolledBack =
     status === "finished" &&
     (hasFailed || causes.some((one) => isInSaga(one) && one.at.ending?.kind === "cancelled"));
@@ -82,6 +87,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
   const hasForm = isEditing || repair.run.order !== undefined;
   const hasHeadings = isEditing || (hasEffects && inEffect.length > 0);
   const shown = showsAll ? causes : causes.slice(0, CAUSES_SHOWN);
+  const subject = causes[0] && (causes[0].links[0]?.at ?? causes[0].at).subject;
   const background = causes[0] && backgroundOf(causes[0], run);
   return (
     <div
@@ -100,7 +106,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
           <div className="grid min-w-0 flex-1 grid-cols-1 gap-1">
             {hasHeadings && (
               <Heading>
-                {tone === "red" || tone === "amber" ? "What went wrong" : "What happened"}
+                {["red", "amber", "violet"].includes(tone) ? "What went wrong" : "What happened"}
               </Heading>
             )}
             {causes.length > 1 && repairable.length === 0 && (
@@ -150,6 +156,12 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
             <InEffectList {...diagnosis} />
           </div>
         )}
+        {!isBrief && subject !== undefined && status === "blocked" && (
+          <AttemptsList
+            subject={subject}
+            className="border-t border-line bg-surface px-3.5 py-2 narrow:pl-10"
+          />
+        )}
       </section>
       {hasForm && (
         <section
@@ -165,6 +177,19 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
       )}
     </div>
   );
+}
+
+/** A saga that has only stopped has the colour of its status, Stuck. */
+function appearanceOf({ status, causes }: Diagnosis): {
+  tone: Tone;
+  glyph: GlyphName;
+  box: string;
+} {
+  if (status === "finished" && causes.some(({ isFailedSaga }) => isFailedSaga)) return SAGA_FAILED;
+  const isStuck =
+    status === "blocked" &&
+    causes.every(({ problem }) => ["stopped", "stuck", "held"].includes(problem.kind));
+  return APPEARANCES[isStuck ? "unknown" : status];
 }
 
 function Heading({ children }: { readonly children: ReactNode }) {
@@ -192,6 +217,7 @@ function CauseRow(
         </p>
         <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">
           {path.length > 1 && <span>{pathText(path)}</span>}
+          <ItemData path={path} stepKey={cause.problem.key} />
           {!offersDryRun && letterId !== undefined && (
             <Link href={paths.deadLetter(letterId)} className="link">
               Open dead letter
@@ -236,7 +262,7 @@ function CauseRow(
           ),
       )}
       {isFailedSaga && status === "finished" && !hasForm && (
-        <ButtonLink href={paths.failedSagas({ machine: machineId })}>Step failures</ButtonLink>
+        <ButtonLink href={paths.failedSagas({ machine: machineId })}>Compensated sagas</ButtonLink>
       )}
     </div>
   );

@@ -1,14 +1,18 @@
 import type { Diagnosis, RemainingEffect } from "@sagascope/core/internal";
 import { useState } from "react";
-import { cx } from "@/lib/cx.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
 import { effectStyle } from "../saga/step-styles.ts";
 import { hiddenText, pathText, stepName } from "./cause-words.ts";
+import { ItemData } from "./item-data.tsx";
 
-const SHOWN_AT_FIRST = 3;
+/** Only a `forEach` of many items has more, and they would push the steps off the screen. */
+const SHOWN_AT_FIRST = 12;
+/** A longer list shortens the keys that nobody has to look up, so that each step takes one line. */
+const WHOLE_KEYS_MAX = 4;
+const KEY_LENGTH_MAX = 36;
 
 /** The steps of a family that are or may be in effect: those in doubt, and then the latest first. */
 export function InEffectList(
@@ -34,28 +38,25 @@ function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEf
   const shown = showsAll ? ordered : ordered.slice(0, SHOWN_AT_FIRST);
   return (
     <>
-      <ul aria-label="Still in effect" className="grid grid-cols-1 gap-1.5">
-        {shown.map((one, at) => (
+      <ul aria-label="Still in effect" className="grid grid-cols-1 gap-1">
+        {shown.map((one) => (
           <Row
             key={`${one.subject} ${one.key ?? stepName(one)}`}
             effect={one}
-            className={cx(!showsAll && at >= 2 && "max-narrow:hidden")}
+            isBrief={shown.length > WHOLE_KEYS_MAX && one.disposition === "applied"}
           />
         ))}
       </ul>
-      {!showsAll && inEffect.length > 2 && (
+      {shown.length < inEffect.length && (
         <button
           type="button"
-          className={cx(
-            "link mt-1 min-h-6 text-12",
-            inEffect.length <= SHOWN_AT_FIRST && "narrow:hidden",
-          )}
+          className="link mt-1 min-h-6 text-12"
           onClick={() => setShowsAll(true)}
         >
           Show all {formatCount(inEffectCount)}
         </button>
       )}
-      {showsAll && inEffectCount > inEffect.length && (
+      {shown.length === inEffect.length && inEffectCount > inEffect.length && (
         <div className="mt-1 text-12 text-ink-2">
           The step list has the other {formatCount(inEffectCount - inEffect.length)}.
         </div>
@@ -64,37 +65,32 @@ function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEf
   );
 }
 
-function Row({
-  effect,
-  className,
-}: {
-  readonly effect: RemainingEffect;
-  readonly className: string;
-}) {
+function Row({ effect, isBrief }: { readonly effect: RemainingEffect; readonly isBrief: boolean }) {
   const { path, key, result, isIrreversible, disposition } = effect;
   const { label, tone, meaning } = effectStyle(disposition, false);
   return (
-    <li className={cx("text-12 wrap-anywhere", className)}>
-      <div className="flex flex-wrap items-center gap-x-2">
-        <b className="text-13 font-strong">{stepName(effect)}</b>{" "}
-        {path.length > 1 && <span className="text-ink-2">in {pathText(path)}</span>}{" "}
-        {disposition !== "applied" && (
-          <Chip tone={tone} title={meaning}>
-            {label}
-          </Chip>
-        )}
-        {isIrreversible && <span className="text-ink-3">has no compensation</span>}
-      </div>
-      <div className="flex flex-wrap items-baseline gap-x-2.5">
-        {key !== undefined && (
-          <IdText id={key} lengthMax={key.length} className="break-all text-ink-2" />
-        )}
-        {result !== undefined && (
-          <span className="line-clamp-2 min-w-0 *:whitespace-normal!">
-            <JsonInline value={result} />
-          </span>
-        )}
-      </div>
+    <li className="flex flex-wrap items-baseline gap-x-2 text-12 wrap-anywhere">
+      <b className="text-13 font-strong">{stepName(effect)}</b>{" "}
+      {path.length > 1 && <span className="text-ink-2">in {pathText(path)}</span>}{" "}
+      {disposition !== "applied" && (
+        <Chip tone={tone} title={meaning}>
+          {label}
+        </Chip>
+      )}
+      {isIrreversible && <span className="text-ink-3">has no compensation</span>}
+      <ItemData path={path.slice(-1)} stepKey={key} />
+      {key !== undefined && (
+        <IdText
+          id={key}
+          lengthMax={isBrief ? KEY_LENGTH_MAX : key.length}
+          className="break-all text-ink-2"
+        />
+      )}
+      {result !== undefined && (
+        <span className="line-clamp-2 min-w-0 *:whitespace-normal!">
+          <JsonInline value={result} />
+        </span>
+      )}
     </li>
   );
 }

@@ -6,6 +6,7 @@ import type {
   RemainingEffect,
   SuggestedAction,
 } from "@sagascope/core/internal";
+import { FINDINGS } from "@/lib/answer-words.ts";
 import { ANSWER_LABELS } from "../command/answer-field.tsx";
 import type { Confirmation } from "../command/command-panel.tsx";
 import type { Order } from "../command/order.ts";
@@ -30,12 +31,6 @@ export interface Choice {
 }
 
 type Words = Pick<Choice, "label" | "effect" | "action" | "isUndo" | "confirmation">;
-
-const FINDINGS = {
-  kept: "stays in effect",
-  undone: "was undone by hand",
-  "no-effect": "had no effect",
-} as const satisfies Record<Answer, string>;
 
 /** Undefined for an answer that the engine does not accept for a step that is passed over. */
 const PASS_OVER_LABELS = {
@@ -204,33 +199,33 @@ function wordsOf(
       return unknown
         ? {
             label: onlyIf ? undoLabelOf(unknown) : "Retry the compensation",
-            effect: `run ${undo}`,
-            action: `undoing ${step}`,
+            effect: onlyIf ? `undo ${step}` : `retry ${undo}`,
+            action: onlyIf ? `undoing ${step}` : `retrying ${undo}`,
             isUndo: true,
-            confirmation: button("Run the compensation", "replay"),
+            confirmation: button(onlyIf ? "Undo the step" : "Retry the compensation", "replay"),
           }
         : {
             label: "Replay the dead letter",
             effect: `replay the dead letter of ${step}`,
             action: `replaying the dead letter of ${step}`,
-            confirmation: button("Replay 1 dead letter", "replay"),
+            confirmation: button("Replay the dead letter", "replay"),
           };
     case "resolve":
       return {
-        label: unknown ? "Resolve the dead letter" : "Resolve without a replay",
+        label: "Resolve the dead letter",
         effect: `resolve the dead letter of ${step}`,
         action: `the resolution of the dead letter of ${step}`,
-        confirmation: button("Resolve 1 dead letter", "check"),
+        confirmation: button("Resolve the dead letter", "check"),
       };
     case "skip":
     case "send-reply":
       return {
         label: onlyIf
           ? `${isQuestion ? "Yes," : "It was done by hand:"} continue with its result`
-          : "Supply its result",
+          : "Continue with its result",
         effect: `continue as if ${step} had returned this result`,
         action: `supplying the result of ${step}`,
-        confirmation: button("Continue with this result", "right"),
+        confirmation: button("Continue with its result", "right"),
       };
     case "abandon-pivot":
       return {
@@ -248,16 +243,15 @@ function wordsOf(
       };
     case "resume": {
       const { isCompensation } = problem;
-      const label = isQuestion
-        ? "Not sure: retry with the same key"
-        : `Retry the ${isCompensation ? "compensation" : "step"}`;
+      const verb = `Retry the ${isCompensation ? "compensation" : "step"}`;
+      const label = isQuestion ? "Not sure: retry with the same key" : verb;
       const what = isCompensation ? undo : step;
       return {
         label,
         effect: `retry ${what}`,
         action: `retrying ${what}`,
         isUndo: isCompensation,
-        confirmation: button("Resume 1 instance", "replay"),
+        confirmation: button(verb, "replay"),
       };
     }
     default:

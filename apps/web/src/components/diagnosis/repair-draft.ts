@@ -10,6 +10,8 @@ export interface Offer {
   readonly cause: DiagnosedCause;
   readonly choices: readonly [Choice, ...Choice[]];
   readonly place: PathLevel;
+  /** From the top of the family down to `place`. */
+  readonly path: readonly PathLevel[];
   /** The step's idempotency key or request id. */
   readonly key: string | undefined;
   /** Identifies the problem by its step and item. Unlike its dead letter, this outlasts a failed retry. */
@@ -51,7 +53,8 @@ export function offerOf(
   const place = { machineId, subject, step, item };
   const problem = JSON.stringify([place, key, kind, isCompensation === true]);
   const facts = JSON.stringify([problem, all.map(({ order }) => JSON.stringify(order)).sort()]);
-  return { cause, choices: [first, ...others], place, key, problem, facts };
+  const { path } = "path" in target ? target : cause;
+  return { cause, choices: [first, ...others], place, path, key, problem, facts };
 }
 
 /** The cause that a draft is about, if it is still open. */

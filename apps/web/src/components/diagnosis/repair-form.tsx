@@ -24,8 +24,9 @@ import {
 import { changedVerdict, instanceVerdict } from "../command/verdict.ts";
 import { MissingPermission } from "../missing-permission.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
-import { stepName } from "./cause-words.ts";
+import { pathText, stepName } from "./cause-words.ts";
 import { ChangeNote } from "./change-note.tsx";
+import { ItemData } from "./item-data.tsx";
 import {
   asksForFinding,
   type Choice,
@@ -161,6 +162,7 @@ function Choices(
     offer?.choices.length === 1 && chosen?.mayBeDefault && !hasChanged(draft, offer);
   return (
     <>
+      {offer && <Target offer={offer} />}
       {offer && !isImplied && (
         <RadioGroup
           label={<Question offer={offer} />}
@@ -214,6 +216,20 @@ function Choices(
         reasonRef={reason}
       />
     </>
+  );
+}
+
+/** The child saga and the item that the form is about, if its step's name does not say. */
+function Target({ offer: { place, path, key } }: { readonly offer: Offer }) {
+  if (path.length < 2 && place.item === undefined) return null;
+  return (
+    <div className="grid grid-cols-1 text-12">
+      <p className="text-13">
+        <b className="font-strong">{stepName(place)}</b>
+        {path.length > 1 && ` in ${pathText(path)}`}
+      </p>
+      <ItemData path={path} stepKey={key} isLabelled={path.length > 1} />
+    </div>
   );
 }
 

@@ -20,7 +20,7 @@ const STATUSES: Record<StepStatus, Style> = {
   running: { label: "Running", tone: "blue", glyph: "st-active" },
   waiting: { label: "Waiting", tone: "teal", glyph: "st-waiting" },
   retrying: { label: "Retrying", tone: "amber", glyph: "replay" },
-  paused: { label: "Paused", tone: "red", glyph: "st-dead" },
+  paused: { label: "Paused", tone: "amber", glyph: "st-stuck" },
   done: { label: "Done", tone: "green", glyph: "st-done" },
   failed: { label: "Failed", tone: "red", glyph: "st-failed" },
   stopped: { label: "Stopped", tone: "plain", glyph: "st-unreachable" },

@@ -1,11 +1,11 @@
 import type { Confirmation } from "@/components/command/command-panel.tsx";
 
-export const LETTER_ACTIONS = [
+const LETTER_ACTIONS = [
   { value: "replay", label: "Replay" },
   { value: "resolve", label: "Resolve without a replay" },
 ] as const;
 
-export const IMPORTED_ACTIONS = [
+const IMPORTED_ACTIONS = [
   { value: "replay", label: "Replay" },
   { value: "resolve", label: "Resolve" },
   { value: "put-back", label: "Put back" },
@@ -33,12 +33,18 @@ const REPLAY: Confirmation = {
   hint: "Replays the original bytes with the same id; a second replay has no effect.",
 };
 
+const RETRY: Confirmation = {
+  ...REPLAY,
+  verb: "Retry the call",
+  hint: "Uses the same idempotency key.",
+};
+
 const REPLAY_BY_REASON: Readonly<Record<string, Confirmation>> = {
   unknown_outcome: {
     kind: "danger",
     glyph: "replay",
-    verb: "Run the compensation",
-    hint: "Its success resolves the dead letter.",
+    verb: "Undo the step",
+    hint: "Runs its compensation, whose success resolves the dead letter.",
   },
   // This button is styled as secondary, because the recommended action is to supply the call's result manually.
   unstorable_result: {
@@ -60,9 +66,18 @@ export function confirmationOf(
   letter: { readonly source: string; readonly reason: string },
 ): Confirmation {
   const button = {
-    replay: REPLAY_BY_REASON[letter.reason] ?? REPLAY,
+    replay: REPLAY_BY_REASON[letter.reason] ?? (letter.source === "effect" ? RETRY : REPLAY),
     resolve: RESOLVE,
     "put-back": { ...RESOLVE, verb: "Put back 1 dead letter" },
   }[action];
   return letter.source === "external" ? { ...button, hint: IMPORTED_HINTS[action] } : button;
+}
+
+/** The choices for a dead letter. The replay of a call is named after what it does, as its button is. */
+export function actionsOf(
+  letter: Parameters<typeof confirmationOf>[1],
+): readonly { readonly value: LetterAction; readonly label: string }[] {
+  if (letter.source === "external") return IMPORTED_ACTIONS;
+  if (letter.source !== "effect") return LETTER_ACTIONS;
+  return [{ value: "replay", label: confirmationOf("replay", letter).verb }, LETTER_ACTIONS[1]];
 }

@@ -30,10 +30,10 @@ describe("InstancesPage", () => {
     expect(await screen.findByText("No instances yet.")).toBeDefined();
   });
 
-  it("links to Step failures from an empty list of failed instances", async () => {
+  it("links to compensated sagas from an empty list of failed instances", async () => {
     address.search = "is=failed&machine=pay";
     renderWithMockServer(<InstancesPage views={null} />, answers);
-    const link = await screen.findByRole("link", { name: "Open Step failures" });
+    const link = await screen.findByRole("link", { name: "Open compensated sagas" });
     expect(link.getAttribute("href")).toBe("/failed-sagas?machine=pay");
   });
 

@@ -149,7 +149,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
                   <span className="flex flex-wrap justify-center gap-2">
                     {filter.is === "failed" && (
                       <ButtonLink href={paths.failedSagas({ machine: filter.machine })}>
-                        Open Step failures
+                        Open compensated sagas
                       </ButtonLink>
                     )}
                     <Button onClick={clear}>Clear filters</Button>
@@ -158,7 +158,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               >
                 Filters: {describeInstanceListFilter(filter)}.
                 {filter.is === "failed" &&
-                  " A saga that was undone after a step failed has the status Compensated, and is listed under Step failures."}
+                  " A saga that was undone after a step failed has the status Compensated."}
               </EmptyState>
             ) : (
               <EmptyState title="No instances yet." because="filtered">

@@ -1,9 +1,9 @@
 import { countInputs, isUnread } from "@/lib/input-words.ts";
 import { paths } from "@/lib/paths.ts";
 import type { AttentionItem } from "./attention-item.ts";
-import type { Overview } from "./overview.ts";
+import type { Situation } from "./overview.ts";
 
-type Input = Overview["inputs"][number];
+type Input = Situation["inputs"][number];
 
 /**
  * The most sources and intakes listed separately for one problem. More are combined into one line, because a broker
@@ -15,7 +15,7 @@ const LINES_MAX = 3;
  * Attention items for sources and intakes: first those that no worker reads, then those that some workers cannot read,
  * then optional queues that do not exist.
  */
-export function inputAttentionItems({ inputs, workersAlive, at }: Overview): AttentionItem[] {
+export function inputAttentionItems({ inputs, workersAlive, at }: Situation): AttentionItem[] {
   const action = { label: "Status", href: `${paths.pipes()}#sources` };
   const lines = (
     state: AttentionItem["state"],

@@ -2,9 +2,9 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { AttentionItem } from "./attention-item.ts";
-import type { Overview } from "./overview.ts";
+import type { Situation } from "./overview.ts";
 
-type Kind = Overview["lateWork"][number]["kind"];
+type Kind = Situation["lateWork"][number]["kind"];
 
 const NAMES_MAX = 3;
 
@@ -24,7 +24,7 @@ const KINDS: Readonly<Record<Kind, { readonly items: string; readonly href: stri
 
 /** One item for each kind of late work, except work that is already listed as a backlog, or as held or overdue. */
 export function lateAttentionItems(
-  { lateWork = [], held, overdueByMachine }: Overview,
+  { lateWork = [], held, overdueByMachine }: Situation,
   isBacklogListed: boolean,
 ): AttentionItem[] {
   const listedMachines = [...held, ...overdueByMachine].map(({ machineId }) => machineId);
@@ -49,7 +49,7 @@ export function lateAttentionItems(
 }
 
 /** An alert rule can have a lower threshold than the overview, or a signal that the overview does not show. */
-export function alertAttentionItems({ activeAlertCount: count = 0 }: Overview): AttentionItem[] {
+export function alertAttentionItems({ activeAlertCount: count = 0 }: Situation): AttentionItem[] {
   if (count === 0) return [];
   return [
     {

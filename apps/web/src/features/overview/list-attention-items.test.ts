@@ -1,32 +1,35 @@
 import { describe, expect, it } from "vitest";
 import { listAttentionItems } from "./list-attention-items.ts";
-import type { Overview } from "./overview.ts";
+import { listRows } from "./list-rows.ts";
+import type { Situation } from "./overview.ts";
 
 const AT = new Date(Date.UTC(2026, 7, 21, 12));
-const overview = (over: Partial<Overview>) =>
+const overview = (over: Partial<Situation>) =>
   ({
     at: AT,
     workersAlive: 1,
     queue: { waiting: 0, oldestMs: null },
-    unresolved: { outcomeUnknown: 0, unknownInOtherStatus: 0, failed: 0 },
     held: [],
     inputs: [],
-    causes: [],
-    causeCount: 0,
+    stalled: [],
+    unlisted: 0,
+    incidents: [],
+    jobs: [],
     stuckGroups: [],
     overdueByMachine: [],
     ...over,
-  }) as unknown as Overview;
-const stuck = (count: number): Overview["stuckGroups"][number] => ({
+  }) as unknown as Situation;
+const stuck = (count: number): Situation["stuckGroups"][number] => ({
   machineId: "payment",
   chartId: 1,
   states: ["steps.capturing"],
   stateLabels: ["capturing"],
   gaveUp: true,
   count,
+  unreported: count,
   oldestAt: AT,
 });
-const HELD: Overview["held"][number] = {
+const HELD: Situation["held"][number] = {
   machineId: "rental",
   chartId: 1,
   why: "its logic is missing",
@@ -34,15 +37,13 @@ const HELD: Overview["held"][number] = {
   count: 7,
   isLowerBound: false,
 };
-const cause = (title: string) =>
-  ({ title, consumer: "loan", letters: 1, lately: 1 }) as Overview["causes"][number];
-const lateWork = (kind: Overview["lateWork"][number]["kind"], name: string) => ({
+const lateWork = (kind: Situation["lateWork"][number]["kind"], name: string) => ({
   project: "shop",
   kind,
   name,
   oldestSeconds: 120,
 });
-const read = (over: Partial<Overview>) =>
+const read = (over: Partial<Situation>) =>
   listAttentionItems(overview(over)).map(({ what, detail }) => `${what} ${detail}`);
 
 describe("listAttentionItems", () => {
@@ -57,21 +58,21 @@ describe("listAttentionItems", () => {
   });
 
   it.each([
-    [1, "1 instance of payment is stuck in capturing: a service call failed permanently"],
-    [2, "2 instances of payment are stuck in capturing: a service call failed permanently"],
+    [1, "1 instance of payment is stuck in capturing: a call is no longer retried"],
+    [2, "2 instances of payment are stuck in capturing: a call is no longer retried"],
   ])("describes %d stuck instances", (count, words) => {
     expect(read({ stuckGroups: [stuck(count)] })).toEqual([words]);
   });
 
   it("links a warning about pending deliveries to the outbox section", () => {
-    const queue = { waiting: 3, oldestMs: 60_000 } as Overview["queue"];
+    const queue = { waiting: 3, oldestMs: 60_000 } as Situation["queue"];
     expect(listAttentionItems(overview({ queue })).map(({ action }) => action)).toEqual([
       { label: "Outbox", href: "/pipes#outbox" },
     ]);
   });
 
   it("lists instances that are held for missing code before the backlog that they cause, and links to one of them", () => {
-    const queue = { waiting: 4, oldestMs: 60_000 } as Overview["queue"];
+    const queue = { waiting: 4, oldestMs: 60_000 } as Situation["queue"];
     expect(read({ held: [HELD], queue })).toEqual([
       "7 instances of rental are held because its logic is missing",
       "4 envelopes are pending: the oldest has not been picked up, possibly because its instance is held",
@@ -90,38 +91,61 @@ describe("listAttentionItems", () => {
     ]);
   });
 
-  it("lists every cause that was read, and counts the others", () => {
-    const causes = [..."abcd"].map(cause);
-    const lines = causes.map(({ title }) => `${title} in loan: 1 dead letter`);
-    expect(read({ causes, causeCount: 4 })).toEqual(lines);
-    expect(read({ causes, causeCount: 6 })).toEqual([...lines, "2 more causes of dead letters"]);
+  it("leaves stuck instances to the incidents of their dead letters", () => {
+    expect(read({ stuckGroups: [{ ...stuck(200), unreported: 0 }] })).toEqual([]);
   });
 
-  it("counts the stuck instances of the groups that it does not list", () => {
-    const lines = read({
-      stuckGroups: [1, 2, 3, 4].map(stuck),
-      stuck: { count: 15, oldestAt: AT },
-    });
-    expect(lines.slice(3)).toEqual(["9 more instances are stuck"]);
-  });
-
-  it.each([
-    [1, ["dead", "overdue", "retrying", "waiting"]],
-    [0, ["failed", "dead", "retrying", "waiting"]],
-  ])("lists failures before warnings, with %d live workers", (workersAlive, states) => {
+  it("counts the stuck instances of all versions in a state, as the list that it links to does", () => {
     const items = listAttentionItems(
+      overview({ stuckGroups: [stuck(2), { ...stuck(3), chartId: 2 }] }),
+    );
+    expect(items).toMatchObject([
+      {
+        what: "5 instances of payment",
+        action: { href: "/instances?is=stuck&machine=payment&state=steps.capturing" },
+      },
+    ]);
+  });
+
+  it("says that causes are missing from the list", () => {
+    expect(read({ unlisted: 2 })).toEqual(["Smaller causes of dead letters are not listed here"]);
+  });
+
+  it("reports stalled work while a worker is alive", () => {
+    expect(read({ stalled: [{ project: "shop", subjects: 2, oldestSeconds: 90 }] })).toEqual([
+      expect.stringMatching(/^Work is stalled in project shop: no worker is processing 2 subjects/),
+    ]);
+  });
+
+  it("lists what blocks all work, then paused jobs, incidents and warnings", () => {
+    const incident = (id: string) => ({
+      id,
+      parts: [{ kind: "compensated", filter: { failure: id } }],
+    });
+    const job = (id: string, state: string, failure: string) => ({
+      id,
+      state,
+      filter: { failure },
+    });
+    const rows = listRows(
       overview({
-        workersAlive,
+        workersAlive: 0,
         approvalsPending: 1,
-        causes: [cause("refund failed")],
-        causeCount: 1,
-        queue: { waiting: 3, oldestMs: 60_000 } as Overview["queue"],
-        retrying: {
-          groups: [{ step: "fund", count: 25, attempt: 2 }],
-        } as unknown as Overview["retrying"],
+        incidents: [incident("large"), incident("with a paused job")] as never,
+        jobs: [
+          job("shown in its row", "paused", "with a paused job"),
+          job("alone", "paused", "gone"),
+          job("busy", "running", "gone"),
+        ] as never,
       }),
     );
-    expect(items.map(({ state }) => state)).toEqual(states);
+    expect(rows.map(({ id }) => id)).toEqual([
+      "workers",
+      "alone",
+      "with a paused job",
+      "large",
+      "approvals",
+    ]);
   });
 
   it("lists late work by kind, and active alerts", () => {
@@ -143,52 +167,11 @@ describe("listAttentionItems", () => {
           lateWork("timer", "order"),
           lateWork("call", "pay"),
         ],
-        queue: { waiting: 3, oldestMs: 120_000 } as Overview["queue"],
+        queue: { waiting: 3, oldestMs: 120_000 } as Situation["queue"],
         overdueByMachine: [{ machineId: "order", count: 1, byMs: 120_000 }],
       }),
     );
     expect(items.map(({ key }) => key)).toEqual(["queue", "late call", "overdue order"]);
-  });
-
-  it("lists unknown outcomes, failures and stuck instances before unused events", () => {
-    expect(
-      read({
-        causes: [
-          { ...cause("unused"), reasons: ["unused_event"] },
-          { ...cause("refused"), reasons: ["max_attempts"] },
-        ],
-        stuckGroups: [stuck(1)],
-        unresolved: { outcomeUnknown: 0, unknownInOtherStatus: 1, unknownCalls: 1, failed: 0 },
-      }),
-    ).toEqual([
-      "1 call has an unknown outcome, and may still be in effect",
-      "refused in loan: 1 dead letter",
-      expect.stringContaining("is stuck"),
-      "unused in loan: 1 dead letter",
-    ]);
-  });
-
-  it("ranks a current outage above chronic failures, and those above single and old dead letters", () => {
-    const ago = (hours: number) => new Date(AT.getTime() - hours * 3_600_000);
-    const failed = (step: string, count: number, hours: number) =>
-      ({ fingerprint: step, step, count, firstAt: ago(hours), lastAt: AT }) as never;
-    const items = listAttentionItems(
-      overview({
-        causes: [
-          { ...cause(""), fingerprint: "old", letters: 30, firstAt: ago(99), lastAt: ago(98) },
-          { ...cause(""), fingerprint: "single", firstAt: AT, lastAt: AT },
-        ],
-        largeFailures: [failed("chronic", 2_000, 168), failed("outage", 200, 0.2)],
-        workersAlive: 0,
-      }),
-    );
-    expect(items.map(({ key }) => key)).toEqual([
-      "workers",
-      "failure outage",
-      "failure chronic",
-      "single",
-      "old",
-    ]);
   });
 
   it("describes overdue instances", () => {

@@ -1,60 +1,56 @@
 import { PAUSED_SUFFIX } from "@sagascope/core/internal/sagas";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
+import { groupBy } from "@/lib/group-by.ts";
 import { paths } from "@/lib/paths.ts";
-import { stateStyle } from "@/ui/state-table.ts";
-import { type AttentionItem, weightOf } from "./attention-item.ts";
-import { failureAttentionItems, retryAttentionItems } from "./failure-attention.ts";
-import { heldInstancesPhrase } from "./held-phrase.ts";
+import type { AttentionItem } from "./attention-item.ts";
+
 import { inputAttentionItems } from "./input-attention.ts";
 import { alertAttentionItems, lateAttentionItems } from "./late-attention.ts";
-import type { Overview } from "./overview.ts";
+import type { Situation } from "./overview.ts";
 
-const STUCK_GROUPS_MAX = 3;
-const GROWING_MIN = 3; // the fewest dead letters in this hour and the previous one for a cause to count as growing; fewer are isolated failures
 const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is reported, because a burst no longer explains it
-/** The reasons for an event that its instance no longer needed. No instance waits for such a dead letter. */
-const UNUSED_REASONS: readonly string[] = ["unused_event", "instance_done", "too_late"];
 
-/** Problems that need an operator, most severe first: every failure precedes every warning, and groups rank by weight. */
-export function listAttentionItems(overview: Overview): AttentionItem[] {
+/** The problems that are no incidents, most severe first. */
+export function listAttentionItems(overview: Situation): AttentionItem[] {
   const backlog = backlogItems(overview);
-  const causes = causeItems(overview);
   return [
     ...workerItems(overview),
+    ...stalledItems(overview),
     ...inputAttentionItems(overview),
     ...heldItems(overview),
     ...backlog,
-    ...unknownOutcomeItems(overview),
-    ...[
-      ...causes.filter(isFailure),
-      ...failureAttentionItems(overview),
-      ...stuckItems(overview),
-    ].sort(heaviestFirst),
-    ...moreStuckItems(overview),
+    ...stuckItems(overview),
     ...lateAttentionItems(overview, backlog.length > 0),
-    ...causes.filter((cause) => !isFailure(cause)).sort(heaviestFirst),
     ...moreCausesItems(overview),
-    ...retryAttentionItems(overview),
     ...overdueItems(overview),
     ...alertAttentionItems(overview),
     ...approvalItems(overview),
-  ].sort((one, other) => Number(isFailure(other)) - Number(isFailure(one)));
+  ].sort((one, other) => Number(isBlocking(other)) - Number(isBlocking(one)));
 }
 
-function heaviestFirst(one: AttentionItem, other: AttentionItem): number {
-  return (other.weight ?? 0) - (one.weight ?? 0);
+/** Whether it stops work that has no fault of its own. */
+export function isBlocking(item: AttentionItem): boolean {
+  return item.isBlocking ?? item.state === "failed";
 }
 
-function isFailure({ state, isWarning }: AttentionItem): boolean {
-  return !isWarning && stateStyle(state).tone === "red";
+/** Without a live worker, another item gives that as the cause. */
+function stalledItems({ stalled, workersAlive, at }: Situation): AttentionItem[] {
+  return (workersAlive === 0 ? [] : stalled).map(({ project, subjects, oldestSeconds }) => ({
+    key: `stalled ${project}`,
+    state: "failed",
+    what: `Work is stalled in project ${project}:`,
+    detail: `no worker is processing ${formatPlural(subjects, "subject")}. Check the worker logs.`,
+    since: new Date(at.getTime() - oldestSeconds * 1_000),
+    action: { label: "Workers", href: `${paths.pipes()}#workers` },
+  }));
 }
 
 /**
  * Reports that no worker is alive, even before a backlog has built up. Once there is a backlog, the backlog's item
  * gives this as its cause instead.
  */
-function workerItems(overview: Overview): AttentionItem[] {
+function workerItems(overview: Situation): AttentionItem[] {
   if (overview.workersAlive > 0 || backlogItems(overview).length > 0) return [];
   const action = { label: "Workers", href: `${paths.pipes()}#workers` };
   return [
@@ -69,7 +65,7 @@ function workerItems(overview: Overview): AttentionItem[] {
   ];
 }
 
-function approvalItems({ approvalsPending: count = 0 }: Overview): AttentionItem[] {
+function approvalItems({ approvalsPending: count = 0 }: Situation): AttentionItem[] {
   if (count === 0) return [];
   return [
     {
@@ -83,24 +79,25 @@ function approvalItems({ approvalsPending: count = 0 }: Overview): AttentionItem
   ];
 }
 
-function heldItems({ held }: Overview): AttentionItem[] {
+function heldItems({ held }: Situation): AttentionItem[] {
   return held.map((group) => {
-    const { what, verb } = heldInstancesPhrase([group]);
+    const { count, isLowerBound, machineId } = group;
     return {
       key: `held ${group.chartId} ${group.why}`,
-      state: "failed",
-      what,
-      detail: `${verb} held because ${group.why}`,
+      state: "stuck",
+      isBlocking: true,
+      what: `${isLowerBound ? "At least " : ""}${formatPlural(count, "instance")} of ${machineId}`,
+      detail: `${count === 1 ? "is" : "are"} held because ${group.why}`,
       since: undefined,
       action: {
-        label: group.count === 1 ? "Open" : "Open one",
+        label: "View cause and fix",
         href: paths.instance(group.machineId, group.example),
       },
     };
   });
 }
 
-function backlogItems({ queue, workersAlive, held, at }: Overview): AttentionItem[] {
+function backlogItems({ queue, workersAlive, held, at }: Situation): AttentionItem[] {
   if (queue.oldestMs === null || queue.oldestMs < BACKLOG_LATE_MS) return [];
   const cause = held.length > 0 ? ", possibly because its instance is held" : "";
   const why =
@@ -117,110 +114,54 @@ function backlogItems({ queue, workersAlive, held, at }: Overview): AttentionIte
   ];
 }
 
-/** Unknown outcomes have their own item, because only the largest causes are listed. */
-function unknownOutcomeItems({ unresolved }: Overview): AttentionItem[] {
-  const { unknownCalls, outcomeUnknown } = unresolved;
-  // A saga whose child has not finished compensating has no such dead letter.
-  const count = unknownCalls || outcomeUnknown;
-  if (count === 0) return [];
-  return [
-    {
-      key: "unknown outcomes",
-      state: "dead",
-      what: formatPlural(count, unknownCalls ? "call" : "instance"),
-      detail: `${count === 1 ? "has" : "have"} an unknown outcome, and may still be in effect`,
-      since: undefined,
-      action: {
-        label: "List",
-        href: unknownCalls
-          ? paths.deadLetters({ reason: "unknown_outcome" })
-          : paths.instances({ is: "outcome_unknown" }),
-      },
-    },
-  ];
-}
-
-function causeItems({ causes, at }: Overview): AttentionItem[] {
-  return causes.map((cause) => ({
-    key: cause.fingerprint,
-    state: "dead",
-    isWarning: cause.reasons?.every((reason) => UNUSED_REASONS.includes(reason)) ?? false,
-    what: cause.title,
-    detail: isGrowing(cause)
-      ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "dead letter")} in the last two hours`
-      : `in ${cause.consumer}: ${formatPlural(cause.letters, "dead letter")}`,
-    since: cause.lastAt,
-    weight: Math.max(weightOf(cause.letters, at, cause), isGrowing(cause) ? cause.lately : 0),
-    action: { label: "Open cause", href: paths.deadLetters({ cause: cause.fingerprint }) },
-  }));
-}
-
-function moreCausesItems({ causes, causeCount }: Overview): AttentionItem[] {
-  const count = causeCount - causes.length;
-  if (count <= 0) return [];
+function moreCausesItems({ unlisted }: Situation): AttentionItem[] {
+  if (unlisted === 0) return [];
   return [
     {
       key: "more causes",
       state: "dead",
-      isWarning: true,
-      what: formatPlural(count, "more cause"),
-      detail: "of dead letters",
+      what: "Smaller causes",
+      detail: "of dead letters are not listed here",
       since: undefined,
-      action: { label: "List", href: paths.deadLetters() },
+      action: { label: "Dead letters", href: paths.deadLetters() },
     },
   ];
 }
 
-/** Whether a significant share of the cause's dead letters is recent. */
-function isGrowing({ letters, lately }: Overview["causes"][number]): boolean {
-  return lately >= GROWING_MIN && lately * 4 > letters;
+/** Stuck instances by state, unless each of them has an open dead letter and so is in an incident. */
+function stuckItems({ stuckGroups }: Situation): AttentionItem[] {
+  const byState = groupBy(stuckGroups, ({ machineId, states }) => `${machineId} ${states[0]}`);
+  return [...byState].flatMap(([key, groups]) => {
+    const [first] = groups;
+    if (first === undefined || groups.every(({ unreported }) => !unreported)) return [];
+    const {
+      machineId,
+      states: [state = ""],
+      stateLabels,
+      oldestAt,
+    } = first;
+    // The list matches the state in any version, and in any region of a parallel state.
+    const count = stuckGroups
+      .filter((group) => group.machineId === machineId && group.states.includes(state))
+      .reduce((total, group) => total + group.count, 0);
+    return {
+      key: `stuck ${key}`,
+      state: "stuck",
+      what: `${formatPlural(count, "instance")} of ${machineId}`,
+      detail: `${count === 1 ? "is" : "are"} stuck in ${stateLabels[0]}: ${whyStuck(first)}`,
+      since: oldestAt,
+      action: { label: "List", href: paths.instances({ is: "stuck", machine: machineId, state }) },
+    };
+  });
 }
 
-function stuckItems({ stuckGroups, at }: Overview): AttentionItem[] {
-  return stuckGroups.slice(0, STUCK_GROUPS_MAX).map((group) => ({
-    key: `${group.chartId} ${group.states.join()} ${group.gaveUp}`,
-    state: "stuck",
-    what: `${formatPlural(group.count, "instance")} of ${group.machineId}`,
-    detail: `${group.count === 1 ? "is" : "are"} stuck in ${group.stateLabels.join(", ")}: ${whyStuck(group)}`,
-    since: group.oldestAt,
-    weight: weightOf(group.count, at, { firstAt: group.oldestAt }),
-    action: {
-      label: "List",
-      href: paths.instances({
-        is: "stuck",
-        machine: group.machineId,
-        // The list must not include the machine's other groups.
-        state: stuckGroups.some((other) => other !== group && other.machineId === group.machineId)
-          ? group.states[0]
-          : undefined,
-      }),
-    },
-  }));
-}
-
-function whyStuck({ gaveUp, stateLabels }: Overview["stuckGroups"][number]): string {
-  if (gaveUp) return "a service call failed permanently";
+function whyStuck({ gaveUp, stateLabels }: Situation["stuckGroups"][number]): string {
+  if (gaveUp) return "a call is no longer retried";
   const isRequest = stateLabels.some((label) => label.endsWith(PAUSED_SUFFIX));
   return isRequest ? "its request got no successful reply" : "no timer or event can advance it";
 }
 
-function moreStuckItems({ stuck, stuckGroups }: Overview): AttentionItem[] {
-  if (stuckGroups.length <= STUCK_GROUPS_MAX) return [];
-  const listed = stuckGroups.slice(0, STUCK_GROUPS_MAX);
-  const count = listed.reduce((left, group) => left - group.count, stuck.count);
-  return [
-    {
-      key: "more stuck",
-      state: "stuck",
-      what: formatPlural(count, "more instance"),
-      detail: `${count === 1 ? "is" : "are"} stuck`,
-      since: undefined,
-      action: { label: "List", href: paths.instances({ is: "stuck" }) },
-    },
-  ];
-}
-
-function overdueItems({ overdueByMachine, at }: Overview): AttentionItem[] {
+function overdueItems({ overdueByMachine, at }: Situation): AttentionItem[] {
   return overdueByMachine.map(({ machineId, count, byMs }) => ({
     key: `overdue ${machineId}`,
     state: "overdue",

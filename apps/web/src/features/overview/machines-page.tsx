@@ -6,7 +6,7 @@ import { MachinesCard } from "./components/machines-card.tsx";
 import { StartButton } from "./start/start-button.tsx";
 import { useOverview } from "./use-overview.tsx";
 
-/** Every registered machine, with the same counts as on the overview. */
+/** Every registered machine, with its counts. */
 export function MachinesPage() {
   const { query, rangeChoice } = useOverview();
   const machineIds = query.data?.machines.map(({ machineId }) => machineId) ?? [];

@@ -1,83 +1,141 @@
 "use client";
 
+import { chartRangeOf } from "@/lib/chart-range.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
-import type { RouterOutputs } from "@/trpc/react.tsx";
-import { usePendingApprovals } from "@/trpc/use-pending-approvals.ts";
+import { Button, ButtonLink } from "@/ui/button.tsx";
+import { Card } from "@/ui/card.tsx";
+import { EmptyState } from "@/ui/empty-state.tsx";
+import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { AttentionCard } from "./components/attention-card.tsx";
-import { CausesCard } from "./components/causes-card.tsx";
-import { ChartsRow } from "./components/charts-card.tsx";
-import { HeldNote } from "./components/held-note.tsx";
-import { MachinesCard } from "./components/machines-card.tsx";
-import { PipesCard } from "./components/pipes-card.tsx";
-import { StalledNotes } from "./components/stalled-notes.tsx";
-import { TotalsCard } from "./components/totals-card.tsx";
-import { listAttentionItems } from "./list-attention-items.ts";
-import type { Overview } from "./overview.ts";
+import { ActivityCard } from "./components/activity-card.tsx";
+import { IncidentList } from "./incidents/incident-list.tsx";
+import { listRows, type Row } from "./list-rows.ts";
+import type { Situation } from "./overview.ts";
+import { ExampleTour } from "./start/example-tour.tsx";
 import { GetStartedCard } from "./start/get-started-card.tsx";
 import { useOverview } from "./use-overview.tsx";
+import { useSituation } from "./use-situation.ts";
 
-const COLUMNS = "grid min-h-0 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]";
+const REFRESH_MS = 1_000;
+const ROWS_SHOWN = 12;
+const QUIET_SHOWN = 2;
 
-/** Shows problems that need attention, then totals, machines and queues. */
-export function OverviewPage() {
-  const { query, rangeChoice } = useOverview();
-  const approvalsPending = usePendingApprovals();
+/**
+ * What needs a person, then what needs nobody, then the totals.
+ *
+ * @param props.unfolds - lists every quiet group; `history` also those older than a week, unless the URL has a range
+ */
+export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "history" }) {
+  const url = useUrlParams();
+  const machine = url.get("machine");
+  const ended =
+    chartRangeOf(url.get("ended"), undefined) ?? (unfolds === "history" ? "all" : undefined);
+  const query = useSituation(REFRESH_MS, ended && { ended });
+  const unfinished = query.data?.jobs.length ?? 0;
+  const quietRows = ({ quiet }: Situation): readonly Row[] =>
+    quiet
+      .filter(({ parts }) =>
+        parts.some(({ filter }) => (machine ?? filter.machine) === filter.machine),
+      )
+      // Brief retries come and go within seconds.
+      .filter(({ parts }) => unfolds !== undefined || parts.some(({ kind }) => kind !== "retrying"))
+      .map((incident) => ({ id: incident.id, incident }));
   return (
     <>
-      <PageTitle title="Overview" actions={rangeChoice} />
-      <QueryView query={query} what="the overview" consequence="There may be problems." rows={12}>
-        {(overview) => (
+      <PageTitle
+        title="Incidents"
+        actions={
           <>
-            <HeldNote held={overview.held} />
-            <StalledNotes stalled={overview.stalled} />
-            {overview.machines.length > 0 && !overview.hasInstances ? (
-              <NewProject overview={{ ...overview, approvalsPending }} />
-            ) : (
-              <RunningProject overview={{ ...overview, approvalsPending }} />
+            {machine !== undefined && (
+              <Button size="sm" onClick={() => url.set({ machine: undefined }, "push")}>
+                Show all machines
+              </Button>
             )}
+            <ButtonLink
+              kind="ghost"
+              after="arrow"
+              href={paths.replayJobs({ show: unfinished > 0 ? "unfinished" : undefined })}
+            >
+              {unfinished > 0 ? formatPlural(unfinished, "unfinished job") : "Jobs"}
+            </ButtonLink>
+          </>
+        }
+      />
+      <QueryView query={query} what="the incidents" consequence="There may be problems." rows={6}>
+        {({ at, isExample }) => (
+          <>
+            {isExample && <ExampleTour />}
+            <IncidentList query={query} rowsOf={listRows} shownMax={ROWS_SHOWN}>
+              {(rows) => (
+                <Card label="Needs a person" className="overflow-clip">
+                  {rows ?? <EmptyState title="Nothing needs a person." checkedAt={at} />}
+                </Card>
+              )}
+            </IncidentList>
+            <IncidentList
+              query={query}
+              rowsOf={quietRows}
+              shownMax={unfolds ? Number.POSITIVE_INFINITY : QUIET_SHOWN}
+            >
+              {(rows) =>
+                rows && (
+                  <section aria-label="No action needed">
+                    <div className="mb-1.5 flex justify-between px-1 text-12 text-ink-2">
+                      <h2 className="font-strong">No action needed{machine && ` in ${machine}`}</h2>
+                      {ended !== "all" && (
+                        <Link href={paths.failedSagas({ machine })} className="link">
+                          Older
+                        </Link>
+                      )}
+                    </div>
+                    <div className="overflow-clip rounded-3 border border-line">{rows}</div>
+                  </section>
+                )
+              }
+            </IncidentList>
           </>
         )}
       </QueryView>
+      <Activity />
     </>
   );
 }
 
-type Props = { readonly overview: RouterOutputs["overview"]["get"] & Overview };
-
-/** Until the first instance exists, instructions for starting one replace the all-zero totals. */
-function NewProject({ overview }: Props) {
+/** Until the first instance exists, instructions for starting one replace the totals. */
+function Activity() {
+  const { query, rangeChoice } = useOverview();
   return (
-    <>
-      {listAttentionItems(overview).length > 0 && <AttentionCard overview={overview} />}
-      <GetStartedCard machineIds={overview.machines.map(({ machineId }) => machineId)} />
-      <div className={`${COLUMNS} flex-1`}>
-        <MachinesCard overview={overview} range={overview.range} />
-        <PipesCard overview={overview} />
-      </div>
-    </>
-  );
-}
-
-function RunningProject({ overview }: Props) {
-  return (
-    <>
-      <div className={`${COLUMNS} flex-none`}>
-        <AttentionCard overview={overview} />
-        <CausesCard overview={overview} range={overview.range} />
-      </div>
-      {overview.hasOnlySources ? (
-        <PipesCard overview={overview} hasOnlySources />
-      ) : (
-        <>
-          <TotalsCard overview={overview} range={overview.range} />
-          <ChartsRow overview={overview} range={overview.range} />
-          <div className={`${COLUMNS} flex-1`}>
-            <MachinesCard overview={overview} range={overview.range} />
-            <PipesCard overview={overview} />
-          </div>
-        </>
-      )}
-    </>
+    <QueryView
+      query={query}
+      what="the totals"
+      consequence="Instances may still be running."
+      rows={4}
+    >
+      {(overview) => {
+        if (overview.hasOnlySources) return null;
+        if (overview.hasInstances && overview.machines.length > 0)
+          return (
+            <ActivityCard overview={overview} range={overview.range} rangeChoice={rangeChoice} />
+          );
+        // A child saga is started by its parent, so it is offered last.
+        const machineIds = overview.machines
+          .map(({ machineId }) => machineId)
+          .sort(
+            (one, other) =>
+              Number(overview.childMachines.includes(one)) -
+              Number(overview.childMachines.includes(other)),
+          );
+        return machineIds.length > 0 ? (
+          <GetStartedCard machineIds={machineIds} />
+        ) : (
+          <EmptyState title="No machine is registered yet." because="filtered">
+            A worker registers its charts when it starts.
+          </EmptyState>
+        );
+      }}
+    </QueryView>
   );
 }

@@ -3,4 +3,9 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 export type Overview = Omit<
   RouterOutputs["overview"]["get"],
   "range" | "hasOnlySources" | "hasInstances"
-> & { readonly approvalsPending?: number };
+>;
+
+/** Everything that may need a person. */
+export type Situation = RouterOutputs["incidents"]["list"] & { readonly approvalsPending?: number };
+export type Incident = Situation["incidents"][number];
+export type Part = Incident["parts"][number];

@@ -4,7 +4,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { RangeChoice } from "@/ui/range-choice.tsx";
 
-const REFRESH_MS = 1_000; // limited, because the query aggregates whole tables
+const REFRESH_MS = 2_000; // limited, because the query aggregates whole tables
 
 /** The live overview for the time range in the URL, and the control that changes the range. */
 export function useOverview() {
@@ -14,7 +14,7 @@ export function useOverview() {
   const query = useLiveQuery(
     trpc.overview.get.queryOptions({ range: chosen }, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
-    // Poll too: no notification is sent when work becomes late, or when a source, intake or retry changes its status.
+    // Poll too: no notification is sent when work becomes late, or when the time range moves on.
     {
       intervalMs: REFRESH_MS,
       pollWhile: () => true,

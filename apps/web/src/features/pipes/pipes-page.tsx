@@ -33,7 +33,7 @@ import {
 
 const REFRESH_MS = 1_000; // limited, because the query counts whole tables
 
-/** The "Queues and workers" page: sources, schedules, limits, backlogs, feeds, timers and workers. */
+/** The "Queues and workers" page: workers, sources, schedules, limits, backlogs, feeds and timers. */
 export function PipesPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -74,6 +74,9 @@ export function PipesPage() {
         {(pipes) => (
           <>
             <BlockageNotes pipes={pipes} />
+            <div id="workers">
+              <WorkersCard pipes={pipes} onRelease={mayOperate ? setWorkerToRelease : undefined} />
+            </div>
             {pipes.inputs.length > 0 && (
               <div id="sources" className="grid flex-none">
                 <InputsCard inputs={pipes.inputs} />
@@ -89,17 +92,19 @@ export function PipesPage() {
                 <LimitsCard limits={pipes.limits} />
               </div>
             )}
-            <TrendCards pipes={pipes} range={range} />
+
             <div id="outbox">
               <OutboxCard pipes={pipes} range={range} />
             </div>
-            <div id="feeds" className="grid flex-none">
-              <FeedsCard
-                pipes={pipes}
-                range={range}
-                onMove={mayOperate ? setFeedToMove : undefined}
-              />
-            </div>
+            {pipes.feeds.length > 0 && (
+              <div id="feeds" className="grid flex-none">
+                <FeedsCard
+                  pipes={pipes}
+                  range={range}
+                  onMove={mayOperate ? setFeedToMove : undefined}
+                />
+              </div>
+            )}
             <div className="grid min-h-0 flex-none gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">
               <div id="dispatchers" className="grid">
                 <DispatchersCard pipes={pipes} range={range} />
@@ -108,9 +113,8 @@ export function PipesPage() {
                 <TimersCard pipes={pipes} />
               </div>
             </div>
-            <div id="workers">
-              <WorkersCard pipes={pipes} onRelease={mayOperate ? setWorkerToRelease : undefined} />
-            </div>
+
+            <TrendCards pipes={pipes} range={range} />
             <div id="database">
               <DatabaseCard size={pipes.database} />
             </div>

@@ -59,12 +59,12 @@ it("JobPage shows the action of a bulk dry run on instances, and links each row 
   expect((await screen.findByText("order-42")).getAttribute("href")).toBe(
     "/instances/order/order-42",
   );
-  expect(await screen.findByText("Apply to 1 instance…")).toBeDefined();
+  expect(await screen.findByText("Send GO to 1 instance…")).toBeDefined();
   for (const text of [
-    "Dry run: bulk send of 1 instance",
+    "Dry run: Send GO to 1 instance",
     "Send GO",
     '{"payload":{"n":1}}',
-    "would be applied",
+    "would be sent",
   ]) {
     expect(screen.getByText(text)).toBeDefined();
   }
@@ -77,7 +77,7 @@ it("JobPage does not offer to apply a dry run in which no instance would succeed
     "replayJobs.items": () => [{ ...ITEM, state: "failed", outcome: "refused" }],
   });
   expect(await screen.findByText("Nothing to apply: no instance would succeed.")).toBeDefined();
-  expect(screen.queryByRole("button", { name: /^Apply/ })).toBeNull();
+  expect(screen.queryByRole("button", { name: /^Send/ })).toBeNull();
   expect(await screen.findByRole("columnheader", { name: "Machine" })).toBeDefined();
 });
 

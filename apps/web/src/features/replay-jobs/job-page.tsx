@@ -1,6 +1,14 @@
 "use client";
 
-import { ReplaySucceeded } from "@/components/replay-succeeded.tsx";
+import { isInstanceJob, isNothingToApply } from "@/components/jobs/instance-job-format.ts";
+import {
+  isJobInProgress,
+  type Job,
+  jobStatusBadge,
+  jobTitle,
+} from "@/components/jobs/job-format.ts";
+import { actionTitle, causeText } from "@/components/jobs/job-words.ts";
+import { ReplaySucceeded } from "@/components/jobs/replay-succeeded.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -25,8 +33,6 @@ import { JobItems } from "./components/job-items.tsx";
 import { JobProgress } from "./components/job-progress.tsx";
 import { LeftOpenNote } from "./components/left-open-note.tsx";
 import { SendsNote } from "./components/sends-note.tsx";
-import { isInstanceJob, isNothingToApply } from "./instance-job-format.ts";
-import { isJobInProgress, type Job, jobStatusBadge, jobTitle } from "./job-format.ts";
 import { useSpeed } from "./use-speed.ts";
 
 /** One job's progress, item outcomes and controls. */
@@ -43,7 +49,7 @@ export function JobPage({ id }: { readonly id: string }) {
         <EmptyState
           title="Replay job not found."
           because="filtered"
-          action={<ButtonLink href={paths.replayJobs()}>All replay jobs</ButtonLink>}
+          action={<ButtonLink href={paths.replayJobs()}>All jobs</ButtonLink>}
         >
           No replay job has the id <span className="mono">{id}</span>.
         </EmptyState>
@@ -59,6 +65,7 @@ export function JobPage({ id }: { readonly id: string }) {
 
 function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number }) {
   const me = useMe();
+  const cause = causeText(job);
   const speed = useSpeed(job, seenAtMs);
   const { tone, glyph, label } = jobStatusBadge(job);
   const mayChange = useHasPermission(isInstanceJob(job) ? "operate" : "replay");
@@ -69,11 +76,10 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
         actions={
           isInstanceJob(job)
             ? job.dryRun && mayChange && <ApplyButton job={job} />
-            : job.kind === "replay" &&
-              job.dryRun &&
+            : job.dryRun &&
               !isNothingToApply(job) && (
                 <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
-                  Replay these dead letters…
+                  {actionTitle(job)}…
                 </ButtonLink>
               )
         }
@@ -93,6 +99,7 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
           )}
         </span>
       </PageTitle>
+      {cause && <p className="-mt-2 flex-none text-14 wrap-anywhere">{cause}</p>}
       {job.why && job.state === "paused" && (
         <Note kind="warn" title={`Paused${job.why.startsWith("by ") ? "" : ":"} ${job.why}.`}>
           {job.why.startsWith("by ")

@@ -1,5 +1,7 @@
 "use client";
 
+import { type Job, jobStatusBadge, jobTitle, sharesOf } from "@/components/jobs/job-format.ts";
+import { causeText } from "@/components/jobs/job-words.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -18,22 +20,29 @@ import { Link } from "@/ui/link.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { PageButtons } from "@/ui/page-buttons.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ApprovalRequests } from "./components/approval-requests.tsx";
-import { type Job, jobKindLabel, jobStatusBadge, sharesOf } from "./job-format.ts";
 
 const PAGE_ROWS = 50;
 const REFRESH_MS = 500;
 
-/** Lists bulk jobs and their dry runs, newest first. */
+const SHOWN = [
+  { value: "unfinished", label: "Unfinished" },
+  { value: "real", label: "All jobs" },
+  { value: "all", label: "With dry runs" },
+] as const;
+
+/** Lists bulk jobs, newest first. */
 export function JobsPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
   const afterId = url.get("after");
+  const show = SHOWN.find(({ value }) => value === url.get("show"))?.value ?? "real";
   const query = useLiveQuery(
     trpc.replayJobs.list.queryOptions(
-      { afterId, limit: PAGE_ROWS },
+      { afterId, limit: PAGE_ROWS, only: show === "all" ? undefined : show },
       { placeholderData: (old) => old },
     ),
     { deadLetters: true },
@@ -48,7 +57,17 @@ export function JobsPage() {
   const lastId = rows.length === PAGE_ROWS ? rows.at(-1)?.id : undefined;
   return (
     <>
-      <PageTitle title="Jobs" sub="Bulk operations with a dry run, canary and rate limit." />
+      <PageTitle
+        title="Jobs"
+        actions={
+          <Segmented
+            label="Show"
+            options={SHOWN}
+            value={show}
+            onChange={(next) => url.set({ show: next, after: undefined }, "push")}
+          />
+        }
+      />
       <ApprovalRequests />
       <Card label="Replay jobs" className="flex min-h-0 flex-1 flex-col overflow-hidden">
         <QueryView
@@ -76,7 +95,9 @@ export function JobsPage() {
               />
             ) : (
               <EmptyState
-                title="No replay jobs yet."
+                title={
+                  show === "unfinished" ? "No job is running or paused." : "No replay jobs yet."
+                }
                 checkedAt={new Date(query.dataUpdatedAt)}
                 action={<ButtonLink href={paths.deadLetters()}>Dead letters</ButtonLink>}
               >
@@ -131,10 +152,11 @@ function JobCells({ job }: { readonly job: Job }) {
   const { tone, glyph, label } = jobStatusBadge(job);
   return (
     <>
-      <Td>
+      <Td className="py-1.5 whitespace-normal wrap-anywhere">
         <Link href={paths.replayJob(job.id)} className="font-strong hover:underline">
-          {jobKindLabel(job)}
+          {jobTitle(job)}
         </Link>
+        <span className="line-clamp-2 text-12 text-ink-2">{causeText(job)}</span>
       </Td>
       <Td>
         <span className="flex items-center gap-2">

@@ -42,7 +42,13 @@ export function AppShell(props: AppShellProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: going to another page closes the menu
   useEffect(() => setMenuOpen(false), [pathname]);
   const { nav } = rail;
-  const places = useMemo(() => [...nav.flatMap(({ pages }) => pages), DOCUMENTATION], [nav]);
+  const places = useMemo(
+    () => [
+      ...nav.flatMap(({ pages, otherPages = [] }) => [...pages, ...otherPages]),
+      DOCUMENTATION,
+    ],
+    [nav],
+  );
   useShellKeys(places, setOpen);
   const shell = useMemo(
     () => ({

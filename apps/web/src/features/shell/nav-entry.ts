@@ -17,19 +17,20 @@ export interface NavSection {
   readonly otherPaths?: readonly string[];
   /** Whether the section is hidden in a project that has only dead-letter sources. */
   readonly needsMachines?: boolean;
+  /** Pages that have no tab, and are reached by a link, a shortcut or the palette. */
+  readonly otherPages?: readonly NavEntry[];
+  /** How many things need a person. */
   readonly count?: number;
-  /** What the count is of, if the label does not say. */
-  readonly countMeaning?: string;
-  /** `bad` shows a count above zero in red, meaning that the section needs attention. */
-  readonly tone?: "bad";
 }
 
 export function findSection(
   sections: readonly NavSection[],
   pathname: string,
 ): NavSection | undefined {
-  return sections.find(({ pages, otherPaths = [] }) =>
-    [...pages, ...otherPaths.map((href) => ({ href }))].some((page) => isCurrent(page, pathname)),
+  return sections.find(({ pages, otherPages = [], otherPaths = [] }) =>
+    [...pages, ...otherPages, ...otherPaths.map((href) => ({ href }))].some((page) =>
+      isCurrent(page, pathname),
+    ),
   );
 }
 

@@ -67,11 +67,11 @@ function NavLink(props: {
   readonly onClick: (() => void) | undefined;
 }) {
   const { current, onClick } = props;
-  const { label, pages, count, countMeaning, tone } = props.section;
+  const { label, pages, count } = props.section;
   return (
     <Link
       href={pages[0].href}
-      title={`${pages.map((page) => page.label).join(", ")}${count && countMeaning ? `: ${count} ${countMeaning}` : ""}`}
+      title={pages.map((page) => page.label).join(", ")}
       onClick={onClick}
       aria-current={current ? "page" : undefined}
       className={cx(
@@ -81,25 +81,18 @@ function NavLink(props: {
     >
       <Glyph name={pages[0].glyph} />
       <span className="truncate narrow:max-wide:sr-only">{label}</span>
-      {count !== undefined && <NavCount count={count} bad={tone === "bad" && count > 0} />}
+      {count !== undefined && <NavCount count={count} />}
     </Link>
   );
 }
 
-function NavCount({ count, bad }: { readonly count: number; readonly bad: boolean }) {
+function NavCount({ count }: { readonly count: number }) {
   return (
     <>
-      <span
-        className={cx(
-          "ml-auto text-11 narrow:max-wide:sr-only",
-          bad ? "font-strong text-red" : "text-ink-3",
-        )}
-      >
+      <span className="ml-auto text-11 font-strong text-red narrow:max-wide:sr-only">
         {formatCount(count)}
       </span>
-      {bad && (
-        <i className="absolute top-1 right-1 size-1.5 rounded-full bg-red max-narrow:hidden wide:hidden" />
-      )}
+      <i className="absolute top-1 right-1 size-1.5 rounded-full bg-red max-narrow:hidden wide:hidden" />
     </>
   );
 }

@@ -113,6 +113,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "replayJobs.selectFailed": ofJob,
   "replayJobs.start": ofSelection,
   "replayJobs.resolve": ofSelection,
+  "replayJobs.withAnswer": ofSelection,
   "replayJobs.change": ofJob,
   "replayJobs.setPace": ofJob,
   "instanceJobs.preview": ofFilter,

@@ -3,6 +3,8 @@ import {
   type ApprovalRequester,
   appliesToFailed,
   type BulkAction,
+  describeLetters,
+  failurePattern,
   findInstanceSelection,
   findReplayJob,
   freezeInstances,
@@ -36,6 +38,7 @@ const SETTLED_PHASES: readonly string[] = ["completed", "compensated", "cancelle
 type TargetFilter = InstanceFilter & {
   readonly machine: string;
   readonly subjects?: readonly string[];
+  readonly cause?: string;
 };
 
 /**
@@ -54,6 +57,7 @@ export async function previewInstances(
   ]);
   const kept = {
     ...filter,
+    ...(await describeCause({ prisma, pool }, filter)),
     subjects: filter.subjects?.length,
     consideredMax: isPart ? KEYS_MAX : undefined,
   };
@@ -61,9 +65,25 @@ export async function previewInstances(
   return freezeInstances(fromPgPool(pool), request);
 }
 
+/** The step and error of the filter's cause, as `freezeInstances` stores those of a group of failures. */
+async function describeCause(
+  { prisma, pool }: DatabaseHandles,
+  { cause: fingerprint, machine: machineId }: TargetFilter,
+): Promise<Record<string, string>> {
+  if (fingerprint === undefined) return {};
+  const where = { fingerprint, machineId, resolvedAt: null };
+  const sample = await prisma.deadLetter.findFirst({ where, select: { id: true } });
+  const [letter] = await describeLetters(fromPgPool(pool), sample ? [sample.id] : []);
+  if (letter === undefined) return {};
+  return {
+    [letter.step?.isCompensation ? "failedCompensation" : "failedStep"]: letter.name,
+    failedWith: failurePattern({ reason: "error", error: letter.error }),
+  };
+}
+
 async function listTargets(
   prisma: PrismaClient,
-  { subjects, ...filter }: TargetFilter,
+  { subjects, cause, ...filter }: TargetFilter,
   action: BulkAction,
 ): Promise<InstanceTarget[]> {
   const source = await chooseSource(prisma, filter, await listChartNames(prisma));
@@ -76,7 +96,12 @@ async function listTargets(
     : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
   const retrying =
     action.kind === "retry" ? Prisma.sql`AND ${isAmong(Prisma.raw(RETRYING_KEYS))}` : Prisma.empty;
-  const condition = Prisma.sql`${source.condition} ${named} ${retrying} AND ${applies}`;
+  const ofCause =
+    cause === undefined
+      ? Prisma.empty
+      : Prisma.sql`AND ${isAmong(Prisma.sql`
+        SELECT machine_id, subject FROM sagascope.dead_letter WHERE fingerprint = ${cause} AND resolved_at IS NULL`)}`;
+  const condition = Prisma.sql`${source.condition} ${named} ${retrying} ${ofCause} AND ${applies}`;
   const place = source.place && {
     ...source.place,
     phases: source.place.phases.filter((phase) => isRestart || !SETTLED_PHASES.includes(phase)),

@@ -72,7 +72,11 @@ export async function previewSelection(
   return freezeSelection(sql, { project, filter: narrowed, purpose, actor: actor.email });
 }
 
-/** @throws {ReplayRefusedError} if the selection was not frozen for a replay, or cannot be replayed */
+/**
+ * Start a replay, or the dry run of a replay or a resolution.
+ *
+ * @throws {ReplayRefusedError} if the selection was frozen for something else, or cannot be replayed
+ */
 export async function startJob(
   pool: pg.Pool,
   actor: Actor,
@@ -80,13 +84,21 @@ export async function startJob(
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
   await requireVisibleChildren(pool, actor, request.selectionId);
+  const isResolution =
+    request.dryRun && (await findPurpose(pool, request.selectionId)) === "resolve";
   const id = await startReplayJob(sql, {
     ...request,
-    kind: "replay",
+    kind: isResolution ? "resolve" : "replay",
     actor: actor.email,
     account: actor,
   });
   return getJob(pool, id);
+}
+
+async function findPurpose(pool: pg.Pool, selectionId: string): Promise<string | undefined> {
+  const text = "SELECT purpose FROM sagascope.letter_selection WHERE id = $1";
+  const [row] = await fromPg(pool).query<{ purpose: string }>("find purpose", text, [selectionId]);
+  return row?.purpose;
 }
 
 /** @throws {ReplayRefusedError} if the selection was not frozen for resolving, or is already being resolved */

@@ -20,6 +20,7 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "deadLetters.facets": 500,
   "deadLetters.list": 500,
   "failedSagas.retrying": 1_000,
+  "incidents.list": 1_000,
   "instances.facets": 2_000,
   "instances.list": 500,
   "machines.durations": 10_000,

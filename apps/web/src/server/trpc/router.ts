@@ -11,6 +11,7 @@ import { deadLettersRouter } from "./routers/dead-letters.ts";
 import { envelopesRouter } from "./routers/envelopes.ts";
 import { erasureRouter } from "./routers/erasure.ts";
 import { failedSagasRouter } from "./routers/failed-sagas.ts";
+import { incidentsRouter } from "./routers/incidents.ts";
 import { instanceJobsRouter } from "./routers/instance-jobs.ts";
 import { instancesRouter } from "./routers/instances.ts";
 import { liveRouter } from "./routers/live.ts";
@@ -44,6 +45,7 @@ export const appRouter = router({
   envelopes: envelopesRouter,
   erasure: erasureRouter,
   failedSagas: failedSagasRouter,
+  incidents: incidentsRouter,
   instanceJobs: instanceJobsRouter,
   instances: instancesRouter,
   live: liveRouter,

@@ -63,6 +63,8 @@ export function buildProgramEnv(
   return {
     ...withoutSecretFileVariables(settings.variables),
     ...world,
+    // The console then links to orders that the traffic places.
+    ...(settings.demo === "world and traffic" && { SAGASCOPE_EXAMPLE: "1" }),
     ...NEXT_ENV,
     DATABASE_URL: facts.databaseUrl,
     SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl,

@@ -1,13 +1,14 @@
 import type { Metadata } from "next";
-import { FailedSagasPage } from "@/features/failed-sagas/failed-sagas-page.tsx";
+import { OverviewPage } from "@/features/overview/overview-page.tsx";
 import { Page } from "@/features/shell/page.tsx";
 
-export const metadata: Metadata = { title: "Step failures" };
+export const metadata: Metadata = { title: "Incidents" };
 
+/** `/failed-sagas?machine=&ended=`: the incidents, with every group of compensated sagas. */
 export default function FailedSagas() {
   return (
-    <Page layout="fit" crumbs={[{ label: "Step failures" }]}>
-      <FailedSagasPage />
+    <Page crumbs={[{ label: "Incidents" }]}>
+      <OverviewPage unfolds="history" />
     </Page>
   );
 }

@@ -1,13 +1,14 @@
 import type { Metadata } from "next";
-import { RetryingPage } from "@/features/failed-sagas/retrying-page.tsx";
+import { OverviewPage } from "@/features/overview/overview-page.tsx";
 import { Page } from "@/features/shell/page.tsx";
 
-export const metadata: Metadata = { title: "Retrying" };
+export const metadata: Metadata = { title: "Incidents" };
 
+/** The incidents, with brief retries too. */
 export default function Retrying() {
   return (
-    <Page layout="fit" crumbs={[{ label: "Retrying" }]}>
-      <RetryingPage />
+    <Page crumbs={[{ label: "Incidents" }]}>
+      <OverviewPage unfolds="recent" />
     </Page>
   );
 }

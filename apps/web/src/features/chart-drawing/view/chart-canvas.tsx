@@ -27,7 +27,6 @@ import {
   minimapSize,
   overflows,
   type Place,
-  READABLE_ZOOM,
   showingViewport,
 } from "@/lib/viewport.ts";
 import { MINIMAP_STYLE, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
@@ -240,24 +239,20 @@ function useViewport(
   const latestSelected = useRef(selected);
   latestSelected.current = selected;
   const wasMoved = useRef(false);
-  const isWhole = useRef(false); // whether the user asked to fit the whole chart
 
   const fitIn = useCallback(
-    (place: Place, zoomMin: number) => {
+    (place: Place) => {
       const focused = openingFocus(layout, latestMarks.current, latestSelected.current);
-      void setViewport(fittingViewport(layout, place, zoomMin, focused, CHART_FIT_MAX));
+      void setViewport(fittingViewport(layout, place, ZOOM_MIN, focused, CHART_FIT_MAX));
     },
     [setViewport, layout],
   );
-  const fit = useCallback(
-    (zoomMin = ZOOM_MIN) => wrapper.current && fitIn(wrapper.current, zoomMin),
-    [fitIn, wrapper],
-  );
+  const fit = useCallback(() => wrapper.current && fitIn(wrapper.current), [fitIn, wrapper]);
   const fitFirst = useCallback(() => {
     // Use the size that React Flow measured while it was empty. Measuring now would force a browser layout of the whole
     // chart at a zoom that is about to change.
     const { width, height } = store.getState();
-    if (!wasMoved.current) fitIn({ clientWidth: width, clientHeight: height }, READABLE_ZOOM);
+    if (!wasMoved.current) fitIn({ clientWidth: width, clientHeight: height });
   }, [fitIn, store]);
   const show = useCallback(
     (path: string) => {
@@ -270,9 +265,7 @@ function useViewport(
   useEffect(() => {
     const box = wrapper.current;
     if (!box) return;
-    const observer = new ResizeObserver(
-      () => wasMoved.current || fit(isWhole.current ? ZOOM_MIN : READABLE_ZOOM),
-    );
+    const observer = new ResizeObserver(() => wasMoved.current || fit());
     observer.observe(box);
     return () => observer.disconnect();
   }, [fit, wrapper]);
@@ -293,7 +286,7 @@ function useViewport(
   };
   const fitWhole = () => {
     wasMoved.current = false;
-    isWhole.current = true;
+
     fit();
   };
   return {

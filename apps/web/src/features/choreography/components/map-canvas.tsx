@@ -11,7 +11,6 @@ import {
   minimapCorner,
   minimapSize,
   overflows,
-  READABLE_ZOOM,
   showingViewport,
 } from "@/lib/viewport.ts";
 import { IconButton } from "@/ui/button.tsx";
@@ -30,7 +29,7 @@ export interface MapProps {
   readonly onSelect: (id: string | undefined) => void;
 }
 
-/** The map as React Flow nodes and edges. It opens at a readable zoom, with a minimap if it does not fit. */
+/** The map as React Flow nodes and edges. It opens whole, and has a minimap once the user has zoomed in. */
 export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLayout, MapLayout] }) {
   const { data, layouts, selected, onSelect } = props;
   const flow = useReactFlow();
@@ -41,20 +40,19 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
   const isCut = useStore(
     ({ transform }) => clientWidth > 0 && overflows(layout, place, transform[2]),
   );
-  // The smallest zoom to fit the map with; undefined once the user has panned or zoomed.
-  const [zoomMin, setZoomMin] = useState<number | undefined>(READABLE_ZOOM);
+  // False once the user has panned or zoomed.
+  const [isFitted, setIsFitted] = useState(true);
   const focus = focusOf(layout, selected);
   useEffect(() => {
-    if (zoomMin !== undefined)
-      void flow.setViewport(fittingViewport(layout, place, zoomMin, focus));
-  }, [flow, layout, place, zoomMin, focus]);
+    if (isFitted) void flow.setViewport(fittingViewport(layout, place, ZOOM_MIN, focus));
+  }, [flow, layout, place, isFitted, focus]);
   const byHand = (move: () => unknown) => () => {
-    setZoomMin(undefined);
+    setIsFitted(false);
     move();
   };
   const zoomIn = byHand(flow.zoomIn);
   const zoomOut = byHand(flow.zoomOut);
-  const fit = () => setZoomMin(ZOOM_MIN);
+  const fit = () => setIsFitted(true);
   useKeys([
     { keys: "+", label: "zoom in", group: "Map", run: zoomIn },
     { keys: "=", label: "zoom in", group: "Map", run: zoomIn },
@@ -98,10 +96,10 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
         nodeTypes={NODE_TYPES}
         edgeTypes={EDGE_TYPES}
         minZoom={ZOOM_MIN}
-        onMove={(event) => event && setZoomMin(undefined)}
+        onMove={(event) => event && setIsFitted(false)}
       >
         {isCut && (
-          <div className="contents" onPointerDownCapture={() => setZoomMin(undefined)}>
+          <div className="contents" onPointerDownCapture={() => setIsFitted(false)}>
             <MiniMap<MapFlowNode>
               pannable
               position={minimapCorner(

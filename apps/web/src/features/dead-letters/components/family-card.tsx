@@ -1,3 +1,4 @@
+import { AttemptsList } from "@/components/diagnosis/attempts-list.tsx";
 import { backgroundOf, pathText } from "@/components/diagnosis/cause-words.ts";
 import { InEffectList } from "@/components/diagnosis/in-effect-list.tsx";
 import { paths } from "@/lib/paths.ts";
@@ -38,6 +39,7 @@ export function FamilyCard({
           </p>
         )}
         <InEffectList {...diagnosis} />
+        <AttemptsList subject={root.subject} className="mt-2 border-t border-line pt-1.5" />
       </div>
     </Card>
   );

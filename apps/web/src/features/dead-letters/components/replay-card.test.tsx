@@ -87,8 +87,8 @@ describe("ReplayCard", () => {
           answer({ report: report({ outcome: "retrying", checks, effects }) }),
       },
     );
-    await screen.findByText("Would run the compensation");
-    expect(screen.getByRole("button", { name: "Run the compensation" })).toBeDefined();
+    await screen.findByText("Would undo the step");
+    expect(screen.getAllByRole("button", { name: "Undo the step" }).at(-1)).toBeDefined();
     expect(document.body.textContent).not.toContain("same idempotency key");
   });
 

@@ -11,12 +11,7 @@ import { Note } from "@/ui/note.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
 import { resolutionWarning } from "../letter-format.ts";
-import {
-  confirmationOf,
-  IMPORTED_ACTIONS,
-  LETTER_ACTIONS,
-  type LetterAction,
-} from "../replay-actions.ts";
+import { actionsOf, confirmationOf, type LetterAction } from "../replay-actions.ts";
 import { useLetterCommand } from "../use-letter-command.ts";
 import { CommandCard, type LetterCardProps } from "./command-card.tsx";
 import { EditDialog } from "./edit-dialog.tsx";
@@ -57,7 +52,7 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
         <Segmented
           label="Action"
           value={action}
-          options={letter.source === "external" ? IMPORTED_ACTIONS : LETTER_ACTIONS}
+          options={actionsOf(letter)}
           onChange={setAction}
           fill
         />

@@ -49,7 +49,11 @@ function Card({ letter = LETTER }: { readonly letter?: Letter }) {
 }
 
 const button = (name: string) => screen.getByRole<HTMLButtonElement>("button", { name });
-const resume = () => button("Resume 1 instance");
+/** The confirm button, which follows the choice of the same name. */
+const resume = () =>
+  screen
+    .getAllByRole<HTMLButtonElement>("button", { name: "Resume the instance" })
+    .at(-1) as HTMLButtonElement;
 const giveReason = () =>
   fireEvent.change(screen.getByRole("textbox", { name: /Reason/ }), {
     target: { value: "the service is back" },
@@ -113,6 +117,6 @@ describe("ResumeCard", () => {
     expect(screen.getByText("Processed.")).toBeDefined();
     expect(screen.queryByText("Would be processed")).toBeNull();
     expect(screen.getByText("Resolved")).toBeDefined();
-    expect(screen.queryByRole("button", { name: "Resume 1 instance" })).toBeNull();
+    expect(screen.queryByRole("button", { name: "Resume the instance" })).toBeNull();
   });
 });

@@ -14,7 +14,7 @@ import { useLetterCommand } from "../use-letter-command.ts";
 import { CommandCard, type LetterCardProps } from "./command-card.tsx";
 
 const RESUME = {
-  verb: "Resume 1 instance",
+  verb: "Resume the instance",
   glyph: "replay",
   hint: "Retries the failed step.",
 } as const;

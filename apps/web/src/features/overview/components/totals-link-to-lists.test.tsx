@@ -1,9 +1,8 @@
 import { cleanup, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Overview } from "../overview.ts";
-import { ChartsRow } from "./charts-card.tsx";
+import { ActivityCard } from "./activity-card.tsx";
 import { MachinesCard } from "./machines-card.tsx";
-import { TotalsCard } from "./totals-card.tsx";
 
 const trend = { count: 3, trend: [1, 2] };
 const line = [1, 2];
@@ -62,51 +61,29 @@ describe("the overview's totals", () => {
     (range) => {
       render(
         <>
-          <TotalsCard overview={overview} range={range} />
-          <ChartsRow overview={overview} range={range} />
+          <ActivityCard overview={overview} range={range} rangeChoice={null} />
           <MachinesCard overview={overview} range={range} />
         </>,
       );
-      expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
-      expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
-      expect(hrefOf(/^Effect remains\s*2/)).toBe(`/instances?is=effect_remains&ended=${range}`);
+      expect(hrefOf(/^3 completed/)).toBe(`/instances?is=completed&ended=${range}`);
+      expect(hrefOf(/^3 compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
+      expect(hrefOf(/^2 effect remains/)).toBe(`/instances?is=effect_remains&ended=${range}`);
       expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
       expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
-      expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
-      expect(hrefOf(/^12 endings$/)).toBe(`/instances?ended=${range}`);
-      expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
     },
   );
 
-  it("count Outcome unknown and Failed regardless of the time range", () => {
-    render(<TotalsCard overview={overview} range="1h" />);
-    expect(hrefOf(/^Outcome unknown\s*8/)).toBe("/instances?is=outcome_unknown");
-    expect(hrefOf(/^Failed\s*9/)).toBe("/instances?is=failed");
-  });
-
-  it("count the unknown outcomes of a completed saga, and link to their dead letters", () => {
-    const unresolved = { outcomeUnknown: 0, unknownInOtherStatus: 1, unknownCalls: 2, failed: 0 };
-    render(<TotalsCard overview={{ ...overview, unresolved }} range="1h" />);
-    expect(hrefOf(/^Outcome unknown\s*2\s*unresolved calls/)).toBe(
-      "/dead-letters?reason=unknown_outcome",
-    );
-  });
-
-  it("explain 'Stuck' in a tooltip", () => {
-    render(<TotalsCard overview={overview} range="1h" />);
-    const tile = screen.getByRole("link", { name: /^Stuck/ });
-    expect(tile.title).toContain("no event can move it");
-    expect(tile.textContent).not.toContain("no event can move it");
-  });
-
-  it("share no status name or percentage with the Outcomes chart, which counts every ending", () => {
+  it("leave out zeros, and share no status name with the chart, which counts every ending", () => {
     const none = { count: 0, trend: [0, 0] };
     const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [1, 0] };
+    const ended = { completed: none, compensated: none, failed: none, effectRemains: 0 };
     render(
-      <ChartsRow overview={{ ...overview, compensated: none, failed: none, charts }} range="1h" />,
+      <ActivityCard overview={{ ...overview, ...ended, charts }} range="1h" rangeChoice={null} />,
     );
-    expect(screen.getByRole("link", { name: "54 endings" })).toBeDefined();
-    const { textContent } = screen.getByRole("region", { name: "Outcomes" });
+    expect(screen.getAllByRole("link").map(({ textContent }) => textContent)).toEqual([
+      "3 in flight",
+    ]);
+    const { textContent } = screen.getByRole("region", { name: "Activity" });
     expect(textContent).toContain("unsuccessful");
     expect(textContent).not.toMatch(/completed|compensated|failed|%/i);
   });

@@ -4,7 +4,6 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { EmptyState } from "@/ui/empty-state.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import {
   type Feed,
@@ -24,40 +23,36 @@ export function FeedsCard(props: {
   /** Undefined if the user lacks the `operate` permission. */
   readonly onMove: ((feed: Feed) => void) | undefined;
 }) {
-  const { feeds, now } = props.pipes;
+  const { feeds } = props.pipes;
   return (
     <Card label="Feeds" className="flex flex-col overflow-hidden">
       <CardHeader title="Feeds" sub="a row for each partition" />
-      {feeds.length === 0 ? (
-        <EmptyState title="No feed is declared." checkedAt={now} because="none" />
-      ) : (
-        <div className="overflow-x-auto">
-          <Table caption="Feeds">
-            <TableHead>
-              <Th>Feed</Th>
-              <Th>Topic</Th>
-              <Th>Leader, fencing token</Th>
-              <Th className="max-drawer:hidden">Lease left</Th>
-              <Th end>Position</Th>
-              <Th end>Lag</Th>
-              <Th end>Oldest</Th>
-              <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
-              <Th>State</Th>
-              {props.onMove && <Th />}
-            </TableHead>
-            <tbody>
-              {feeds.map((feed) => (
-                <FeedRow
-                  key={`${feed.project} ${feed.name} ${feed.partition}`}
-                  feed={feed}
-                  pipes={props.pipes}
-                  onMove={props.onMove}
-                />
-              ))}
-            </tbody>
-          </Table>
-        </div>
-      )}
+      <div className="overflow-x-auto">
+        <Table caption="Feeds">
+          <TableHead>
+            <Th>Feed</Th>
+            <Th>Topic</Th>
+            <Th>Leader, fencing token</Th>
+            <Th className="max-drawer:hidden">Lease left</Th>
+            <Th end>Position</Th>
+            <Th end>Lag</Th>
+            <Th end>Oldest</Th>
+            <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
+            <Th>State</Th>
+            {props.onMove && <Th />}
+          </TableHead>
+          <tbody>
+            {feeds.map((feed) => (
+              <FeedRow
+                key={`${feed.project} ${feed.name} ${feed.partition}`}
+                feed={feed}
+                pipes={props.pipes}
+                onMove={props.onMove}
+              />
+            ))}
+          </tbody>
+        </Table>
+      </div>
     </Card>
   );
 }

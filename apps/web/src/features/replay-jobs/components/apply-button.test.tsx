@@ -1,13 +1,19 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import type { Job } from "@/components/jobs/job-format.ts";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
-import type { Job } from "../job-format.ts";
 import { ApplyButton } from "./apply-button.tsx";
 
 vi.mock("next/navigation", () => ({ useRouter: () => ({ push: () => {} }) }));
 
 const DRY_RUN = {
   kind: "cancel",
+  dryRun: true,
+  force: false,
+  state: "running",
+  held: 0,
+  outcomes: {},
+  createdAt: new Date(0),
   action: { kind: "cancel" },
   selectionId: "s-1",
   hash: "h",
@@ -19,13 +25,16 @@ const DRY_RUN = {
   waiting: 0,
 } as unknown as Job;
 
-function open(job: Job) {
+async function open(job: Job) {
   const drawn = renderWithMockServer(<ApplyButton job={job} />, {
+    "session.me": () => ({ permissions: ["operate"] }),
+    "replayJobs.list": () => [job],
     "instanceJobs.start": () => ({ id: "j-2" }),
   });
-  fireEvent.click(screen.getByText("Apply to 120 instances…"));
-  fireEvent.change(screen.getByLabelText(/^Reason/), { target: { value: "abandoned" } });
-  const apply = screen.getByText<HTMLButtonElement>("Apply to 120 instances", {
+  fireEvent.click(screen.getByText("Terminate 120 instances…"));
+  await screen.findByText(/instances checked/);
+  fireEvent.change(await screen.findByLabelText(/^Reason/), { target: { value: "abandoned" } });
+  const apply = screen.getByText<HTMLButtonElement>("Terminate 120 instances", {
     selector: "button",
   });
   const confirm = () =>
@@ -42,7 +51,7 @@ afterEach(cleanup);
 
 describe("ApplyButton", () => {
   it("starts the bulk job with the entered rate limit once the user types the instance count to confirm", async () => {
-    const { apply, confirm, callsOf } = open(DRY_RUN);
+    const { apply, confirm, callsOf } = await open(DRY_RUN);
     fireEvent.change(screen.getByLabelText(/^Rate limit/), { target: { value: "7" } });
     expect(apply.disabled).toBe(true);
     confirm();
@@ -58,8 +67,8 @@ describe("ApplyButton", () => {
     });
   });
 
-  it("stays disabled until the dry run has finished", () => {
-    const { apply, confirm } = open({ ...DRY_RUN, succeeded: 20, waiting: 100 });
+  it("stays disabled until the dry run has finished", async () => {
+    const { apply, confirm } = await open({ ...DRY_RUN, succeeded: 20, waiting: 100 });
     confirm();
     expect(apply.disabled).toBe(true);
   });

@@ -1,5 +1,16 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import {
+  describeInstanceJobFilter,
+  describeJobAction,
+  formatJobParameters,
+} from "@/components/jobs/instance-job-format.ts";
+import {
+  describeAutoPause,
+  describeReplayJobFilter,
+  type Job,
+} from "@/components/jobs/job-format.ts";
+import { actionTitle, causeText, type Worded } from "@/components/jobs/job-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -7,24 +18,19 @@ import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { KeyValues } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
-import {
-  describeInstanceJobFilter,
-  describeJobAction,
-  formatJobParameters,
-} from "../instance-job-format.ts";
-import { describeAutoPause, describeReplayJobFilter, type Job } from "../job-format.ts";
 
 export type Approval = RouterOutputs["approvals"]["list"][number];
 type ErasurePlan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
 
 /** For example, `Replay 209 dead letters`. */
-export function approvalTitle({ permission, count, action, machineId }: Approval): string {
-  if (permission === "erase") return "Erase a customer";
-  if (permission === "operate") {
-    const verb = describeJobAction({ kind: action?.kind as Job["kind"], action });
-    return `${verb}: ${formatPlural(count ?? 0, "instance")} of ${machineId}`;
-  }
-  return `${permission === "replay" ? "Replay" : "Resolve"} ${formatPlural(count ?? 0, "dead letter")}`;
+export function approvalTitle(request: Approval): string {
+  if (request.permission === "erase") return "Erase a customer";
+  return `${actionTitle(wordedOf(request))}${request.machineId ? ` of ${request.machineId}` : ""}`;
+}
+
+function wordedOf({ permission, count, action, filter }: Approval): Worded {
+  const kind = (permission === "operate" ? action?.kind : permission) as Job["kind"];
+  return { kind, letters: count ?? 0, action, filter: filter ?? undefined };
 }
 
 /** The details that an approver needs to decide on a request. */
@@ -34,6 +40,10 @@ export function ApprovalFacts({ request }: { readonly request: Approval }) {
     requester: request.requestedBy,
     reason: request.reason,
     project: request.project,
+    action:
+      permission === "operate" &&
+      describeJobAction({ ...wordedOf(request), action: request.action }),
+    cause: causeText(wordedOf(request)),
     filter:
       filter &&
       (permission === "operate" ? describeInstanceJobFilter : describeReplayJobFilter)(filter),

@@ -1,14 +1,14 @@
 import type { ReactNode } from "react";
-import { formatPlural } from "@/lib/format-number.ts";
-import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
-import { IdText } from "@/ui/id-text.tsx";
-import { Time } from "@/ui/time.tsx";
 import {
   describeInstanceJobFilter,
   describeJobAction,
   formatJobParameters,
-} from "../instance-job-format.ts";
-import type { Job } from "../job-format.ts";
+} from "@/components/jobs/instance-job-format.ts";
+import type { Job } from "@/components/jobs/job-format.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
+import { IdText } from "@/ui/id-text.tsx";
+import { Time } from "@/ui/time.tsx";
 
 const wrapped = (text: string | null | undefined): ReactNode =>
   text ? (
@@ -22,7 +22,7 @@ export function InstanceJobFacts({ job }: { readonly job: Job }) {
     ["selected", `${formatPlural(job.letters, "instance")} of ${job.machineId}`],
     ["filter", wrapped(describeInstanceJobFilter(job.filter))],
     ["frozen at", <Time key="at" at={job.cutOffAt} />],
-    ["hash", <IdText key="hash" id={job.hash} />],
+
     ["reason", wrapped(job.reason)],
     ["job", <IdText key="job" id={job.id} />],
   ];

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
+import type { Job } from "@/components/jobs/job-format.ts";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
-import type { Job } from "../job-format.ts";
 import { JobControls } from "./job-controls.tsx";
 
 const JOB = {

@@ -1,5 +1,8 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
+import { CHANGES, type Change, ChangeForm } from "@/components/jobs/change-form.tsx";
+import { isInstanceJob } from "@/components/jobs/instance-job-format.ts";
+import { describeAutoPause, type Job } from "@/components/jobs/job-format.ts";
 import { MissingPermission } from "@/components/missing-permission.tsx";
 import { formatCount } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
@@ -8,24 +11,6 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
-import { ReasonField } from "@/ui/reason-field.tsx";
-import { isInstanceJob } from "../instance-job-format.ts";
-import { describeAutoPause, type Job } from "../job-format.ts";
-
-type Change = "pause" | "resume" | "cancel";
-
-const CHANGES: Readonly<Record<Change, { readonly label: string; readonly description: string }>> =
-  {
-    pause: { label: "Pause", description: "No more work is dispatched. In-flight work finishes." },
-    resume: {
-      label: "Resume",
-      description: "The job continues where it stopped and resets its failure count.",
-    },
-    cancel: {
-      label: "Cancel the job",
-      description: "The job stops permanently. Remaining items are left unchanged.",
-    },
-  };
 
 /**
  * Controls to change a job's limits, and to pause, resume or cancel it. Pausing, resuming or cancelling a real job
@@ -159,47 +144,6 @@ function LimitsForm({ job }: { readonly job: Job }) {
       </div>
       <Failure error={setPace.error} />
     </form>
-  );
-}
-
-function ChangeForm(props: {
-  readonly job: Job;
-  readonly change: Change;
-  readonly onDone: () => void;
-}) {
-  const { job, change, onDone } = props;
-  const trpc = useTRPC();
-  const queryClient = useQueryClient();
-  const [reason, setReason] = useState("");
-  const act = useMutation(
-    (isInstanceJob(job) ? trpc.instanceJobs : trpc.replayJobs).change.mutationOptions({
-      onSuccess: (changed) => {
-        queryClient.setQueryData(trpc.replayJobs.get.queryKey({ id: job.id }), changed);
-        onDone();
-      },
-    }),
-  );
-  const { label, description } = CHANGES[change];
-  const needsReason = !job.dryRun;
-  return (
-    <section aria-label={label} className="mt-3 border-t border-line pt-2.5">
-      <p className="mb-2 text-12 text-ink-2">{description}</p>
-      {needsReason && <ReasonField value={reason} autoFocus onChange={setReason} />}
-      <div className="mt-2 flex gap-2">
-        <Button
-          size="sm"
-          kind={change === "cancel" ? "danger" : "solid"}
-          disabled={act.isPending || (needsReason && reason.trim() === "")}
-          onClick={() => act.mutate({ id: job.id, change, reason: reason || undefined })}
-        >
-          {change === "cancel" ? "Cancel permanently" : `${label} now`}
-        </Button>
-        <Button size="sm" kind="ghost" onClick={onDone}>
-          Back
-        </Button>
-      </div>
-      <Failure error={act.error} />
-    </section>
   );
 }
 

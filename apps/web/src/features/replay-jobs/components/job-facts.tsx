@@ -1,9 +1,9 @@
+import { describeReplayJobFilter, type Job } from "@/components/jobs/job-format.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { Time } from "@/ui/time.tsx";
-import { describeReplayJobFilter, type Job } from "../job-format.ts";
 
 /** The job's frozen selection of dead letters, and its settings. */
 export function JobFacts({ job }: { readonly job: Job }) {
@@ -25,7 +25,7 @@ export function JobFacts({ job }: { readonly job: Job }) {
               </span>,
             ],
             ["cut-off", <Time key="c" at={job.cutOffAt} />],
-            ["hash", <IdText key="h" id={job.hash} />],
+
             ...(left.length > 0
               ? [
                   [

@@ -1,4 +1,12 @@
 import { workLabel } from "@sagascope/core/internal/sagas";
+import { isInstanceJob } from "@/components/jobs/instance-job-format.ts";
+import {
+  itemDetails,
+  type Job,
+  type JobItemsTab,
+  jobItemBadge,
+  jobItemFilterOptions,
+} from "@/components/jobs/job-format.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -16,14 +24,6 @@ import { PageButtons } from "@/ui/page-buttons.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { isInstanceJob } from "../instance-job-format.ts";
-import {
-  itemDetails,
-  type Job,
-  type JobItemsTab,
-  jobItemBadge,
-  jobItemFilterOptions,
-} from "../job-format.ts";
 
 type Item = RouterOutputs["replayJobs"]["items"][number];
 

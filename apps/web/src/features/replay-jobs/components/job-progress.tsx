@@ -1,3 +1,4 @@
+import { type Job, jobStatusBadge, sharesOf } from "@/components/jobs/job-format.ts";
 import { cx } from "@/lib/cx.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { countFinishedItems } from "@/lib/replay-outcomes.ts";
@@ -5,7 +6,6 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { type Job, jobStatusBadge, sharesOf } from "../job-format.ts";
 
 /** The job's phase (preview, canary, run, done) and its item counts by status. */
 export function JobProgress({ job }: { readonly job: Job }) {

@@ -1,5 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
+import { isInstanceJob } from "@/components/jobs/instance-job-format.ts";
+import type { Job } from "@/components/jobs/job-format.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
@@ -7,8 +9,6 @@ import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
-import { isInstanceJob } from "../instance-job-format.ts";
-import type { Job } from "../job-format.ts";
 
 const REFRESH_MS = 2_000;
 

@@ -1,11 +1,11 @@
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
+import type { Job } from "@/components/jobs/job-format.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPCClient } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import type { Job } from "../job-format.ts";
 
 /** Narrows a dry run to the instances that passed. The new selection gets its own dry run, which an approval requires. */
 export function SelectSucceededButton({ job }: { readonly job: Job }) {

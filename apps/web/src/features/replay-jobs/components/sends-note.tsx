@@ -1,7 +1,7 @@
+import type { Job } from "@/components/jobs/job-format.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
-import type { Job } from "../job-format.ts";
 
 /**
  * For a job that sent imported messages, shows what the job is waiting for, or what is known about the messages'

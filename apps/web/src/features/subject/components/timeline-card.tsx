@@ -18,6 +18,7 @@ const APPEARANCES = {
   event: { glyph: "send", tone: "plain" },
   failure: { glyph: "st-failed", tone: "amber" },
   letter: { glyph: "st-dead", tone: "red" },
+  action: { glyph: "user", tone: "plain" },
   resolution: { glyph: "st-done", tone: "green" },
 } as const satisfies Record<Entry["kind"], { glyph: GlyphName; tone: Tone }>;
 

@@ -12,6 +12,8 @@ export interface StuckGroup {
   /** Whether a service call of these instances was dead-lettered. */
   readonly gaveUp: boolean;
   readonly count: number;
+  /** How many of them have no open dead letter, and so are in no incident. */
+  readonly unreported?: number;
   readonly oldestAt: Date;
 }
 
@@ -37,7 +39,10 @@ export async function listStuckGroups(prisma: PrismaClient): Promise<StuckGroup[
       EXISTS (
         SELECT FROM sagascope.effect e
         WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status = 'dead') AS "gaveUp",
-      count(*)::int AS count, min(i.updated_at) AS "oldestAt"
+      count(*)::int AS count, min(i.updated_at) AS "oldestAt",
+           (count(*) FILTER (WHERE NOT EXISTS (
+             SELECT FROM sagascope.dead_letter l
+             WHERE l.machine_id = i.machine_id AND l.subject = i.subject AND l.resolved_at IS NULL)))::int AS unreported
     ${await fromStuckInstances(prisma)}
     GROUP BY 1, 2, 3, 4
     ORDER BY min(i.updated_at)`;

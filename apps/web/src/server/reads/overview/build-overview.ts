@@ -111,6 +111,8 @@ export interface Overview {
   readonly letters: Trend;
   readonly charts: OverviewCharts;
   readonly machines: readonly MachineLine[];
+  /** The machines that have lately run only as children of other sagas. */
+  readonly childMachines: readonly string[];
   /** The causes with the most open dead letters. */
   readonly causes: readonly CauseLine[];
   /** The total number of causes. */
@@ -184,6 +186,7 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
       trend: letterTrend(facts, facts.letters.buckets),
     },
     machines: facts.machines.map((machine) => machineLine(machine, facts)),
+    childMachines,
     causes: facts.letters.causes.map(({ buckets: own, ...cause }) => ({
       ...cause,
       trend: letterTrend(facts, own),

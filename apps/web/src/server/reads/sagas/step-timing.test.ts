@@ -11,7 +11,7 @@ const step: ModelStep = {
   retryState: "backoff",
   isReadOnly: false,
 };
-const run = { startedAt: new Date(0), until: new Date(100), history: [] };
+const run = { startedAt: new Date(0), until: new Date(100), history: [], exhausted: [] };
 
 function call(
   status: string,
@@ -61,4 +61,14 @@ it("counts the time of concurrent items once, also after the history has expired
     durationMs: 50,
     runningMs: 40,
   });
+});
+
+it("shows no retry for a step that was called once, although its failure passed through the backoff", () => {
+  const history = Object.entries({ 10: "pay", 30: "backoff", 35: "failed" }).map(([ms, state]) => ({
+    at: new Date(Number(ms)),
+    event: "",
+    states: [state],
+  }));
+  const { spans } = timingOf(step, [call("failed", [10, 20, 30])], { ...run, history });
+  expect(spans.map(({ kind }) => kind)).toEqual(["waiting", "failed"]);
 });

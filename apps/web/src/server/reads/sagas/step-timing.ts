@@ -11,7 +11,12 @@ const GAP_SHARE_MIN = 1 / 400;
 export function timingOf(
   step: ModelStep,
   calls: readonly CallRecord[],
-  { history, startedAt, until }: Pick<RunRecords, "history" | "startedAt" | "until">,
+  {
+    history,
+    startedAt,
+    until,
+    exhausted,
+  }: Pick<RunRecords, "history" | "startedAt" | "until" | "exhausted">,
 ): StepTiming {
   const runMs = Math.max(0, until.getTime() - startedAt.getTime());
   const offset = (at: Date): number =>
@@ -33,9 +38,17 @@ export function timingOf(
   const own = calls.filter((call) => !call.isCompensation && reachesService(step, call));
   const isSound = ({ status, isInFlight }: CallRecord): boolean => status === "done" || isInFlight;
   const backoff = staysIn(step.retryState);
+  // A step's last failure starts a backoff too, although no attempt follows it.
+  const isAwaitingAttempt =
+    isIn(history.at(-1)?.states ?? [], step.retryState) && !exhausted.includes(step.name);
+  const attemptStarts = (own.length > 0 ? own.map(lifeOf) : staysIn(step.state)).map(
+    ([fromMs]) => fromMs,
+  );
+  const leadsToAttempt = ([fromMs]: Interval): boolean =>
+    isAwaitingAttempt || attemptStarts.some((startMs) => startMs > fromMs);
   const parts: Record<Span["kind"], readonly Interval[]> = {
     waiting: [...staysIn(step.state), ...backoff, ...own.map(lifeOf)],
-    retrying: [...backoff, ...own.filter(isRetried).map(lifeOf)],
+    retrying: [...backoff.filter(leadsToAttempt), ...own.filter(isRetried).map(lifeOf)],
     running: own.filter(isSound).flatMap(lastAttemptOf),
     failed: own.filter((call) => !isSound(call)).flatMap(lastAttemptOf),
     compensating: [

@@ -2,6 +2,7 @@ import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { describeInstances, type InstanceRow, rowSelect } from "../instances/describe-instances.ts";
 import type { FieldMatch } from "./find-by-field.ts";
+import { findByPart } from "./find-by-part.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
@@ -13,7 +14,7 @@ const DESCRIBED_MAX = 24;
 const INSTANCES_MAX = 200;
 
 /** How well a subject matches; lower is better. */
-const MATCH = { whole: 0, words: 1, beginning: 2 } as const;
+const MATCH = { whole: 0, words: 1, beginning: 2, part: 3 } as const;
 
 /** A subject that matches a search. */
 export interface FoundSubject {
@@ -42,7 +43,7 @@ export async function findSubjects(
   limit: number,
 ): Promise<FoundSubject[]> {
   const key = searchKeyOf(unquoted(text).toLowerCase());
-  const all: Candidate[] = [
+  const candidates: Candidate[] = [
     ...patterns.exact.map((subject) => ({
       subject,
       match: searchKeyOf(subject.toLowerCase()) === key ? MATCH.whole : MATCH.words,
@@ -57,8 +58,19 @@ export async function findSubjects(
       match: MATCH.beginning,
     })),
   ];
-  const best = new Map(all.toSorted((a, b) => b.match - a.match).map((one) => [one.subject, one]));
-  const kept = await narrow(prisma, [...best.values()]);
+  const stored = await narrow(prisma, candidates);
+  const indexed = candidates.filter(({ subject }) => stored.some((one) => one.subject === subject));
+  // Subjects that only contain the text would bury an exact match. The digits of a number are part of too many.
+  const hasBetter = /\p{L}/u.test(text)
+    ? indexed.some(({ match }) => match < MATCH.beginning)
+    : indexed.length > 0;
+  const parts = hasBetter ? [] : await findByPart(prisma, unquoted(text), limit);
+  const all = [
+    ...indexed,
+    ...parts.map(({ subject }): Candidate => ({ subject, match: MATCH.part })),
+  ];
+  const best = bestMatches(all);
+  const kept = parts.length === 0 ? stored : await narrow(prisma, all);
   const rows = await prisma.instance.findMany({
     where: { subject: { in: kept.map(({ subject }) => subject) } },
     select: rowSelect,
@@ -89,6 +101,10 @@ export async function findSubjects(
     .slice(0, limit);
 }
 
+function bestMatches(candidates: readonly Candidate[]): ReadonlyMap<string, Candidate> {
+  return new Map(candidates.toSorted((a, b) => b.match - a.match).map((one) => [one.subject, one]));
+}
+
 const URGENCY_MAX = DISPLAY_STATUSES.indexOf("active") + 2;
 
 /**
@@ -104,7 +120,8 @@ function byAttention(a: InstanceRow, b: InstanceRow): number {
 }
 
 /** The candidate subjects that have an instance or a dead letter, best match first. */
-function narrow(prisma: PrismaClient, candidates: readonly Candidate[]) {
+function narrow(prisma: PrismaClient, all: readonly Candidate[]) {
+  const candidates = [...bestMatches(all).values()];
   return prisma.$queryRaw<{ subject: string; openLetters: number }[]>`
     SELECT c.subject, l.open AS "openLetters"
     FROM unnest(${candidates.map(({ subject }) => subject)}::text[], ${candidates.map(({ match }) => match)}::int[])

@@ -146,9 +146,10 @@ describe("search with free-form input", () => {
     });
   });
 
-  it("matches only whole words of a subject, both in global search and in the instance list's filter", async () => {
+  it("prefers whole words of a subject to a part in any letter case, and the instance list's filter matches only those", async () => {
     expect(await found("order 42")).toEqual(["order-42"]);
-    expect(await found("rder 42")).toEqual([]);
+    expect(await found("RDER 42")).toEqual(["order-42", "backorder-42x"]);
+    expect(await found("%der")).toEqual([]);
     expect((await listed({ q: "Order 42" })).rows.map(({ subject }) => subject)).toEqual([
       "order-42",
       "order-42",

@@ -9,6 +9,7 @@ import { readEventRefs } from "../envelopes/event-refs.ts";
 import { contextsOf, numberAttempts } from "../instances/list-calls.ts";
 import { type Key, keysQuery } from "../instances/matching-instances.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
+import { listAttempts } from "./list-attempts.ts";
 
 const ENTRIES_MAX = 200;
 const OCCURRENCES_MAX = 20;
@@ -19,9 +20,9 @@ const take = ENTRIES_MAX + 1;
 /** One thing that happened to a subject. */
 export interface TimelineEntry {
   readonly id: string;
-  readonly kind: "step" | "event" | "failure" | "letter" | "resolution";
+  readonly kind: "step" | "event" | "failure" | "letter" | "resolution" | "action";
   readonly at: Date;
-  /** The machine, consumer or event source. */
+  /** The machine, consumer, event source or operator. */
   readonly actor: string;
   readonly title: string;
   readonly detail: string;
@@ -52,6 +53,7 @@ export async function listTimeline(
       OR: [...own, ...children.map((key) => ({ ...key, causeKind: "command" }))],
     }),
     listEvents(prisma, subject),
+    listActions(prisma, subject),
     listFailures(prisma, family, redaction),
     listLetters(prisma, [subject, ...children.map((child) => child.subject)], redaction),
   ]);
@@ -107,6 +109,24 @@ async function listSteps(
     detail: `${event === TERMINATE_EVENT ? "terminated without compensation" : triggerWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
     href: paths.instance(machineId, subject, { rev: revision }),
   }));
+}
+
+async function listActions(prisma: PrismaClient, ofSubject: string): Promise<TimelineEntry[]> {
+  const attempts = await listAttempts(prisma, ofSubject);
+  return attempts.map(
+    ({ id, at, actor, action, reason, result, machineId, subject, letterId }) => ({
+      id: `action ${id}`,
+      kind: "action",
+      at,
+      actor,
+      title: `${action}: ${result}`,
+      detail: reason === undefined ? "" : `“${reason}”`,
+      href:
+        letterId === undefined
+          ? paths.instance(machineId ?? "", subject)
+          : paths.deadLetter(letterId),
+    }),
+  );
 }
 
 async function listEvents(prisma: PrismaClient, subject: string): Promise<TimelineEntry[]> {

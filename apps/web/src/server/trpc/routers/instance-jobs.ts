@@ -34,6 +34,8 @@ const previewInput = z.strictObject({
   ...instanceFilterSchema.shape,
   machine: id,
   subjects: z.array(filterText).max(SUBJECTS_MAX).optional(),
+  /** Only instances with an open dead letter of this cause. */
+  cause: id.optional(),
   action,
 });
 

@@ -5,12 +5,10 @@ import { listLargeGroups, listRisenGroups } from "../../reads/failed-sagas/list-
 import { countUnresolved } from "../../reads/overview/count-unresolved.ts";
 import { fittingRange } from "../../reads/overview/fitting-range.ts";
 import { getOverview } from "../../reads/overview/get-overview.ts";
-import { listLateWork } from "../../reads/overview/list-late-work.ts";
+import { shareLateWork } from "../../reads/overview/list-late-work.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { hasOnlySources } from "../../reads/shell/has-only-sources.ts";
 import { readProcedure, router } from "../init.ts";
-
-const LATE_WORK_REUSE_MS = 15_000; // the query reads the whole backlog, and work takes a minute to become late
 
 export const overviewRouter = router({
   get: readProcedure()
@@ -26,11 +24,7 @@ export const overviewRouter = router({
         largeFailures: await listLargeGroups(ctx.prisma, now),
         retrying: await listRetryGroups(fromPg(ctx.pool)),
         unresolved: await countUnresolved(ctx.prisma),
-        lateWork: await ctx.reads.share(
-          `${JSON.stringify(ctx.actor.machines ?? "all")} late work`,
-          () => listLateWork(ctx.prisma, isLimitedRole),
-          { reuseMs: LATE_WORK_REUSE_MS },
-        ),
+        lateWork: await shareLateWork(ctx),
         activeAlertCount: isLimitedRole
           ? 0
           : await ctx.prisma.alert.count({ where: { recoveredAt: null } }),

@@ -1,9 +1,11 @@
 import {
   countLeftToRetry,
   countWouldSucceed,
+  freezeAnswer,
   freezeFailedLetters,
   JOB_ITEM_FILTERS,
   type JobItemFilter,
+  summarizeDryRun,
 } from "@sagascope/core/internal";
 import { fromPg, fromPgPool, SELECTION_PURPOSES } from "@sagascope/core/postgres";
 import { z } from "zod";
@@ -18,7 +20,7 @@ import {
 } from "../../operations/replay-job.ts";
 import { letterFilterSchema } from "../../reads/dead-letters/letter-filter.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
-import { filterText, id, optionalReason, reason } from "../input-schemas.ts";
+import { filterText, id, optionalAnswer, optionalReason, reason } from "../input-schemas.ts";
 import { jobControls } from "./job-controls.ts";
 
 const PAGE_MAX = 500;
@@ -64,6 +66,8 @@ export const replayJobsRouter = router({
         limit: z.int().min(1).max(PAGE_MAX).default(50),
         afterId: id.optional(),
         selectionId: id.optional(),
+        /** Both values leave out dry runs. */
+        only: z.enum(["real", "unfinished"]).optional(),
       }),
     )
     .query(({ ctx, input }) => listJobs(ctx.pool, input)),
@@ -100,6 +104,21 @@ export const replayJobsRouter = router({
   rehearse: protectedProcedure("dryRun")
     .input(startInput.extend({ reason: optionalReason }))
     .mutation(({ ctx, input }) => startJob(ctx.pool, ctx.actor, { ...input, dryRun: true })),
+
+  /** What a finished dry run would call, and its warnings. */
+  summary: readProcedure()
+    .input(z.object({ id }))
+    .query(({ ctx, input }) => summarizeDryRun(fromPg(ctx.pool), input.id)),
+
+  /**
+   * Copy a selection that was frozen for a resolution, with the answer that `resolve` then records. It is not an option
+   * of `resolve`, because an older console would ignore the option and close the dead letters.
+   */
+  withAnswer: protectedProcedure("resolve")
+    .input(z.object({ selectionId: id, answer: optionalAnswer }))
+    .mutation(async ({ ctx, input }) => ({
+      id: await freezeAnswer(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
+    })),
 
   /** How many open dead letters a dry run predicts will succeed. */
   wouldSucceed: readProcedure()

@@ -2,6 +2,7 @@ import { diagnoseSubject } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { labelDiagnosis } from "../../reads/subjects/label-diagnosis.ts";
+import { listAttempts } from "../../reads/subjects/list-attempts.ts";
 import { listTimeline } from "../../reads/subjects/list-timeline.ts";
 import { readProcedure, router } from "../init.ts";
 
@@ -20,6 +21,11 @@ export const subjectsRouter = router({
       });
       return labelDiagnosis(ctx.prisma, found);
     }),
+
+  /** What operators have done to the subject and its child sagas, why, and with which result. */
+  attempts: readProcedure()
+    .input(subjectInput)
+    .query(({ ctx, input }) => listAttempts(ctx.prisma, input.subject)),
 
   /** The subject's events, steps, failed attempts and dead letters in one sequence. */
   timeline: readProcedure()

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
+import type { Selection } from "@/components/jobs/bulk-format.ts";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
-import type { Selection } from "../../bulk-format.ts";
 import { AssignForm } from "./assign-form.tsx";
 
 const SELECTION = {

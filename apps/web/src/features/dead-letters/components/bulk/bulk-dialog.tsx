@@ -1,13 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
+import { bulkDialogTitle, ofLetters, type Selection } from "@/components/jobs/bulk-format.ts";
+import { JobForm } from "@/components/jobs/job-form.tsx";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { bulkDialogTitle, type Selection } from "../../bulk-format.ts";
 import { ArchiveForm } from "./archive-form.tsx";
 import { AssignForm } from "./assign-form.tsx";
-import { ReplayManyForm } from "./replay-many-form.tsx";
 import { ResolveForm } from "./resolve-form.tsx";
+import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 import type { BulkFormProps } from "./selection-form.tsx";
 
 /**
@@ -26,7 +27,7 @@ export function BulkDialog(props: {
     trpc.replayJobs.selection.queryOptions({ id }, { staleTime: Number.POSITIVE_INFINITY }),
   );
   const title = query.data ? bulkDialogTitle(query.data) : "Selection";
-  const isWide = query.data?.purpose === "replay";
+  const isWide = query.data?.purpose === "replay" || query.data?.action?.answer !== undefined;
   return (
     <Dialog
       open
@@ -55,7 +56,14 @@ function describeOrigin({ createdBy, project }: Selection): string {
 function Form({ onDone, ...props }: BulkFormProps & { readonly onDone: () => void }) {
   switch (props.selection.purpose) {
     case "replay":
-      return <ReplayManyForm {...props} />;
+      return (
+        <JobForm selection={ofLetters(props.selection)} onClose={props.onClose}>
+          <SelectionFacts selection={props.selection} />
+          <div className="mt-2.5 border-t border-line pt-2.5">
+            <SelectionKinds selection={props.selection} />
+          </div>
+        </JobForm>
+      );
     case "resolve":
       return <ResolveForm {...props} />;
     case "assign":

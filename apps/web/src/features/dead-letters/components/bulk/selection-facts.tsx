@@ -1,15 +1,14 @@
 import { workLabel } from "@sagascope/core/internal/sagas";
+import { describeLeftOut, type Selection } from "@/components/jobs/bulk-format.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { KeyValues } from "@/ui/card.tsx";
-import { IdText } from "@/ui/id-text.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
-import { describeLeftOut, type Selection } from "../../bulk-format.ts";
 import { splitTitle } from "../../letter-format.ts";
 
 /** The selection's size, cut-off time and members. The action applies to exactly these dead letters. */
 export function SelectionFacts({ selection }: { readonly selection: Selection }) {
-  const { letters, subjects, cutOffAt, hash, leftOut } = selection;
+  const { letters, subjects, cutOffAt, leftOut } = selection;
   const left = describeLeftOut(leftOut);
   return (
     <>
@@ -29,7 +28,6 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
               <span className="text-ink-3">; dead letters captured later are excluded</span>
             </span>,
           ],
-          ["hash", <IdText key="h" id={hash} />],
         ]}
       />
       {selection.filter.succeededIn !== undefined && (

@@ -1,8 +1,12 @@
 import { type ComponentProps, type ReactNode, useState } from "react";
+import {
+  bulkButtonLabel,
+  bulkDisabledReason,
+  type Selection,
+} from "@/components/jobs/bulk-format.ts";
+import { ConsentFields } from "@/components/jobs/consent-fields.tsx";
+import { DialogFoot } from "@/components/jobs/dialog-foot.tsx";
 import { Button } from "@/ui/button.tsx";
-import { bulkButtonLabel, bulkDisabledReason, type Selection } from "../../bulk-format.ts";
-import { ConsentFields } from "./consent-fields.tsx";
-import { DialogFoot } from "./dialog-foot.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 
 export interface BulkFormProps {
@@ -41,7 +45,7 @@ export function SelectionForm(props: SelectionFormProps) {
           <SelectionKinds selection={selection} />
         </div>
         {props.children}
-        <ConsentFields selection={selection} value={consent} onChange={setConsent} />
+        <ConsentFields count={selection.letters} value={consent} onChange={setConsent} />
       </div>
       <DialogFoot obstacle={obstacle} error={props.error} onClose={props.onClose}>
         <Button

@@ -1,0 +1,199 @@
+import { useQuery } from "@tanstack/react-query";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import { countFinishedItems } from "@/lib/replay-outcomes.ts";
+import { sentence } from "@/lib/sentence.ts";
+import { messageOf } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { Button, ButtonLink } from "@/ui/button.tsx";
+import { DryRunWarnings } from "@/ui/dry-run-warnings.tsx";
+import { Glyph } from "@/ui/glyph.tsx";
+import { Distribution } from "@/ui/meter.tsx";
+import { Note } from "@/ui/note.tsx";
+import { TONE_TEXT } from "@/ui/state-table.ts";
+import { Time } from "@/ui/time.tsx";
+import {
+  type Job,
+  type JobSelection,
+  outcomeLines,
+  reasonWarnings,
+  relayDeliveryWarning,
+} from "./bulk-format.ts";
+import { ImportedNote } from "./imported-note.tsx";
+import { itemNoun } from "./instance-job-format.ts";
+import { actionOf } from "./job-words.ts";
+import { ReplaySucceeded } from "./replay-succeeded.tsx";
+
+const REASONS_SHOWN = 5;
+const ITEMS_SAMPLED = 100;
+const REFRESH_MS = 1_000;
+
+/** The progress and outcomes of a selection's bulk dry run. */
+export function BulkDryRunPane(props: {
+  readonly selection: JobSelection;
+  readonly dryRunJob: Job | undefined;
+  readonly error: unknown;
+  readonly onAgain: () => void;
+}) {
+  const { selection, dryRunJob, error, onAgain } = props;
+  const isReplay = selection.kind === "replay";
+  const deliveryWarning = isReplay && relayDeliveryWarning(selection);
+  return (
+    <section
+      aria-label="Dry run"
+      className="min-w-0 border-line bg-surface-2 px-5 py-4 max-narrow:border-t narrow:border-l"
+    >
+      <header className="mb-2.5 flex items-center gap-2">
+        <Glyph name="flask" size="sm" className="text-ink-2" />
+        <h3 className="text-13 font-semibold">Dry run of these {formatCount(selection.letters)}</h3>
+        <span className="ml-auto text-12 text-ink-3">
+          {dryRunJob && <Time at={dryRunJob.createdAt} />}
+        </span>
+        {dryRunJob && (
+          <Button size="sm" onClick={onAgain} disabled={dryRunJob.state === "running"}>
+            Run again
+          </Button>
+        )}
+      </header>
+      {error !== null && error !== undefined && (
+        <Note kind="bad" className="mb-2.5" title="The dry run could not be started.">
+          {sentence(messageOf(error))}. Nothing was changed.
+        </Note>
+      )}
+      {dryRunJob ? (
+        <Outcomes job={dryRunJob} reasons={selection.reasons} />
+      ) : (
+        <p className="text-12 text-ink-3">
+          {selection.letters === 0 ? "The selection is empty." : "Waiting for a worker…"}
+        </p>
+      )}
+      {isReplay &&
+        actionOf(selection) !== "undo" &&
+        reasonWarnings(selection).map((warning) => (
+          <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
+            {warning}
+          </Note>
+        ))}
+      {deliveryWarning && (
+        <Note kind="info" className="mt-3">
+          {deliveryWarning}
+        </Note>
+      )}
+      {isReplay && <ImportedNote kinds={selection.kinds} />}
+    </section>
+  );
+}
+
+function Outcomes({ job, reasons }: { readonly job: Job } & Pick<JobSelection, "reasons">) {
+  const lines = outcomeLines(job, reasons);
+  const ended = countFinishedItems(job);
+  const failed = job.failed + job.held + job.skipped;
+  return (
+    <>
+      <Distribution
+        shares={[
+          ...lines.map(({ label, count, tone }) => ({ label, count, tone })),
+          { label: "not checked yet", count: job.letters - ended, tone: "faint" },
+        ]}
+      />
+      <p role="status" className="mt-1.5 text-12 text-ink-3">
+        {ended < job.letters
+          ? `${formatCount(ended)} of ${formatPlural(job.letters, itemNoun(job))} checked${job.state === "running" ? "…" : ""}`
+          : `${formatPlural(ended, itemNoun(job))} checked; nothing was changed`}
+      </p>
+      <ul className="mt-2 text-12">
+        {lines.map(({ outcome, label, count, tone }) => (
+          <li
+            key={outcome}
+            className="flex items-center gap-2 border-line py-1.5 not-first:border-t"
+          >
+            <span className={TONE_TEXT[tone]} aria-hidden>
+              ■
+            </span>
+            <span className="font-strong">{label}</span>
+            <b className="ml-auto font-strong">{formatCount(count)}</b>
+          </li>
+        ))}
+      </ul>
+      {failed > 0 && <FailureReasons job={job} count={failed} />}
+      <ReplaySucceeded job={job} className="mt-3" />
+      {job.state === "done" && <Summary job={job} />}
+    </>
+  );
+}
+
+/** What a finished dry run would call, and its warnings. */
+function Summary({ job }: { readonly job: Job }) {
+  const query = useQuery(useTRPC().replayJobs.summary.queryOptions({ id: job.id }));
+  const summary = query.data;
+  if (summary) {
+    const calls = summary.calls?.map(({ name, count }) => `${name} (${formatCount(count)})`);
+    const part =
+      summary.letters < job.letters ? `, for the first ${formatCount(summary.letters)}` : "";
+    return (
+      <>
+        {calls && (
+          <p className="mt-2 text-12 wrap-anywhere">
+            Would call <b className="font-strong">{calls.join(", ")}</b>
+            {part}. A dry run cannot tell whether a call succeeds.
+          </p>
+        )}
+        <DryRunWarnings job={{ ...job, summary }} className="mt-3" />
+      </>
+    );
+  }
+  return (
+    query.isError && (
+      <p role="alert" className="mt-2 text-12 text-red">
+        The warnings could not be loaded: {messageOf(query.error)}.
+      </p>
+    )
+  );
+}
+
+/** The most common failure reasons among the first failed items. */
+function FailureReasons({ job, count }: { readonly job: Job; readonly count: number }) {
+  const trpc = useTRPC();
+  const query = useLiveQuery(
+    trpc.replayJobs.items.queryOptions({
+      id: job.id,
+      which: "notThrough",
+      limit: ITEMS_SAMPLED,
+    }),
+    { deadLetters: true },
+    { intervalMs: REFRESH_MS },
+  );
+  const reasonCounts = new Map<string, number>();
+  for (const { why, outcome } of query.data ?? []) {
+    const words = why ?? outcome ?? "not specified";
+    reasonCounts.set(words, (reasonCounts.get(words) ?? 0) + 1);
+  }
+  const first = [...reasonCounts].sort(([, one], [, other]) => other - one).slice(0, REASONS_SHOWN);
+  return (
+    <div className="mt-2 text-12">
+      {query.isError && (
+        <p role="alert" className="text-red">
+          The failure details could not be {query.data ? "refreshed" : "loaded"}:{" "}
+          {messageOf(query.error)}.
+        </p>
+      )}
+      <ul className="text-ink-2">
+        {first.map(([why]) => (
+          <li key={why} className="line-clamp-3 py-0.5 wrap-anywhere" title={why}>
+            {sentence(why)}
+          </li>
+        ))}
+      </ul>
+      <ButtonLink
+        size="sm"
+        kind="ghost"
+        after="arrow"
+        className="mt-1"
+        href={paths.replayJob(job.id, { which: "notThrough" })}
+      >
+        These {formatPlural(count, itemNoun(job))}
+      </ButtonLink>
+    </div>
+  );
+}

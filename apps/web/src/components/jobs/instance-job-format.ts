@@ -1,0 +1,67 @@
+import type { RouterOutputs } from "@/trpc/react.tsx";
+
+type Job = RouterOutputs["replayJobs"]["get"];
+
+const VERBS: Readonly<Partial<Record<Job["kind"], string>>> = {
+  send: "Send",
+  retry: "Retry now",
+  resume: "Resume",
+  compensate: "Cancel and compensate",
+  restart: "Restart",
+  cancel: "Terminate",
+  migrate: "Migrate",
+};
+
+/** Whether a job acts on instances, not on dead letters. */
+export function isInstanceJob({ kind }: Pick<Job, "kind">): boolean {
+  return VERBS[kind] !== undefined;
+}
+
+/** Describes an instance job's action: `Send SHIPPED`, `Migrate to version 2`. */
+export function describeJobAction({ kind, action }: Pick<Job, "kind" | "action">): string {
+  const verb = VERBS[kind] ?? kind;
+  if (kind === "send") return `${verb} ${String(action?.event)}`;
+  if (kind === "cancel") return `${verb} without compensation`;
+  if (kind !== "migrate") return verb;
+  return `${verb} to ${action?.version === undefined ? "the current version" : `version ${String(action.version)}`}`;
+}
+
+/** The action's remaining parameters, such as its masked payload, as JSON; undefined if it has none. */
+export function formatJobParameters({ action }: Pick<Job, "action">): string | undefined {
+  const { kind: _kind, event: _event, version: _version, work: _work, ...rest } = action ?? {};
+  return Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest);
+}
+
+const FILTER_NAMES: Readonly<Record<string, string>> = {
+  q: "subject",
+  failedIn: "failed in job",
+  preview: "deploy preview",
+  failure: "group of step failures",
+  retrying: "group of retries",
+  succeededIn: "would succeed in dry run",
+  failedStep: "failed at",
+  failedCompensation: "failed while compensating",
+  failedWith: "error:",
+  subjects: "selected manually:",
+  consideredMax: "incomplete: the filter considered only",
+};
+
+/** Describes the filter that selected a job's instances. */
+export function describeInstanceJobFilter(filter: Job["filter"]): string {
+  return Object.entries(filter)
+    .filter(
+      ([name]) => !["failure", "retrying", "cause"].includes(name) || !("failedWith" in filter),
+    )
+    .map(([name, value]) => `${FILTER_NAMES[name] ?? name} ${String(value)}`)
+    .join(", ");
+}
+
+/** Whether a dry run has checked every instance, and each one would fail or be skipped. */
+export function isNothingToApply(job: Pick<Job, "letters" | "failed" | "skipped">): boolean {
+  return job.failed + job.skipped >= job.letters;
+}
+
+/** What a job's items are. */
+export function itemNoun(job: Pick<Job, "kind">): string {
+  return isInstanceJob(job) ? "instance" : "dead letter";
+}

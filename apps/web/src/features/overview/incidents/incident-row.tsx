@@ -1,0 +1,158 @@
+import { useState } from "react";
+import { permissionsOf } from "@/components/jobs/job-form.tsx";
+import type { Job } from "@/components/jobs/job-format.ts";
+import { placeText } from "@/components/jobs/job-words.ts";
+import { cx } from "@/lib/cx.ts";
+import { useMe } from "@/trpc/use-me.ts";
+import { Button } from "@/ui/button.tsx";
+import { StateGlyph } from "@/ui/chip.tsx";
+import { Link } from "@/ui/link.tsx";
+import { Time } from "@/ui/time.tsx";
+import { jobsOf } from "../list-rows.ts";
+import type { Incident, Part } from "../overview.ts";
+import { JobLine } from "./job-line.tsx";
+import { buttonText, choicesOf, describePart } from "./part-choices.ts";
+import { PartMembers } from "./part-members.tsx";
+import { PartRepair } from "./part-repair.tsx";
+
+interface IncidentRowProps {
+  readonly incident: Incident;
+  /** All unfinished jobs. */
+  readonly jobs: readonly Job[];
+  /** Whether the incident has ended, and is only shown so that the list stays still. */
+  readonly isOver: boolean;
+  readonly isOpen: boolean;
+  readonly onToggle: (isOpen: boolean) => void;
+}
+
+/** One cause: what it has stopped, since when, its jobs, and its best action. */
+export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: IncidentRowProps) {
+  const { id, error, firstAt, isUrgent } = incident;
+  // A dead letter stays open while its call is retried, so the calls of a running replay would be counted twice.
+  const isReplaying = incident.parts.some(
+    (part) => part.kind === "letters" && jobsOf(part, jobs).some(({ open }) => open > 0),
+  );
+  const parts = incident.parts.filter(({ kind }) => !isReplaying || kind !== "retrying");
+  const permissions = useMe().data?.permissions ?? [];
+  // The part whose repair is shown. It is never replaced by another, because the form may be about to be confirmed.
+  const [partId, setPartId] = useState<string>();
+  const [started, setStarted] = useState<Job>();
+  const unfinished = [...new Set(parts.flatMap((part) => jobsOf(part, jobs)))];
+  const shownJobs =
+    isOpen && started && !unfinished.some((job) => job.id === started.id)
+      ? [started, ...unfinished]
+      : unfinished;
+  const isFree = (part: Part): boolean => !isOver && jobsOf(part, jobs).length === 0;
+  const mayRepair = (part: Part): boolean =>
+    isFree(part) && choicesOf(part).some((one) => permissions.includes(permissionsOf(one)[0]));
+  const show = (part: Part | undefined): void => {
+    setPartId(part?.id);
+    setStarted(undefined);
+    onToggle(part !== undefined);
+  };
+  const [first] = parts;
+  const best = parts.find(mayRepair);
+  return (
+    <li className={cx("border-line not-last:border-b", isOpen && "bg-surface-2/50")}>
+      <div className="flex flex-wrap items-center gap-x-4 gap-y-2 px-3.5 py-2.5">
+        <div className="flex min-w-0 flex-[1_1_20rem] gap-3">
+          {first && (
+            <StateGlyph
+              state={isOver ? "done" : describePart(first).state}
+              size="md"
+              decorative
+              className="mt-1 flex-none"
+            />
+          )}
+          <div data-row={id} className="min-w-0 flex-1 wrap-anywhere">
+            <button
+              type="button"
+              aria-expanded={isOpen}
+              onClick={() => show(isOpen ? undefined : (best ?? first))}
+              className={cx(
+                "w-full text-left leading-6 hover:underline",
+                isUrgent && "text-14",
+                !isOpen && "line-clamp-3",
+              )}
+            >
+              <b className={isUrgent ? "font-strong" : "font-medium"}>{error}</b>{" "}
+              <span className="text-ink-2">at {placeText(incident)}</span>
+            </button>
+            <p
+              hidden={isOver}
+              className="text-12 leading-6 text-ink-2 *:not-first:before:px-1.5 *:not-first:before:content-['·']"
+            >
+              {parts.map((part) => (
+                <span key={part.id}>
+                  <Link href={describePart(part).href} className="link">
+                    {describePart(part).text}
+                  </Link>
+                </span>
+              ))}
+              {parts.some(isPausedInDoubt) && <span>may have taken effect</span>}
+              {isUrgent && firstAt && (
+                <span>
+                  since <Time at={firstAt} />
+                  {incident.isGrowing && ", still growing"}
+                </span>
+              )}
+              {incident.hasRisen && !isUrgent && <span>more than usual</span>}
+            </p>
+          </div>
+        </div>
+        {best && !(isOpen && partId === best.id) && (
+          <Button
+            wraps
+            kind={isUrgent ? "plain" : "ghost"}
+            className="max-narrow:ml-7"
+            onClick={() => show(best)}
+          >
+            {buttonText(best)}
+          </Button>
+        )}
+      </div>
+      {shownJobs.map((job) => (
+        <div key={job.id} className="px-3.5 pb-3 narrow:pl-10.5">
+          <JobLine job={job} />
+        </div>
+      ))}
+      {isOpen &&
+        !isOver &&
+        parts.map((part) => (
+          <section
+            key={part.id}
+            aria-label={describePart(part).text}
+            className="border-t border-line bg-surface"
+          >
+            <div className="flex flex-wrap items-center gap-x-3 gap-y-1 px-5 py-2.5">
+              {parts.length > 1 && (
+                <h3 className="text-12 font-strong">{describePart(part).text}</h3>
+              )}
+              <div className="min-w-0 flex-[1_1_16rem]">
+                <PartMembers part={part} />
+              </div>
+              {part.id !== partId && part !== best && mayRepair(part) && (
+                <Button wraps onClick={() => show(part)}>
+                  {buttonText(part)}
+                </Button>
+              )}
+            </div>
+            {part.id === partId && isFree(part) && (
+              <PartRepair
+                part={part}
+                onClose={() => show(undefined)}
+                onStarted={(job) => {
+                  setPartId(undefined);
+                  setStarted(job);
+                }}
+              />
+            )}
+          </section>
+        ))}
+    </li>
+  );
+}
+
+function isPausedInDoubt(part: Part): boolean {
+  return part.kind === "letters" && part.isInDoubt && part.work.reason === "paused";
+}

@@ -1,0 +1,78 @@
+import { expect, it } from "vitest";
+import type { Finding } from "./incident.ts";
+import { retryFindings } from "./list-incidents.ts";
+import { mergeFindings } from "./merge-findings.ts";
+
+const NOW = new Date(Date.UTC(2026, 7, 21, 12));
+const ago = (hours: number): Date => new Date(NOW.getTime() - hours * 3_600_000);
+const finding = (name: string, part: object, more: Partial<Finding> = {}): Finding =>
+  ({
+    ...{
+      consumer: "order",
+      name,
+      isCompensation: false,
+      error: "bank answered 503",
+      isUrgent: true,
+    },
+    part: { kind: "letters", count: 1, work: { reason: "paused" }, ...part },
+    ...more,
+  }) as Finding;
+
+it("gives one cause at one step one incident, whatever has become of its sagas", () => {
+  const incidents = mergeFindings(
+    [
+      finding(
+        "charge",
+        { kind: "compensated" },
+        { error: "order-1: bank answered 503", isUrgent: false, firstAt: ago(2) },
+      ),
+      finding("charge", { kind: "retrying" }, { error: "order-2: bank answered 503" }),
+      finding("charge", {}, { error: "order-3: bank answered 503", lastAt: NOW }),
+      finding("charge", {}, { error: "order-4: bank answered 401", lastAt: ago(1) }),
+      finding(
+        "charge",
+        {},
+        { error: "order-5: bank answered 503", isCompensation: true, lastAt: ago(2) },
+      ),
+    ],
+    NOW,
+  );
+  expect(incidents.map(({ parts }) => parts.map(({ kind }) => kind))).toEqual([
+    ["letters", "retrying", "compensated"],
+    ["letters"],
+    ["letters"],
+  ]);
+  expect(incidents[0]).toMatchObject({ isUrgent: true, isGrowing: true, firstAt: ago(2) });
+});
+
+it("ranks a current outage above chronic failures, those above single and old dead letters, and unused events last", () => {
+  const incidents = mergeFindings(
+    [
+      finding("unused", { count: 900, work: { reason: "unused_event" } }),
+      finding("old", { count: 30 }, { firstAt: ago(99), lastAt: ago(98) }),
+      finding("single", {}),
+      finding("chronic", { count: 2_000 }, { firstAt: ago(168), lastAt: NOW }),
+      finding("outage", { count: 200 }, { firstAt: ago(0.2), lastAt: NOW }),
+    ],
+    NOW,
+  );
+  expect(incidents.map(({ name }) => name)).toEqual([
+    "outage",
+    "chronic",
+    "single",
+    "old",
+    "unused",
+  ]);
+});
+
+it("asks for a person if retries are many, repeated or slow, but not for a single brief one", () => {
+  const group = (step: string, more: object) => ({ step, count: 1, attempt: 2, ...more });
+  const groups = [
+    group("many", { count: 5 }),
+    group("repeated", { attempt: 3 }),
+    group("slow", { nextAt: ago(-1) }),
+    group("brief", { nextAt: new Date(NOW.getTime() + 500) }),
+  ];
+  const urgent = retryFindings({ groups } as never, NOW).filter(({ isUrgent }) => isUrgent);
+  expect(urgent.map(({ name }) => name)).toEqual(["many", "repeated", "slow"]);
+});

@@ -1,0 +1,44 @@
+import { listHeldInstances, listInputs, listStalledWork } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
+import { z } from "zod";
+import { listJobs } from "../../operations/replay-job.ts";
+import { countOverdue } from "../../reads/attention/count-overdue.ts";
+import { listStuckGroups } from "../../reads/attention/list-stuck-groups.ts";
+import { listIncidents } from "../../reads/incidents/list-incidents.ts";
+import { shareLateWork } from "../../reads/overview/list-late-work.ts";
+import { measureQueue } from "../../reads/overview/measure-queue.ts";
+import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
+import { countWorkersAlive } from "../../reads/workers/count-workers-alive.ts";
+import { readProcedure, router } from "../init.ts";
+
+const JOBS_MAX = 100;
+
+export const incidentsRouter = router({
+  /** Everything that may need a person: the incidents, their unfinished jobs, and the state of the engine itself. */
+  list: readProcedure()
+    .input(z.object({ ended: overviewRangeSchema.or(z.literal("all")).default("7d") }))
+    .query(async ({ ctx, input: { ended } }) => {
+      const { prisma, pool } = ctx;
+      const at = new Date();
+      const sql = fromPg(pool);
+      const isLimitedRole = ctx.actor.machines !== undefined;
+      // In turn, because every page asks for this, and must leave connections for its own reads.
+      return {
+        at,
+        ...(await listIncidents(ctx, ended === "all" ? undefined : ended, at)),
+        jobs: await listJobs(pool, { only: "unfinished", limit: JOBS_MAX }),
+        workersAlive: await countWorkersAlive(prisma),
+        queue: await measureQueue(prisma),
+        stalled: await listStalledWork(sql, { exceptHeld: true }),
+        held: await listHeldInstances(sql),
+        inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
+        stuckGroups: await listStuckGroups(prisma),
+        overdueByMachine: await countOverdue(prisma),
+        lateWork: await shareLateWork(ctx),
+        activeAlertCount: isLimitedRole
+          ? 0
+          : await prisma.alert.count({ where: { recoveredAt: null } }),
+        isExample: process.env.SAGASCOPE_EXAMPLE === "1",
+      };
+    }),
+});
