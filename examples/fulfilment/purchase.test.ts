@@ -66,5 +66,12 @@ describe("the purchase saga", () => {
     expect(calls("card/captures")).toMatchObject([{ carriedOut: 1 }]);
     expect(calls("card/refunds")).toEqual([]);
     expect(await engine.openLetters()).toMatchObject([{ reason: "unknown_outcome" }]);
+
+    const [{ id: letterId = "" } = {}] = await engine.openLetters();
+    engine.request({ kind: "lookup", letterId, dryRun: false, reason: "test" });
+    await engine.advance(1_000);
+    expect((await engine.client.get(purchase, "order-1"))?.ledger).toContainEqual(
+      expect.objectContaining({ step: "charge", hasSucceeded: true, source: "lookup" }),
+    );
   });
 });

@@ -21,7 +21,7 @@ export const MOVED_TO_SLOW: Readonly<Record<"unit" | "web" | "int" | "journeys",
     `${WORKER}/cli/{asyncapi,own-sources,piped-output}.test.ts`,
     `${WORKER}/services/{dev,processes}/*.test.ts`,
     "examples/fulfilment/**/*.test.ts",
-    "scripts/{compatibility/exports,docs/recipes,package/core-entries,prometheus}.test.mjs",
+    "scripts/{compatibility/exports,docs/recipes,docs/stripe-recipe,package/core-entries,prometheus}.test.mjs",
   ],
   // What stays: the shared components, the repair form, and the pages of dead letters and subjects.
   web: [

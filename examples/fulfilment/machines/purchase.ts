@@ -1,6 +1,6 @@
 import { NonRetryableError, RetryPolicy, sagaBuilder } from "@sagascope/core";
 import { type OrderDetails, REVIEW_FROM_TOTAL } from "../order-details.ts";
-import { captureCard, refundCard, screenCard } from "../services/card.ts";
+import { captureCard, findCapture, refundCard, screenCard } from "../services/card.ts";
 import { bookShipment, cancelShipment, quoteShipment } from "../services/carrier.ts";
 import { sendMail } from "../services/mail.ts";
 import { releaseStock, reserveStock } from "../services/warehouse.ts";
@@ -41,6 +41,7 @@ export const purchase = sagaBuilder<OrderDetails, Review>("purchase", {
       if (!answer.approved) throw new NonRetryableError(answer.reason);
       return { captureId: answer.captureId };
     },
+    lookup: findCapture,
     compensate: (call) => refundCard(call, call.context.input),
   })
   .step("invoice", {

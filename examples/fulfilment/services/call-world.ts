@@ -26,8 +26,8 @@ export class ServiceRefusedError extends NonRetryableError {
 }
 
 /**
- * POST to one of the simulated external services. The idempotency key makes retries safe: the service does the work
- * once and repeats its response.
+ * POST to one of the simulated external services. The service does the work of an idempotency key once, and then
+ * repeats its response.
  *
  * @throws {ServiceUnavailableError} if the service is unreachable or responds with 5xx
  */

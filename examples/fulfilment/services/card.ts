@@ -1,3 +1,4 @@
+import type { LookupResult } from "@sagascope/core";
 import type { OrderDetails } from "../order-details.ts";
 import { acceptedBody, callWorld, type OutsideCall, reasonOf, textIn } from "./call-world.ts";
 
@@ -13,6 +14,7 @@ export class CardDeclinedError extends Error {
 }
 
 const DECLINED = 402;
+const NOT_FOUND = 404;
 
 /** Capture a payment. A declined card is returned as a result, so that a chart can branch on it. */
 export async function captureCard(call: OutsideCall, payment: Payment): Promise<CaptureAnswer> {
@@ -30,6 +32,14 @@ export async function chargeCard(call: OutsideCall, payment: Payment) {
   const answer = await captureCard(call, payment);
   if (!answer.approved) throw new CardDeclinedError(answer.reason);
   return { captureId: answer.captureId };
+}
+
+/** Ask the provider what became of the capture with the call's idempotency key. */
+export async function findCapture(call: OutsideCall): Promise<LookupResult<{ captureId: string }>> {
+  const reply = await callWorld("card/capture-searches", call, {});
+  if (reply.status === NOT_FOUND) return { found: "nothing" };
+  if (reply.status === DECLINED) return { found: "refused" };
+  return { found: "applied", result: { captureId: textIn(acceptedBody(reply), "captureId") } };
 }
 
 /** Refund whatever was captured for this order. Also succeeds if nothing was captured. */

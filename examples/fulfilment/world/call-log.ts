@@ -10,6 +10,8 @@ export interface Call {
   lastStatus: number;
   /** The response, set once the work has been done. Every repeated request gets the same response. */
   answer?: Answer;
+  /** Whether a gateway has lost that response. */
+  isAnswerLost?: boolean;
 }
 
 /**
@@ -29,6 +31,7 @@ export interface CallRecord {
 export interface CallLog {
   /** Count a request for this key, and return its call, which is created if necessary. */
   count(operation: string, key: string, order: string, nowMs: number): Call;
+  find(operation: string, key: string): Call | undefined;
   /** The calls so far, oldest first, optionally filtered by order. */
   list(order?: string): readonly CallRecord[];
 }
@@ -48,6 +51,7 @@ export function createCallLog(): CallLog {
       evictOldest(calls);
       return call;
     },
+    find: (operation, key) => calls.get(`${operation} ${key}`),
     list(order) {
       const all = [...calls.values()];
       return all.filter((call) => order === undefined || call.order === order).map(toRecord);

@@ -11,8 +11,9 @@ export const DECLINED_CARD = "4000000000000002";
 export const ISSUER_DOWN_CARD = "4000000000000119";
 export const ISSUER_DOWN_MS = 60_000;
 
-/** A card that is charged, but whose every answer is replaced by a gateway's 504. */
+/** A card that is charged, but whose every answer is replaced by a gateway's 504. A search finds its charge only later. */
 export const LOST_ANSWER_CARD = "4000000000005043";
+export const SEARCH_LAG_MS = 90_000;
 
 /** A card that is approved, but can never be refunded. */
 export const NO_REFUND_CARD = "4000000000005126";

@@ -9,6 +9,7 @@ import {
 } from "./conditions.ts";
 import { type Answer, isAnswerLost, OPERATIONS } from "./operations.ts";
 import { isInOutage } from "./outages.ts";
+import { SEARCH_LAG_MS } from "./special-values.ts";
 
 /** A response and its simulated latency. */
 export interface TimedAnswer extends Answer {
@@ -40,8 +41,17 @@ export function createWorld(seed: number, calm: boolean, nowMs: () => number): W
     return down || isInOutage(seed, company, nowMs() - startedMs, outagesPerHour);
   }
 
+  /** The stored response to a capture. */
+  function searchCapture(key: string): TimedAnswer {
+    if (isDown("card")) return { ...unavailable("card"), afterMs: 0 };
+    const { answer, isAnswerLost: lags, firstMs = 0 } = log.find("card/captures", key) ?? {};
+    const isListed = answer !== undefined && !(lags && nowMs() - firstMs < SEARCH_LAG_MS);
+    return isListed ? { ...answer, afterMs: 0 } : refused(404, "no capture has this key");
+  }
+
   return {
     call(path, key, body) {
+      if (path === "card/capture-searches") return searchCapture(key);
       const operation = OPERATIONS.get(path);
       if (operation === undefined) return refused(404, `'${path}' is nothing the world can do`);
       if (key === "") return refused(400, "the Idempotency-Key header is missing");
@@ -57,7 +67,8 @@ export function createWorld(seed: number, calm: boolean, nowMs: () => number): W
           ? unavailable(company)
           : (call.answer ?? operation.carryOut({ body, conditions: now, random, sinceFirstMs }));
       if (answer.status < 500) call.answer = answer;
-      const sent = isAnswerLost(path, body) ? refused(504, "gateway timeout") : answer;
+      call.isAnswerLost = isAnswerLost(path, body);
+      const sent = call.isAnswerLost ? refused(504, "gateway timeout") : answer;
       call.lastStatus = sent.status;
       return { ...sent, afterMs: fault === "hangs" ? now.hangMs : latencyMs };
     },

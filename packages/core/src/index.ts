@@ -98,6 +98,7 @@ export type {
   Delay,
   Guard,
   LogicArgs,
+  LookupResult,
   MachineLogic,
   Service,
   ServiceCall,

@@ -8,6 +8,7 @@ export type {
   Guard,
   JsonObject,
   JsonValue,
+  LookupResult,
   MachineDefinition,
   MachineLogic,
   NewEnvelope,

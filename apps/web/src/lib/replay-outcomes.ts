@@ -7,7 +7,16 @@ export const REPLAY_OUTCOMES = {
   ignored: { dry: "would be ignored", real: "ignored" },
   dead_lettered: { dry: "would fail again", real: "failed again" },
   refused: { dry: "would be refused", real: "refused" },
+  old_key: { dry: "would be left out for an old key", real: "left out for an old key" },
 } as const satisfies Readonly<Record<string, { readonly dry: string; readonly real: string }>>;
+
+/** Labels for what a lookup found. */
+export const LOOKUP_OUTCOMES: Readonly<Record<string, string>> = {
+  found_applied: "took effect",
+  found_refused: "had no effect",
+  found_pending: "not settled yet",
+  found_nothing: "not found",
+};
 
 /** The number of a job's items that have finished, with any outcome. */
 export function countFinishedItems(job: {

@@ -1,5 +1,6 @@
 import type { Answer, CommandReport } from "@sagascope/core";
 import type { Seen } from "@sagascope/core/internal";
+import { isLookupOutcome, LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
 import type { CommandRequest, CommandView, SqlPool } from "@sagascope/core/postgres";
 import { parseDurationOption } from "./arguments.ts";
 import type { Reported } from "./client/operator-client.ts";
@@ -29,6 +30,11 @@ const ANSWERS = ["no-effect", "kept", "undone"] as const satisfies readonly Answ
 export const ANSWER = choice(
   "what you found in the step's service: no-effect, kept (it took effect and stays) or undone (by hand)",
   ANSWERS,
+);
+
+export const NO_EFFECT = choice(
+  "no-effect: you have checked that the call had no effect, so its expired idempotency key may be sent again",
+  ["no-effect"] as const,
 );
 
 const WAIT: Option<number> = {
@@ -147,7 +153,13 @@ export function getReport<Report>(
   );
 }
 
-const SUCCESS_OUTCOMES: ReadonlySet<string> = new Set(["processed", "duplicate", "requested"]);
+const SUCCESS_OUTCOMES: ReadonlySet<string> = new Set([
+  "processed",
+  "duplicate",
+  "requested",
+  "found_applied",
+  "found_refused",
+]);
 
 /** @throws {UsageError | CommandFailedError} if the command was refused, or a real run did not succeed */
 export function throwUnlessDone(kind: string, report: CommandReport): void {
@@ -160,6 +172,8 @@ export function throwUnlessDone(kind: string, report: CommandReport): void {
   }
   const why = report.error === undefined ? "" : `: ${report.error.message}`;
   if (report.dryRun || SUCCESS_OUTCOMES.has(report.outcome)) return;
+  if (isLookupOutcome(report.outcome))
+    throw new CommandFailedError(`the lookup settled nothing: ${LOOKUP_TEXTS[report.outcome]}`);
   const reasons = report.refusals.length > 0 ? `: ${report.refusals.join("; ")}` : why;
   const hasLetter = reasons === "" && report.outcome === "dead_lettered" && "letterId" in report;
   const next = hasLetter ? `; sagascope dlq show ${report.letterId} has the error` : "";

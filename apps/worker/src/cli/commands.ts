@@ -7,7 +7,7 @@ import { auditExport, auditList, auditVerify } from "./commands/audit.ts";
 import { chartCheck } from "./commands/chart.ts";
 import { consoleCommand } from "./commands/console.ts";
 import { diagnose } from "./commands/diagnose.ts";
-import { dlqList, dlqReplay, dlqResolve, dlqShow } from "./commands/dlq.ts";
+import { dlqList, dlqLookup, dlqReplay, dlqResolve, dlqShow } from "./commands/dlq.ts";
 import { dlqArchive, dlqRestore } from "./commands/dlq-archive.ts";
 import { dlqGroup, dlqGroups } from "./commands/dlq-groups.ts";
 import { dlqPurge } from "./commands/dlq-purge.ts";
@@ -96,6 +96,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "dlq list": dlqList,
   "dlq show": dlqShow,
   "dlq replay": dlqReplay,
+  "dlq lookup": dlqLookup,
   "dlq resolve": dlqResolve,
   "dlq put-back": dlqPutBack,
   "dlq purge": dlqPurge,

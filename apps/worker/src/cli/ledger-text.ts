@@ -59,6 +59,9 @@ function rowOf({ entry, depth }: Row): string[] {
   const notes = [
     declared && DECLARATIONS[declared],
     entry.answer && ANSWER_NOTES[entry.answer],
+    entry.source === "lookup" &&
+      (state === "refused" ? "found by lookup" : "success found by lookup"),
+    compensation?.source === "lookup" && "compensation found by lookup",
     entry.isPending && "pending",
     entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",

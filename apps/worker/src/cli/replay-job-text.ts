@@ -12,6 +12,7 @@ export function selectionText(selection: LetterSelection): string {
   return fieldsText([
     ["selection", selection.id],
     ["dead letters", `${selection.letters}, across ${plural(selection.subjects, "subject")}`],
+    ...(selection.purpose === "lookup" ? [["action", "ask the provider"] as const] : []),
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
     ...(left === ""
@@ -19,7 +20,7 @@ export function selectionText(selection: LetterSelection): string {
       : [["left out", `${left}: from chart states; resume their instances instead`] as const]),
     ...Object.entries(REASON_TEXTS).flatMap(([reason, { replay }]) => {
       const count = selection.reasons?.[reason];
-      return count === undefined || replay === null
+      return count === undefined || replay === null || selection.purpose === "lookup"
         ? []
         : [["note", `${count} ${reason}: ${replay}`] as const];
     }),
@@ -46,6 +47,7 @@ export function jobText(job: ReplayJobView): string {
     ["waiting", String(job.waiting)],
     ...(job.sent && outcomes === "" ? [] : [["outcomes", outcomes || "-"] as const]),
     ...warningFields(job),
+    ...oldKeyFields(job),
     ...leftOpenFields(job),
     ...passedFields(job),
     ["by", job.actor],
@@ -94,6 +96,13 @@ function warningFields({ summary, letters }: ReplayJobView): readonly Field[] {
     ...summary.warnings.map(({ text, count }): Field => ["warning", `${count} of ${of}: ${text}`]),
     ...(summary.moreWarnings > 0 ? [["warning", more] as const] : []),
   ];
+}
+
+function oldKeyFields({ outcomes: { old_key: count } }: ReplayJobView): readonly Field[] {
+  const what = `${count} would repeat an old idempotency key that may have taken effect`;
+  const advice =
+    "check their provider, then repair each, or start the job with --include-old-keys if the step declares no keyLifetimeMs";
+  return count ? [["left out", `${what}: ${advice}`]] : [];
 }
 
 function passedFields({
@@ -162,7 +171,9 @@ export function shortfallText(job: ReplayJobView): string {
   const finished =
     withoutConsumer > 0 && failed + failedAgain + held === 0
       ? `finished, but sent ${plural(withoutConsumer, "message")} while no consumer was active`
-      : "finished with failures";
+      : failed + failedAgain + held === 0
+        ? "finished, but left some open"
+        : "finished with failures";
   const stopped =
     state === "done" ? finished : `${STOPPED[state]}${why === null ? "" : ` (${why})`}`;
   const ended =
@@ -194,7 +205,7 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
     jobs.map((job) => [
       job.id,
       job.state,
-      job.machineId
+      job.machineId || job.kind === "lookup"
         ? `${actionName(job.kind)}${job.dryRun ? " (dry run)" : ""}`
         : job.dryRun
           ? "replay (dry run)"
@@ -212,14 +223,14 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
 }
 
 /** A table of a job's items, followed by each distinct note in full and the number of listed items that have it. */
-export function itemsText(items: readonly ReplayItemView[]): string {
+export function itemsText(items: readonly ReplayItemView[], kind?: string): string {
   const counts = new Map<string, number>();
   for (const { notes } of items) if (notes) counts.set(notes, (counts.get(notes) ?? 0) + 1);
   const lines = [...counts].map(([notes, count]) => `${count} of these: ${notes}`);
-  return [itemTableText(items), ...lines].join("\n");
+  return [itemTableText(items, kind === "lookup"), ...lines].join("\n");
 }
 
-function itemTableText(items: readonly ReplayItemView[]): string {
+function itemTableText(items: readonly ReplayItemView[], isLookup: boolean): string {
   if (items[0]?.letterId === "") {
     const rows = items.map(({ subject, state, outcome, why }) => [
       subject ?? "-",
@@ -234,23 +245,21 @@ function itemTableText(items: readonly ReplayItemView[]): string {
     items.map((item) => [
       item.letterId,
       item.subject ?? "-",
-      ...resultOf(item),
+      ...resultOf(item, isLookup),
       item.causeTitle ?? "-",
     ]),
     "no failures to list",
   );
 }
 
-function resultOf({
-  state,
-  outcome,
-  reason,
-  sentAt,
-  replay,
-}: ReplayItemView): readonly [state: string, outcome: string] {
+function resultOf(
+  { state, outcome, reason, sentAt, replay }: ReplayItemView,
+  isLookup: boolean,
+): readonly [state: string, outcome: string] {
   if (replay !== undefined) return ["sent", replay.label.toLowerCase()];
   if (sentAt) return ["passed", "would be sent"];
-  const compensates = reason === "unknown_outcome" && outcome === "retrying";
+  const compensates = !isLookup && reason === "unknown_outcome" && outcome === "retrying";
+  if (isLookup && outcome === "retrying") return [state, "asks the provider"];
   return [state, compensates ? "runs the compensation" : (outcome ?? "-")];
 }
 

@@ -1,6 +1,11 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { type CheckCode, checkCodeOf } from "@sagascope/core/internal/reasons";
+import {
+  type CheckCode,
+  checkCodeOf,
+  isLookupOutcome,
+  LOOKUP_TEXTS,
+} from "@sagascope/core/internal/reasons";
 import { groupLabel } from "@sagascope/core/internal/sagas";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { STORED_NAMES, type StepNames } from "./step-names.ts";
@@ -10,10 +15,10 @@ type Field = readonly [name: string, value: string];
 
 /** Format the report of a replay or its dry run. */
 export function reportText(kind: string, report: ReplayReport, names = STORED_NAMES): string {
-  const isCompensation =
-    report.outcome === "retrying" &&
-    report.checks.some((check) => checkCodeOf(check) === "compensation");
-  const outcome = isCompensation ? "runs the step's compensation" : outcomeText(report);
+  const isCompensation = report.checks.some((check) => checkCodeOf(check) === "compensation");
+  const started =
+    kind === "lookup" ? "asks the provider" : isCompensation && "runs the step's compensation";
+  const outcome = (report.outcome === "retrying" && started) || outcomeText(report);
   return fieldsText([...commonFields(kind, report, outcome, names), ...deliveryFields(report)]);
 }
 
@@ -22,6 +27,7 @@ export function reportText(kind: string, report: ReplayReport, names = STORED_NA
  * confirmed it.
  */
 function outcomeText({ outcome, delivery, dryRun }: ReplayReport): string {
+  if (isLookupOutcome(outcome)) return LOOKUP_TEXTS[outcome];
   if (outcome === "requested") return "publishes the step's compensating command";
   if (outcome !== "processed" || delivery === undefined) return outcome;
   return `${dryRun ? "would be " : ""}${delivery.kind === "replay" ? "sent" : "put back"}`;
@@ -110,6 +116,8 @@ const FOLLOW_UP_CHECKS: readonly CheckCode[] = [
   "pause",
   "retry",
   "answer",
+  "key_age",
+  "lookup",
 ];
 
 function commonFields(
@@ -143,6 +151,7 @@ function commonFields(
     ),
     ...report.checks
       .filter((check) => check.ok && FOLLOW_UP_CHECKS.some((code) => code === checkCodeOf(check)))
+      .filter(({ code }) => code !== "lookup" || !isLookupOutcome(report.outcome))
       .map(({ name, detail }) => [name.toLowerCase(), detail] as const),
     ...report.warnings.map((warning) => ["warning", warning] as const),
     ...report.refusals.map((refusal) => ["refused", refusal] as const),

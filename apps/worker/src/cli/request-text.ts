@@ -6,8 +6,11 @@ const CONDITIONS = {
   "no-effect": "if it had no effect",
 } as const;
 
+const KEY_EXPIRED = "its key has expired: only if the provider has no record of the failed call";
+
 /** The command that performs a suggested action, as a dry run. */
-export function suggestionText({ request, answers, onlyIf, needsResult }: SuggestedAction): string {
+export function suggestionText(suggested: SuggestedAction): string {
+  const { request, answers, onlyIf, needsResult, isKeyExpired } = suggested;
   const words =
     request.kind === "instance"
       ? [
@@ -17,10 +20,12 @@ export function suggestionText({ request, answers, onlyIf, needsResult }: Sugges
           ...actionWords(request.action, needsResult),
         ]
       : ["dlq", request.kind, request.target.letterId];
-  const answer = answers === undefined ? [] : ["--answer", answers.join("|")];
+  const offered = isKeyExpired ? ["no-effect"] : answers;
+  const answer = offered === undefined ? [] : ["--answer", offered.join("|")];
   const repeats =
     "action" in request && "repeat" in request.action && request.action.repeat?.length;
-  const note = repeats ? "if those steps are safe to run twice" : onlyIf && CONDITIONS[onlyIf];
+  const condition = isKeyExpired ? KEY_EXPIRED : onlyIf && CONDITIONS[onlyIf];
+  const note = repeats ? "if those steps are safe to run twice" : condition;
   const comment = note ? [` # ${note}`] : [];
   return ["sagascope", ...words, ...answer, ...guardWords(request), ...comment].join(" ");
 }

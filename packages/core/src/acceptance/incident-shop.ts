@@ -11,6 +11,7 @@ import type { MachineDefinition } from "../projects/project.ts";
 import { requestCommand } from "../stores/memory/operations/request-command.ts";
 import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import type { createBank } from "./family-shop.ts";
 import { HOUR_MS } from "./forward-shop.ts";
 
@@ -39,6 +40,7 @@ export async function startIncident(
   bank: ReturnType<typeof createBank>,
   machines: readonly MachineDefinition[],
   prompt = new Set<string>(),
+  clock = simulatedClock(),
 ) {
   const queue: Envelope[] = [];
   const publish = async ({ envelope }: { readonly envelope: string }): Promise<void> => {
@@ -47,7 +49,7 @@ export async function startIncident(
     else queue.push(command);
   };
   const relays = [{ name: "payments", topic: "events", types: ["charge", "refund"], publish }];
-  const engine = createMemoryEngine(defineProject({ name: "shop", machines, relays }));
+  const engine = createMemoryEngine(defineProject({ name: "shop", machines, relays }), { clock });
   const reply = ({ subject, extensions: { requestid } }: Envelope, type: string) =>
     engine.publish(
       "shop.commands",

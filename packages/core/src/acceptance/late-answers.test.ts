@@ -231,6 +231,38 @@ it("a call takes no answer that denies its late success", async () => {
   });
 });
 
+it("a restart refunds a kept charge under a new id, if its first refund ran before it landed", async () => {
+  const bank = createBank({ ship: "refused" });
+  const order = sagaBuilder("order")
+    .request("charge", { ...CHARGE, compensateOnFailure: true })
+    .step("ship", bank.step("ship"))
+    .machine();
+  const { run, work, prompt, summary } = await startIncident(bank, [order], new Set(["refund"]));
+  await work();
+  await run("resolve", { answer: "kept" });
+  prompt.add("charge");
+  await run("restart");
+  expect(await summary()).toEqual({
+    state: "failed",
+    entries: ["charge: undone", "ship: refused"],
+    letters: 0,
+  });
+  expect(bank.books()).toEqual([]);
+});
+
+it("an answer for a forEach covers a failed item whose compensation may have had an effect", async () => {
+  const invoke = async ({ index }: { index: number }) => index && Promise.reject(new Error("odd"));
+  const compensate = () => Promise.reject(new Error("down"));
+  const order = sagaBuilder("order")
+    .forEach("pay", { items: () => ["ada", "bob"], invoke, compensate, compensateOnFailure: true })
+    .machine();
+  const { run, summary } = await startIncident(createBank(), [order]);
+  await run("skip", { answer: "undone" });
+  expect(await summary()).toMatchObject({
+    entries: ["pay: undone-by-hand", "pay: undone-by-hand"],
+  });
+});
+
 describe("a refund command that waits in a queue after a late charge", () => {
   async function withQueuedRefund() {
     const order = sagaBuilder("order")

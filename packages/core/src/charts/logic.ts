@@ -27,6 +27,12 @@ export interface ServiceCall {
    * is a `waitFor`, or ran before version 0.3.
    */
   readonly stepIdempotencyKey?: string;
+  /** `idempotencyKey` as a UUID, for a provider that limits the form or length of keys. The engine always sets it. */
+  readonly idempotencyUuid?: string;
+  /** `stepIdempotencyKey` as a UUID. */
+  readonly stepIdempotencyUuid?: string;
+  /** When the first attempt with `idempotencyKey` began, in this or an earlier run. The engine always sets it. */
+  readonly firstSentAt?: Date;
   /** The attempt number, starting at 1. */
   readonly attempt: number;
   /** The last value that an earlier attempt passed to `saveProgress`. */
@@ -125,6 +131,19 @@ interface StepPolicy {
   readonly pauseOn?: ((error: unknown) => boolean) | undefined;
 }
 
+/** What a provider knows of an idempotency key. After `nothing`, a request with that key may still arrive. */
+export type LookupResult<Result = undefined> =
+  | ({ readonly found: "applied" } & (undefined extends Result
+      ? { readonly result?: Result }
+      : { readonly result: Result }))
+  | { readonly found: "refused" | "pending" | "nothing" };
+
+/** How long a call's provider keeps idempotency keys, and how to ask it about one. */
+export interface KeyPolicy {
+  readonly lifetimeMs?: number | undefined;
+  readonly lookup?: ((call: never) => Promise<unknown>) | undefined;
+}
+
 /** A call that runs a saga as its own instance, or undoes that instance. */
 export interface ChildCall {
   readonly machineId: string;
@@ -161,6 +180,8 @@ export interface MachineLogic {
   readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
   /** Set by `sagaBuilder`: the options of each step's call, by step name. */
   readonly steps?: Readonly<Record<string, StepPolicy>>;
+  /** Set by `sagaBuilder`: the key lifetimes and lookups of steps and compensations, by the id of their call. */
+  readonly keys?: Readonly<Record<string, KeyPolicy>>;
   /** Set by `sagaBuilder`: the limits that steps declare, by service. */
   readonly limits?: Readonly<Record<string, CallLimit<never>>>;
   /** Set by `sagaBuilder` and `fromXState`: the services that stand for a child saga. */

@@ -56,6 +56,8 @@ export interface ErrorRecord {
   readonly refused?: true;
   /** Set if the call was rejected. An inconclusive refusal, such as a 429, says nothing about an earlier request. */
   readonly refusal?: "definite" | "inconclusive";
+  /** Set if a lookup found the call's key refused. That also settles every earlier attempt with the key. */
+  readonly found?: "refused";
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
   /** Set if the call read the outcome of a child saga that had ended, or found that it was never started. */

@@ -132,4 +132,5 @@ export function adviceOf(reason: string, inDoubt: PauseInDoubt | undefined): Rea
 }
 
 export { type CheckCode, checkCodeOf } from "./check-codes.ts";
+export { isLookupOutcome, LOOKUP_TEXTS } from "./lookups.ts";
 export { LATE_COMPENSATION } from "./saga-errors.ts";

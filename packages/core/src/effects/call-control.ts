@@ -20,6 +20,14 @@ export class CallControl implements SignalSource {
     return this.#controller.signal;
   }
 
+  /** A control for one request of the call. Aborting the call aborts it too, but its timeout leaves the call running. */
+  forRequest(): CallControl {
+    const request = new CallControl();
+    if (this.#reason !== undefined) request.abort(this.#reason);
+    this.onAbort = (reason) => request.abort(reason);
+    return request;
+  }
+
   /** Abort the call. Only the first `abort` has any effect. */
   abort(reason: Error): void {
     if (this.#reason !== undefined) return;

@@ -5,8 +5,10 @@ import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
+import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import { hasReturned, UnstorableResultError } from "../planner/errors.ts";
+import { uuidOfKey } from "../planner/idempotency-key.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
@@ -35,6 +37,9 @@ export interface CallDependencies {
   readonly saveProgress?: ProgressSaver[typeof SAVE_PROGRESS];
   /** Called when the service returns or throws, even after the timeout. */
   readonly onSettled?: (() => void) | undefined;
+  readonly firstSentAtMs: number;
+  /** The code to run instead of the call's service. It receives the same arguments. */
+  readonly code?: ((call: never) => Promise<unknown>) | undefined;
 }
 
 /**
@@ -73,17 +78,18 @@ export function callService(
 }
 
 async function invokeService(
-  { machines, host, log, saveProgress }: CallDependencies,
+  deps: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
   await undefined; // yield, so that the runner registers the call before any user code runs
+  const { machines, host, log } = deps;
   try {
-    const service = findService(machines, effect);
+    const service = deps.code ?? findService(machines, effect);
     const limit = findLimit(machines, effect);
     if (limit !== undefined) limitKeyOf(limit, effect.subject, argumentsOf(effect.call)); // throws if the call has no limit key
     const output = await service(
-      toCall(machines, effect, control, saveProgress) as never,
+      toCall(deps, effect, control) as never,
       effect.call.params,
       host as OpenHost,
     );
@@ -144,10 +150,9 @@ function resultToUndo(
 }
 
 function toCall(
-  machines: MachineCatalog,
+  { machines, firstSentAtMs, saveProgress: save }: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
-  save: CallDependencies["saveProgress"],
 ) {
   const { machineId, subject, idempotencyKey, attempts, call } = effect;
   const attempt = attempts + (call.earlierAttempts ?? 0);
@@ -155,9 +160,29 @@ function toCall(
     machineId,
     subject,
     idempotencyKey,
+    idempotencyUuid: uuidOfKey(idempotencyKey),
+    ...(call.stepIdempotencyKey && { stepIdempotencyUuid: uuidOfKey(call.stepIdempotencyKey) }),
+    firstSentAt: new Date(firstSentAtMs),
     attempt,
     ...argumentsOf(call),
     ...resultToUndo(machines, effect),
     [SAVE_PROGRESS]: save,
   });
+}
+
+/** The tracing span of an attempt. */
+export function spanOf({
+  src,
+  machineId,
+  subject,
+  attempts,
+  call: { traceparent },
+}: EffectRecord): SpanDescription {
+  const attributes = {
+    "sagascope.machine": machineId,
+    "sagascope.subject": subject,
+    "sagascope.service": src,
+    "sagascope.attempt": attempts,
+  };
+  return { name: `call ${src}`, kind: "client", traceparent, attributes };
 }

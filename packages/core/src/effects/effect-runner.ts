@@ -13,13 +13,8 @@ import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { createHeldDelay } from "./held-delay.ts";
 import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
-import {
-  type EffectRunnerDependencies,
-  isPoisonCall,
-  policyOf,
-  runCall,
-  unknownVersionOf,
-} from "./run-call.ts";
+import { isPoisonCall, policyOf, runCall, unknownVersionOf } from "./run-call.ts";
+import type { EffectRunnerDependencies } from "./runner-dependencies.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
 

@@ -1,4 +1,5 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { describeThrown } from "../kernel/thrown.ts";
 import { callLabel } from "../sagas/call-labels.ts";
 
 /** A service call timed out, so its outcome is unknown. */
@@ -104,5 +105,26 @@ export class ChildSagaError extends SagascopeError {
   constructor(machineId: string, problem: string, outcomeUnknown: boolean | undefined) {
     super(`child saga '${machineId}' ${problem}`);
     this.outcomeUnknown = outcomeUnknown;
+  }
+}
+
+/** A lookup failed, or found the call pending. Nothing was sent, and an earlier attempt may still have taken effect. */
+export class LookupUnsettledError extends SagascopeError {
+  readonly code: "LOOKUP_PENDING" | "LOOKUP_FAILED";
+  readonly fault = "message";
+  readonly outcomeUnknown = true;
+  readonly retryAfterMs: number | undefined;
+
+  /** @param failure - undefined if the lookup found the call pending */
+  constructor(
+    service: string,
+    failure?: { readonly error: unknown; readonly retryAfterMs?: number | undefined },
+  ) {
+    const what = failure
+      ? `failed: ${describeThrown(failure.error).message}`
+      : "found that its provider is still working on the call";
+    super(`the lookup of '${callLabel(service)}' ${what}`);
+    this.code = failure ? "LOOKUP_FAILED" : "LOOKUP_PENDING";
+    this.retryAfterMs = failure?.retryAfterMs;
   }
 }

@@ -106,7 +106,9 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const all = undoes
       ? itemsToUndo(group, undoes, ofStep)
       : await withReusedKeys(store(), await selectItems(deps.env, group), records, reused);
-    const open = all.filter(({ index }) => made.get(index)?.status !== "done");
+    const open = all
+      .filter(({ index }) => made.get(index)?.status !== "done")
+      .map((item) => (made.has(item.index) ? { ...item, isRepeated: true } : item));
     if (open.length === 0) return conclude(all.length);
     await deps.lanes.commit([
       planGroupStart(runtime, group, declared, open, all.length - open.length),

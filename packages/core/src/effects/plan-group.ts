@@ -5,6 +5,7 @@ import { ItemsFailedError } from "../planner/errors.ts";
 import type { MachineRuntime } from "../planner/machines/machine-runtime.ts";
 import { withQueue } from "../planner/queue-call.ts";
 import { childFieldOf } from "../planner/saga/child-links.ts";
+import { lookupMarkOf } from "../planner/saga/key-policy.ts";
 import { unconfirmedBecause } from "../planner/saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import {
@@ -36,6 +37,8 @@ export interface PlannedItem {
   readonly item: JsonValue;
   /** The idempotency key of an earlier call that this one repeats. */
   readonly reusedKey?: string | undefined;
+  /** Set if the group is resumed, and has called the item before. */
+  readonly isRepeated?: boolean;
   /** Only for a compensation. */
   readonly result?: JsonValue | undefined;
   readonly stepIdempotencyKey?: string;
@@ -148,9 +151,10 @@ function itemWrite(
     idempotencyKey,
     causeEventId,
     causeDepth,
+    replay,
   }: EffectRecord,
   src: string,
-  { index, item, result, stepIdempotencyKey, reusedKey }: PlannedItem,
+  { index, item, result, stepIdempotencyKey, reusedKey, isRepeated }: PlannedItem,
   failuresMax: number | undefined,
 ): EffectWrite {
   // A limit's key may come from the context, so it is computed before the context is removed.
@@ -171,6 +175,8 @@ function itemWrite(
         ...(reusedKey && { groupKey: idempotencyKey }),
       },
       ...childFieldOf(runtime, src),
+      ...lookupMarkOf(runtime, ref),
+      ...((isRepeated || reusedKey) && { repeatsKey: true }),
       stepIdempotencyKey,
       distrustsErrors: call.distrustsErrors,
       traceparent: call.traceparent,
@@ -178,6 +184,7 @@ function itemWrite(
     idempotencyKey: reusedKey ?? itemKeyOf(idempotencyKey, index),
     causeEventId,
     causeDepth,
+    ...(isRepeated && replay?.checkedAt && { replay }),
   });
   return { ...write, isQueued: true, call: { ...write.call, context: {} } };
 }

@@ -60,15 +60,23 @@ export function noteLate(
  * running, so this is not used as the call's result: that attempt may succeed too, and the instance must receive only
  * one.
  */
+export async function recordLateAnswer(
+  deps: LateResultDependencies,
+  effect: EffectRecord,
+  outcome: EffectOutcome,
+): Promise<void> {
+  const answer = { ...lateOf(deps, effect, outcome), attempt: effect.attempts };
+  await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateAnswer(effect.id, answer));
+  await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect));
+}
+
+/** {@link recordLateAnswer} without waiting. A failure is logged. */
 export function noteLateAnswer(
   deps: LateResultDependencies,
   effect: EffectRecord,
   outcome: EffectOutcome,
 ): void {
-  const answer = { ...lateOf(deps, effect, outcome), attempt: effect.attempts };
-  whenAvailable(NEVER_ABORTED, () => deps.store.recordLateAnswer(effect.id, answer))
-    .then(() => whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect)))
-    .catch((error) => warn(deps, effect, error));
+  recordLateAnswer(deps, effect, outcome).catch((error) => warn(deps, effect, error));
 }
 
 function warn({ logger }: LateResultDependencies, { id }: EffectRecord, error: unknown): void {

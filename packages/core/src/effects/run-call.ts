@@ -1,26 +1,28 @@
+import type { KeyPolicy } from "../charts/logic.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
-import { systemTimers, type Timers } from "../kernel/clock.ts";
+import { systemTimers } from "../kernel/clock.ts";
 import { lengthOfResults } from "../kernel/context-texts.ts";
-import type { Logger } from "../kernel/logger.ts";
-import { isNonRetryable } from "../kernel/retry-errors.ts";
+import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
+import { endsAttempts } from "../planner/errors.ts";
 import { handlesError, versionOf } from "../planner/machines/machine-runtime.ts";
 import { effectError } from "../planner/plan-effect-result.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { itemGroupOf } from "../planner/saga/item-groups.ts";
+import { keyPolicyOf } from "../planner/saga/key-policy.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
-import { type EffectPolicy, effectPolicyOf, ISOLATED_CRASHES_MIN } from "../ports/effect-policy.ts";
-import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
+import {
+  type EffectPolicy,
+  effectPolicyOf,
+  ISOLATED_CRASHES_MIN,
+  REQUESTS_WITH_LOOKUP,
+} from "../ports/effect-policy.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
-import type { IntakeStore } from "../ports/intake-store.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import type { CallAdmission } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";
-import type { CallLog } from "./call-log.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
-import { callService } from "./call-service.ts";
-import type { MailboxDependencies } from "./callback-mailboxes.ts";
+import { callService, spanOf } from "./call-service.ts";
 import { endsWithoutAttempt, isStepCancelled, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { childCallOf, runChildCall } from "./child-calls.ts";
 import { createCallHost } from "./create-call-host.ts";
@@ -31,56 +33,17 @@ import {
   StateLeftError,
   WorkerStoppingError,
 } from "./errors.ts";
-import { type ItemCalls, withStoppedGroup } from "./item-calls.ts";
+import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
+import { withStoppedGroup } from "./item-calls.ts";
 import { nextAttemptInMs, withError } from "./next-attempt.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
-import type { RunningCallbacks } from "./running-callbacks.ts";
+import { runLookup } from "./run-lookup.ts";
+import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /** The limit on the JSON of a saga's results. Each further step writes all of it again. */
 const RESULTS_LENGTH_MAX = 64 * 2 ** 20;
-
-export interface EffectRunnerDependencies {
-  readonly env: PlanEnvironment;
-  /** Load chart versions before a call's policy is read from them. */
-  readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
-  readonly store: EffectStore;
-  /** Used to write the dead letter of a call that succeeds after its saga has abandoned it. */
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findLetter">;
-  /** Stores the events that callbacks and other code of XState machines send. */
-  readonly intake: IntakeStore;
-  readonly findOpenCalls: MailboxDependencies["findOpenCalls"];
-  readonly logger: Logger;
-  readonly concurrency: number;
-  /** Receives a call's final result, to be added to the instance's lane. */
-  readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
-  /** Called when a call is rescheduled, with its delay, and with 0 when a message waits for its callback. */
-  readonly onRescheduled: (delayMs: number) => void;
-  /**
-   * Called when a suspected poison call is waiting for its turn, or when other work may resume. If absent, as on a
-   * simulated clock, calls are never isolated.
-   */
-  readonly onSuspect?: () => void;
-  /** Called when a slot is free and calls are waiting in the store. If absent, all calls wait in memory. */
-  readonly onBacklog?: () => void;
-  /** Called when a claim may admit more calls to a limited service. */
-  readonly onLimited?: () => void;
-  /** Called when a call ends, whatever its outcome. */
-  readonly onEnded?: () => void;
-  /** Used for call timeouts. Defaults to the system timers. */
-  readonly timers?: Timers;
-  /** Returns a number in [0, 1), for backoff jitter. */
-  readonly random?: () => number;
-}
-
-type CallRunDependencies = EffectRunnerDependencies & {
-  readonly callbacks: RunningCallbacks;
-  readonly log: CallLog;
-  readonly admission: CallAdmission;
-  readonly items: ItemCalls;
-  readonly heldDelayMs: () => number;
-};
 
 /** Make one attempt of a call, which ends in a result, a retry, or a callback that keeps running. */
 export async function runCall(
@@ -117,10 +80,74 @@ export async function runCall(
   if (ready === undefined) return;
   const child = childCallOf(deps.env, ready);
   if (child !== undefined) return runChildCall(deps, ready, child, controller);
+  const keys = keyPolicyOfCall(deps.env, ready);
+  if (keys !== undefined && deps.lanes.findKeyCalls === undefined) {
+    const error = new NonRetryableError("keyLifetimeMs and lookup need a store with findKeyCalls");
+    return deps.onResult(ready, { kind: "failed", error });
+  }
+  const history = needsHistory(ready, keys)
+    ? await loadKeyHistory(deps, ready, keys, controller)
+    : undefined;
+  if (controller.reason !== undefined) return;
+  const firstSentAtMs =
+    history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
+  const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
+  if (keys !== undefined || ready.call.asks !== undefined)
+    return runGuarded(deps, { ...attempt, ...keys, history }, policy, controller);
   const progress = new AttemptProgress(deps.store, ready, controller);
-  const outcome = await call(deps, progress, policy, controller);
+  const outcome = await call(
+    deps,
+    progress,
+    attempt,
+    controller,
+    deps.admission.begin(ready, policy.timeoutMs),
+  );
   if (progress.saving !== undefined) await progress.saving;
   return settleAttempt(deps, progress.effect, policy, controller, outcome);
+}
+
+/** Run an operator's lookup, or the attempt of a call that has a key policy. All its requests share one permit. */
+async function runGuarded(
+  deps: CallRunDependencies,
+  attempt: Omit<GuardedAttempt, "send">,
+  policy: EffectPolicy,
+  controller: CallControl,
+): Promise<void> {
+  let { effect } = attempt;
+  const endPermit = deps.admission.begin(effect, policy.timeoutMs * (policy.requestsMax ?? 1));
+  // A request that has timed out keeps the permit until it returns.
+  let open = 1;
+  const onSettled = (): void => {
+    open -= 1;
+    if (open === 0) endPermit?.();
+  };
+  const send = async (control: CallControl): Promise<EffectOutcome> => {
+    open += 1;
+    const progress = new AttemptProgress(deps.store, effect, control);
+    const outcome = await call(deps, progress, attempt, control, onSettled);
+    await progress.saving;
+    effect = progress.effect;
+    return outcome;
+  };
+  const isAsked = effect.call.asks !== undefined;
+  const outcome = await (isAsked
+    ? runLookup(deps, attempt, controller)
+    : attemptWithKey(deps, { ...attempt, send }, controller)
+  ).finally(onSettled);
+  if (!isAsked) return settleAttempt(deps, effect, policy, controller, outcome);
+  if (controller.reason === undefined) deps.onResult(effect, outcome);
+}
+
+function keyPolicyOfCall(
+  { machines }: PlanEnvironment,
+  effect: EffectRecord,
+): KeyPolicy | undefined {
+  const lookup = versionOf(machines, effect);
+  const { kind, ref, call } = effect;
+  const isService = kind === "invoke" || (call.replays ?? call.asks) !== undefined;
+  return lookup.kind === "found" && isService
+    ? keyPolicyOf(lookup.runtime, call.asks?.ref ?? ref)
+    : undefined;
 }
 
 /** Whether a call is that of a saga's step, and the saga's results have reached their limit. Compensations always run. */
@@ -172,7 +199,7 @@ async function settleAttempt(
   const record = effectError(deps.env, effect, outcome.error);
   deps.log.failed(effect, record);
   const delayMs = nextAttemptInMs(policy, effect, record, deps.random);
-  if (delayMs === undefined || isNonRetryable(outcome.error)) {
+  if (delayMs === undefined || endsAttempts(outcome.error)) {
     return deps.onResult(effect, outcome);
   }
   if (effect.call.forEach !== undefined && (await deps.items.isStopped(effect, controller))) {
@@ -208,13 +235,13 @@ export function isPoisonCall(
 function call(
   deps: CallRunDependencies,
   { effect, save }: AttemptProgress,
-  { timeoutMs }: EffectPolicy,
+  { timeoutMs, firstSentAtMs }: Pick<GuardedAttempt, "timeoutMs" | "firstSentAtMs">,
   controller: CallControl,
+  onSettled: (() => void) | undefined,
 ): Promise<EffectOutcome> {
   const { env, timers = systemTimers } = deps;
   const onLate = (outcome: EffectOutcome) => noteLateAnswer(deps, effect, outcome);
   const host = effect.call.actor && createCallHost(deps, effect, controller);
-  const onSettled = deps.admission.begin(effect, timeoutMs);
   const make = () =>
     callService(
       {
@@ -222,6 +249,7 @@ function call(
         timers,
         onLate,
         onSettled,
+        firstSentAtMs,
         saveProgress: save,
         host,
         log: deps.log,
@@ -231,16 +259,6 @@ function call(
       controller,
     );
   return inSpan(() => spanOf(effect), make, errorOf);
-}
-
-function spanOf({ src, machineId, subject, attempts, call: { traceparent } }: EffectRecord) {
-  const attributes = {
-    "sagascope.machine": machineId,
-    "sagascope.subject": subject,
-    "sagascope.service": src,
-    "sagascope.attempt": attempts,
-  };
-  return { name: `call ${src}`, kind: "client" as const, traceparent, attributes };
 }
 
 function errorOf(outcome: EffectOutcome): unknown {
@@ -264,7 +282,8 @@ export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): E
   const lookup = versionOf(machines, effect);
   if (lookup.kind === "missing") return effectPolicyOf({}, false);
   const { definition, saga } = lookup.runtime;
-  const step = saga?.calls.get(groupRefOf(effect.ref));
+  const ref = effect.call.asks?.ref ?? effect.ref;
+  const step = saga?.calls.get(groupRefOf(ref));
   // Treat replayed compensations and `forEach` items as having their errors handled, so that a replayed compensation
   // gets the same number of attempts as it has in its saga.
   const answered =
@@ -275,5 +294,16 @@ export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): E
   const retry = definition.logic.retries?.[src];
   const timeoutMs = definition.logic.timeouts?.[src];
   const own = step?.kind === "call" && step.canPause && definition.logic.steps?.[step.name];
-  return effectPolicyOf({ declared, retry, timeoutMs, ...own }, answered && !step?.isAfterPivot);
+  const policy = effectPolicyOf(
+    { declared, retry, timeoutMs, ...own },
+    answered && !step?.isAfterPivot,
+  );
+  if (keyPolicyOf(lookup.runtime, ref)?.lookup === undefined) return policy;
+  // See `timersToSet`.
+  const ofStep = step?.timer?.delayMs ?? Infinity;
+  return {
+    ...policy,
+    timeoutMs: Math.min(policy.timeoutMs, ofStep),
+    requestsMax: REQUESTS_WITH_LOOKUP,
+  };
 }

@@ -8,7 +8,7 @@ import { engineNow } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import { type ParentLink, parentOf, wakeParent } from "../ports/child-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
-import { type ReusedKeys, runOf, type SkipAnswers, stepCallsOf } from "../ports/saga-snapshot.ts";
+import { runOf, type SagaRun, type SkipAnswers, stepCallsOf } from "../ports/saga-snapshot.ts";
 import type {
   EffectWrite,
   EventWrite,
@@ -29,6 +29,7 @@ import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { continueAfterChild } from "./saga/continue-parent.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
+import { lookupMarkOf, timersToSet } from "./saga/key-policy.ts";
 import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome, type UnknownOutcome } from "./saga/report-unknown-outcome.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga/saga-calls.ts";
@@ -58,9 +59,9 @@ export interface StepCause {
 }
 
 type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
-  Pick<CallFacts, "unconfirmed" | "repeatedKeys"> & {
+  Pick<CallFacts, "unconfirmed" | "refusedRef" | "repeatedKeys"> & {
     /** Given by a restart, which begins a new run of the saga. */
-    readonly reusedKeys?: ReusedKeys;
+    readonly carried?: Pick<SagaRun, "reused" | "spentUndos">;
     /** Given by a command of the parent of a child saga. */
     readonly parent?: ParentLink | undefined;
     /** Given by a skipped compensation, or by a restart. */
@@ -76,12 +77,14 @@ export function buildStepCommit(
   step: StepResult,
   cause: StepCause,
   settlements: readonly Settlement[],
-  { receipt, audit = [], unconfirmed, repeatedKeys, reusedKeys, parent, answers }: StepExtras = {},
+  extras: StepExtras = {},
 ): StepCommit {
+  const { receipt, audit = [], unconfirmed, refusedRef, repeatedKeys } = extras;
+  const { carried, parent, answers } = extras;
   const revision = (instance?.revision ?? 0) + 1;
-  const run = runtime.saga && runOfStep(runtime.saga, instance, cause, reusedKeys);
+  const run = runtime.saga && runOfStep(runtime.saga, instance, cause, carried);
   const { kind, event, causeEventId } = cause;
-  const facts = { revision, run, kind, event, causeEventId, unconfirmed, repeatedKeys };
+  const facts = { revision, run, kind, event, causeEventId, unconfirmed, refusedRef, repeatedKeys };
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { outgoing, unknown } = tracked;
   const inherited = parentOf(instance?.snapshot) ?? parent;
@@ -132,7 +135,7 @@ export function buildStepCommit(
     events: [...eventsOf(env, runtime, subject, revision, outgoing, cause), ...invoked.events],
     effects,
     cancelledEffects: step.stoppedEffects,
-    timers: step.timers.map((timer) => ({
+    timers: timersToSet(runtime, step).map((timer) => ({
       revision,
       ...timer,
       ...callRefOf(runtime, timer),
@@ -217,6 +220,8 @@ function effectWrite(
       ...(effect.actor === undefined ? {} : { actor: effect.actor }),
       ...(effect.kind === "invoke" && childFieldOf(runtime, effect.src)),
       ...inherited,
+      ...(facts.repeatedKeys?.has(effect.ref) && { repeatsKey: true }),
+      ...(effect.kind === "invoke" && lookupMarkOf(runtime, effect.ref)),
       ...(parent?.distrustsErrors && { distrustsErrors: true }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },

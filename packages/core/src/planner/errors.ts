@@ -1,5 +1,6 @@
 import type { ChildReport } from "../dead-letters/letter.ts";
 import { SagascopeError } from "../kernel/errors.ts";
+import { isNonRetryable } from "../kernel/retry-errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import { callLabel } from "../sagas/call-labels.ts";
 import type { EffectOutcome } from "./work/work.ts";
@@ -99,4 +100,37 @@ export class ChildStartError extends SagascopeError {
     this.name = name;
     this.outcomeUnknown = outcomeUnknown;
   }
+}
+
+/** A key that may have taken effect is older than its provider keeps keys, so it was not sent again. This ends the attempts. */
+export class KeyExpiredError extends SagascopeError {
+  readonly code = "KEY_EXPIRED";
+  readonly fault = "message";
+  readonly outcomeUnknown = true;
+  /** Whether an operator has just asked for the call. The saga then pauses, so that the operator can answer. */
+  readonly isOfRepair: boolean;
+
+  constructor(service: string, isOfRepair: boolean) {
+    super(
+      `service '${callLabel(service)}' was not called again: an earlier attempt may have taken effect, and its idempotency key has expired`,
+    );
+    this.isOfRepair = isOfRepair;
+  }
+}
+
+/** A lookup has found that the provider refused a call's key, for good. */
+export class LookupRefusedError extends SagascopeError {
+  readonly code = "LOOKUP_REFUSED";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+  readonly outcomeUnknown = false;
+
+  constructor(service: string) {
+    super(`the lookup of '${callLabel(service)}' found that its provider refused the call`);
+  }
+}
+
+/** Whether no further attempt follows this error, whatever the retry policy allows. */
+export function endsAttempts(error: unknown): boolean {
+  return isNonRetryable(error) || error instanceof KeyExpiredError;
 }

@@ -1,12 +1,13 @@
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { errorFieldsOf } from "../dead-letters/error-fields.ts";
 import type { DeadLetterReason, ErrorRecord } from "../dead-letters/letter.ts";
+import { LOOKED_UP } from "../dead-letters/lookups.ts";
 import { withErrorMasks } from "../instances/actors/error-masks.ts";
 import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { parseTagged } from "../kernel/json-text.ts";
-import { isNonRetryable, retryAfterMsOf } from "../kernel/retry-errors.ts";
+import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { outcomeOfError } from "../kernel/unknown-outcome.ts";
 import { leavesEffects } from "../ports/child-calls.ts";
@@ -18,7 +19,12 @@ import {
   settleOnly,
 } from "../ports/step-commit.ts";
 import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
-import { childReportOf, UnstorableResultError } from "./errors.ts";
+import {
+  childReportOf,
+  endsAttempts,
+  LookupRefusedError,
+  UnstorableResultError,
+} from "./errors.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
 import { handlesError, type MachineRuntime, versionOf } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
@@ -113,7 +119,7 @@ function failedPlan(
     code,
     retryAfterMs,
     child,
-    ...(isNonRetryable(error) ? { nonRetryable: true } : {}),
+    ...(endsAttempts(error) ? { nonRetryable: true } : {}),
     isStopped: isStoppedBySibling(runtime, instance, effect.ref),
   });
   try {
@@ -141,6 +147,7 @@ function failedPlan(
       {
         audit: concludedAudit(effect, "failed"),
         unconfirmed: unconfirmedOf(effect, errors),
+        refusedRef: error instanceof LookupRefusedError ? effect.ref : undefined,
       },
     );
     return { outcome: "processed", step, commit, error: { name, message } };
@@ -298,17 +305,24 @@ export function resolved(effect: EffectRecord): readonly Settlement[] {
 
 /** The settlement that concludes the operator command that retried this call, if any. */
 export function concluded(
-  { commandId }: EffectRecord,
+  effect: EffectRecord,
   outcome: string,
   failure?: ErrorRecord,
 ): readonly Settlement[] {
+  const { commandId } = effect;
   const error = failure && { error: { name: failure.name, message: failure.message } };
-  return commandId === undefined
+  return commandId === undefined || isEndedByLookup(effect)
     ? []
     : [{ kind: "command-concluded", commandId, outcome, ...error }];
 }
 
+/** Whether an operator's lookup has given this call its outcome. The lookup's own call then concludes the command. */
+function isEndedByLookup({ replay, call }: EffectRecord): boolean {
+  return replay?.action === "lookup" && call.asks === undefined;
+}
+
 function resolutionOf({ replay }: EffectRecord): string {
+  if (replay?.action === "lookup") return LOOKED_UP;
   return replay?.action === "resume" ? "resumed" : "replayed";
 }
 
@@ -319,7 +333,7 @@ export function concludedAudit(
   answered = false,
 ): readonly AuditEntry[] {
   const { commandId, replay } = effect;
-  if (commandId === undefined || replay === undefined) return [];
+  if (commandId === undefined || replay === undefined || isEndedByLookup(effect)) return [];
   const letter = `dead letter ${replay.letterId}`;
   const ended = {
     actor: replay.actor,
@@ -377,6 +391,7 @@ export function effectError(
     // Without `refused`, a restart by a 0.4 worker keeps the key too.
     ...(outcome === "inconclusive" ? { refusal: "inconclusive" } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
+    ...(error instanceof LookupRefusedError && { found: "refused" }),
   };
 }
 

@@ -13,6 +13,7 @@ import { planRelayResult } from "./plan-relay-result.ts";
 import { planTimer, planTimerFailure } from "./plan-timer.ts";
 import { isItem } from "./saga/item-groups.ts";
 import { planItemResult } from "./saga/plan-item-result.ts";
+import { planLookupResult } from "./saga/plan-lookup-result.ts";
 import { dedupFor } from "./work/dedup.ts";
 import type { DeliverySettlements, DeliveryWork } from "./work/delivery-work.ts";
 import type { PreparedWork } from "./work/work.ts";
@@ -43,6 +44,7 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
       return unstored === undefined ? plan : planUnstoredStart(plan, work.delivery, unstored);
     }
     case "effect-result":
+      if (work.effect.call.asks !== undefined) return planLookupResult(env, work);
       if (isItem(work.effect)) return planItemResult(env, { ...work, instance: undefined });
       return planEffectResult(env, {
         effect: work.effect,
@@ -86,6 +88,7 @@ export function planWriteFailure(
   }
   if (work.kind === "effect-result") {
     const failed = { ...work, outcome: { kind: "failed" as const, error } };
+    if (work.effect.call.asks !== undefined) return planLookupResult(env, failed);
     const instance = loaded.instance(work.effect);
     const plan = isItem(work.effect) ? planItemResult : planEffectResult;
     return plan(env, { ...failed, instance, mustGiveUp: true });
@@ -122,7 +125,7 @@ function deliveryWork(
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     ledger: instance && loaded.ledger?.(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
-    sentLetters: instance && loaded.sentLetters?.(instance),
+    pastLetters: instance && loaded.pastLetters?.(instance),
     undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,
   };

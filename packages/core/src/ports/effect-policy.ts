@@ -17,9 +17,14 @@ const UNHANDLED_ATTEMPTS_MAX = 5;
  */
 export const ISOLATED_CRASHES_MIN = 5;
 
+/** An attempt of a step with a lookup may ask, send and ask again. */
+export const REQUESTS_WITH_LOOKUP = 3;
+
 /** A call's timeout and retry settings. */
 export interface EffectPolicy {
   readonly timeoutMs: number;
+  /** How many requests an attempt may make, each with that timeout. Default 1. */
+  readonly requestsMax?: number;
   readonly attemptsMax: number;
   readonly backoffMs: number;
   /** A retry policy that replaces the default exponential backoff. */

@@ -13,15 +13,18 @@ import type {
   DeliveryRecord,
   EarlierCall,
   EffectRecord,
+  Found,
   InstanceRecord,
   InstanceWork,
+  KeyCall,
   LetterRecord,
   PastAction,
+  PastLetter,
   RevisionRecord,
   SagaPast,
   TimerRecord,
 } from "./records.ts";
-import type { ShardFence, StepCommit } from "./step-commit.ts";
+import type { ReplayOrigin, ShardFence, StepCommit } from "./step-commit.ts";
 
 /** Identifies one instance. */
 export interface InstanceKey {
@@ -42,8 +45,8 @@ export interface LoadedWork {
   ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
   /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
   isUndoneAbove?(key: InstanceKey): boolean;
-  /** For such a saga: the dead letters of its ledger whose compensating command a replay has sent. */
-  sentLetters?(key: InstanceKey): readonly LetterRecord[] | undefined;
+  /** For such a saga: the dead letters that its ledger depends on. */
+  pastLetters?(key: InstanceKey): readonly PastLetter[] | undefined;
 }
 
 /** What a commit wrote. */
@@ -131,6 +134,13 @@ export interface LaneStore {
   findLedger?(key: InstanceKey): Promise<readonly LedgerEntry[] | undefined>;
   /** A dead letter that the ledger names. */
   findLetter?(letterId: string): Promise<LetterRecord | undefined>;
+  /** The dead letters that a saga's ledger depends on, oldest first. */
+  findPastLetters?(key: InstanceKey): Promise<readonly PastLetter[]>;
+  /**
+   * An instance's calls with these idempotency keys, oldest first. Without this method, a call of a step with a key
+   * lifetime or a lookup fails.
+   */
+  findKeyCalls?(key: InstanceKey, idempotencyKeys: readonly string[]): Promise<readonly KeyCall[]>;
 }
 
 /**
@@ -246,6 +256,18 @@ export interface EffectStore extends Partial<ItemStore> {
    * stored as it is, and later results are appended to its `more` field.
    */
   recordLateAnswer(effectId: string, answer: JsonObject): Promise<void>;
+  /**
+   * Record what a lookup has found about a call, whatever its status.
+   *
+   * @param refusal - added to the call's errors
+   */
+  recordLookup?(effectId: string, found: Found, refusal?: ErrorRecord): Promise<void>;
+  /** Lease a dead-lettered call, to end it with what a lookup has found. Undefined if it is no longer dead-lettered. */
+  leaseDeadCall?(
+    effectId: string,
+    commandId: string,
+    replay: ReplayOrigin,
+  ): Promise<EffectRecord | undefined>;
   /**
    * Release these calls without counting their attempt; they are due again after `delayMs`.
    *

@@ -62,6 +62,8 @@ export interface LedgerEntry {
   readonly answer?: Answer;
   /** Set on an `unknown` or `declared` entry if the service has reported that the step took effect. */
   readonly hasSucceeded?: true;
+  /** Set if a lookup, and not a response, showed that the step took effect or was refused. */
+  readonly source?: "lookup";
   readonly attempts: number;
   /**
    * The last error that left the outcome unknown, or else the last error. Absent once an attempt has succeeded. An open
@@ -70,7 +72,7 @@ export interface LedgerEntry {
    */
   readonly error?: Pick<ErrorRecord, "name" | "message" | "code">;
   /** Present once a compensation has been requested. */
-  readonly compensation?: Pick<LedgerEntry, "attempts" | "error">;
+  readonly compensation?: Pick<LedgerEntry, "attempts" | "error" | "source">;
   /** The dead letter of the unknown outcome, or the open one of the call, its compensation or its child saga. */
   readonly deadLetterId?: string;
   /** Set while the step or its compensation is queued, in flight, paused or waiting for a retry. */

@@ -1,3 +1,4 @@
+import type { LookupResult } from "../charts/logic.ts";
 import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
@@ -75,6 +76,8 @@ export interface EffectRecord {
   /** How often a worker died or lost its lease while running this call. The call was not necessarily the cause. */
   readonly deaths: number;
   readonly errors: readonly ErrorRecord[];
+  /** When the call's first attempt began, by the store's clock. */
+  readonly startedAtMs?: number;
   readonly commandId?: string;
   /** The operator who requested the retry, and the reason. */
   readonly replay?: ReplayOrigin;
@@ -146,8 +149,6 @@ export interface LetterRecord {
   readonly redactedEnvelope?: JsonValue;
   readonly sealed?: Uint8Array;
   readonly occurrences: number;
-  /** Whether a replay has sent a message or a compensating command since the latest occurrence. */
-  readonly isSent?: true;
   readonly resolvedAt?: Date;
   readonly resolution?: string;
   /** The key shared by the imported dead letters of one message; empty if the message has no identity. */
@@ -198,6 +199,8 @@ export interface PastAction {
 
 /** A command's target: a dead letter or an instance. */
 export interface CommandTarget extends TargetConditions {
+  /** Set by a job with `includeOldKeys`. */
+  readonly includeOldKeys?: boolean;
   readonly letterId?: string;
   readonly machineId?: string;
   readonly subject?: string;
@@ -247,7 +250,15 @@ export interface RevisionRecord {
 export interface PastCall
   extends Pick<
     EffectRecord,
-    "id" | "revision" | "ref" | "src" | "idempotencyKey" | "attempts" | "deaths" | "errors"
+    | "id"
+    | "revision"
+    | "ref"
+    | "src"
+    | "idempotencyKey"
+    | "attempts"
+    | "deaths"
+    | "errors"
+    | "startedAtMs"
   > {
   readonly status: string;
   /** For a compensation: the idempotency key of the call that it undoes. */
@@ -260,6 +271,21 @@ export interface PastCall
   readonly answer?: Answer | null | undefined;
   /** The child saga that the call has sent a command to. */
   readonly child?: { readonly machineId: string; readonly subject: string } | undefined;
+  /** The time from `startedAtMs` to the read. */
+  readonly ageMs?: number;
+  /** What the latest recorded lookup found. */
+  readonly found?: Found;
+}
+
+/** What a lookup can find. */
+export type Found = LookupResult["found"];
+
+/** A call, with what decides whether its idempotency key may be sent again. */
+export interface KeyCall extends PastCall {
+  /** What the service returned, in time or late. */
+  readonly output?: JsonValue | undefined;
+  /** See `EffectCall.hasLookup`. It may be missing from any but the first call that sent a key. */
+  readonly hasLookup?: boolean | undefined;
 }
 
 /** A dead letter that a saga's ledger depends on. */
@@ -272,6 +298,8 @@ export interface PastLetter {
   readonly errorName: string | null;
   /** Whether a replay has published a compensating command since the latest occurrence. */
   readonly isSent?: boolean;
+  /** The latest occurrence for which a replay has done so. */
+  readonly sentOccurrence?: number | null;
   /** Null while the dead letter is open. */
   readonly resolution: string | null;
   /** The instance's revision at the dead letter's latest occurrence. */

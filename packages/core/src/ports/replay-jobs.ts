@@ -22,9 +22,16 @@ export interface LetterFilter {
 
 /**
  * What a selection is frozen for. `replay` selects replayable open dead letters, `resolve` and `assign` all open ones,
- * `archive` resolved ones, and `restore` archived ones.
+ * `lookup` those of paused steps and unknown outcomes, `archive` resolved ones, and `restore` archived ones.
  */
-export const SELECTION_PURPOSES = ["replay", "resolve", "archive", "restore", "assign"] as const;
+export const SELECTION_PURPOSES = [
+  "replay",
+  "resolve",
+  "archive",
+  "restore",
+  "assign",
+  "lookup",
+] as const;
 export type SelectionPurpose = (typeof SELECTION_PURPOSES)[number];
 
 /** The actions that a job can apply to many instances. */
@@ -40,7 +47,7 @@ export const BULK_ACTIONS = [
 export type BulkActionKind = (typeof BULK_ACTIONS)[number];
 
 /** What a job does to its dead letters or instances. */
-export type JobKind = Extract<SelectionPurpose, "replay" | "resolve"> | BulkActionKind;
+export type JobKind = Extract<SelectionPurpose, "replay" | "resolve" | "lookup"> | BulkActionKind;
 
 /**
  * Whether a job or selection applies to instances rather than dead letters. If so, its `letters` field counts
@@ -72,6 +79,8 @@ export interface JobSettings {
   /** Only report the predicted outcome of each dead letter. */
   readonly dryRun: boolean;
   readonly force: boolean;
+  /** Also repeat idempotency keys that may have taken effect and are more than 24 hours old. Default: leave them out. */
+  readonly includeOldKeys?: boolean;
   readonly reason?: string;
   readonly actor: string;
   /** Replay this many dead letters first, and the rest only if none of them fails. 0 disables the canary. */
@@ -100,7 +109,7 @@ export interface JobCounts {
   readonly failed: number;
   /** Not replayed, because an earlier dead letter of the same subject failed. */
   readonly held: number;
-  /** Already resolved or deleted when their turn came. */
+  /** Already resolved or deleted when their turn came, left out for an old key, or not settled by a lookup. */
   readonly skipped: number;
 }
 

@@ -70,6 +70,11 @@ export type SagaRun = {
   /** The keys of the steps that have not been called since the restart. */
   readonly reused?: ReusedKeys;
   readonly isRestarted?: true;
+  /**
+   * The reused request ids whose compensation was confirmed before their command landed. A service would drop another
+   * compensation with that id as a duplicate.
+   */
+  readonly spentUndos?: readonly string[];
   /** The ref of the failed compensation, or the name of the paused request, that an operator last repeated. */
   readonly retried?: string;
   /** The id of the envelope that first asked for a cancellation. */
@@ -81,9 +86,14 @@ export function runOf(snapshot: JsonValue | undefined): SagaRun | undefined {
   return (snapshot as { readonly run?: SagaRun } | undefined)?.run;
 }
 
+/** The suffix of the id with which a saga compensates a request itself. */
+export function ownUndoOf(run: SagaRun | undefined, requestId: string): "undo" | "undo-late" {
+  return run?.spentUndos?.includes(requestId) ? "undo-late" : "undo";
+}
+
 /** The keys that a step's next call must reuse. */
 export function reusedKeysOf(
-  run: SagaRun | undefined,
+  run: Pick<SagaRun, "reused"> | undefined,
   step: string,
 ): readonly string[] | undefined {
   return run?.reused !== undefined && Object.hasOwn(run.reused, step)

@@ -158,6 +158,8 @@ export interface ReplayOrigin {
   readonly reason?: string;
   /** The revision of the call's failed child saga, if the call is to restart it from there. */
   readonly restartsChildAt?: number;
+  /** When the operator answered that the call's idempotency key had had no effect. Its lifetime then begins again. */
+  readonly checkedAt?: string;
 }
 
 /** The instance row to write. An `expectedRevision` of 0 creates it. */
@@ -246,6 +248,24 @@ export interface EffectCall {
   readonly distrustsErrors?: true | undefined;
   /** Set if a restart carried the call's key over, so that the call finds the failed run's child saga, and restarts it. */
   readonly restartsChild?: true;
+  /** Set if an earlier call had this idempotency key, and this call is not merely the next attempt of a step. */
+  readonly repeatsKey?: true;
+  /** Set if the code that planned the call has a lookup, and so sends the reference that the lookup searches for. */
+  readonly hasLookup?: true;
+  /**
+   * For an operator's lookup: the call that it asks about. It is stored as an action, so that a worker of 0.5 finds no code
+   * for it, instead of calling the service.
+   */
+  readonly asks?: {
+    readonly effectId: string;
+    readonly ref: string;
+    readonly revision: number;
+    readonly attempts: number;
+    /** Of the dead letter, when the lookup was requested. */
+    readonly occurrences: number;
+    /** Whether the saga still waits for the call. */
+    readonly isPaused: boolean;
+  };
   /** For a compensation that a replay runs as a side effect: the replayed dead letter. */
   readonly replays?: {
     readonly workKey: string;

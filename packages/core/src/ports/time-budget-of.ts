@@ -4,7 +4,7 @@ import { timeBudgetMs } from "../charts/time-budget.ts";
 import { hasLimits } from "../projects/machine-versions.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
-import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
+import { effectPolicyOf, longestCallMs, REQUESTS_WITH_LOOKUP } from "./effect-policy.ts";
 
 /**
  * The longest that an instance can take, given its chart's timers, its logic's retries and its project's service
@@ -25,6 +25,7 @@ export function timeBudgetOf(machine: MachineDefinition): number | undefined {
   const budgetMs = timeBudgetMs(graph, {
     waits: logic.waits ?? {},
     callMs: ({ id, src }) =>
+      (logic.keys?.[id]?.lookup ? REQUESTS_WITH_LOOKUP : 1) *
       longestCallMs(
         effectPolicyOf(
           {

@@ -1,6 +1,6 @@
 import { createEffectRunner, type EffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
-import type { EffectRunnerDependencies } from "../effects/run-call.ts";
+import type { EffectRunnerDependencies } from "../effects/runner-dependencies.ts";
 import type { Work } from "../planner/work/work.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";

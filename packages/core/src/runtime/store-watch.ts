@@ -83,7 +83,9 @@ export function watchStore(
       findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
       findLedger: async (key) => lanes.findLedger?.(key),
       findLetter: async (letterId) => lanes.findLetter?.(letterId),
-    },
+      findPastLetters: lanes.findPastLetters?.bind(lanes),
+      findKeyCalls: lanes.findKeyCalls?.bind(lanes),
+    } satisfies LaneStore & Record<keyof LaneStore, unknown>,
     isUnavailable: () => failing.size > 0,
     oldestOperation: () =>
       [...pending, ...[...failing].map(([kind, { sinceMs }]) => ({ kind, sinceMs }))]

@@ -51,7 +51,7 @@ export interface SagaOptions<Input = never> {
    */
   readonly stepEvents?: boolean;
   /**
-   * The retries and timeouts of every service call and compensation that sets none of its own. They do not apply to a
+   * The retries, timeouts and key lifetimes of every service call and compensation that sets none of its own. They do not apply to a
    * `request`, to the timeout of a `waitFor`, or to the steps of a child saga. Default: none.
    */
   readonly defaults?: StepDefaults;

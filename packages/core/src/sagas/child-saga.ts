@@ -10,6 +10,7 @@ import { hasSagaLogic } from "./saga-model.ts";
 const OWN_OPTIONS = [
   ...["timeoutMs", "retry", "keyPerAttempt", "limit", "compensate", "compensateRetry"],
   ...["compensateTimeoutMs", "compensateOnFailure", "compensateLimit"],
+  ...["keyLifetimeMs", "compensateKeyLifetimeMs", "lookup", "compensateLookup"],
 ];
 
 /** The result of a builder's `machine()`, used as a child. */

@@ -3,9 +3,10 @@ import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import type { ChildOptions, Saga } from "./child-saga.ts";
 import { InvalidSagaError } from "./errors.ts";
+import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
-import type { Limits, SagaCall, SagaContext, Stored } from "./saga-types.ts";
+import type { Limits, SagaCall, SagaContext, SentKey, Stored } from "./saga-types.ts";
 import { optionsOf } from "./step-options.ts";
 import { checkTolerance, type Tolerance } from "./tolerance.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -30,6 +31,13 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
       "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs" | "readOnly" | "pauseOn"
     >,
     Limits<ItemArguments<Input, Results, Item>>,
+    KeyLifetimes,
+    Lookups<
+      ItemCall<Input, Results, Item> & SentKey,
+      NoInfer<Result>,
+      ItemCall<Input, Results, Item> &
+        SentKey & { readonly result: Stored<NoInfer<Result>> | undefined }
+    >,
     ChildOptions<ItemArguments<Input, Results, Item>, ChildInput> {
   /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. */
   readonly items: (args: { readonly context: SagaContext<Input, Results> }) => readonly Item[];
@@ -40,12 +48,12 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
   readonly concurrency?: number;
   /** The function called for each item, which is registered as a service with the step's name; or a saga to run for each. */
   readonly invoke:
-    | ((call: ItemCall<Input, Results, Item>) => Promise<Result>)
+    | ((call: ItemCall<Input, Results, Item> & SentKey) => Promise<Result>)
     | Saga<ChildInput, Result>;
 }
 
 type ItemCompensation<Input, Results, Item, Result> = (
-  call: ItemCall<Input, Results, Item> & { readonly result: Result },
+  call: ItemCall<Input, Results, Item> & SentKey & { readonly result: Result },
 ) => Promise<unknown>;
 
 /** The options of `forEach`. Timeouts and retry policies apply to each item. */

@@ -23,7 +23,7 @@ export {
   type SagaModel,
   sagaModelOf,
 } from "./saga-model.ts";
-export { SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
+export { LOOKUP_PREFIX, SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
 export {
   hasAcceptedCancellation,
   hasFailedToCompensate,

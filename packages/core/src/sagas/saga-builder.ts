@@ -15,6 +15,7 @@ import {
   mergeForEachLogic,
 } from "./for-each.ts";
 import { describeInput } from "./input-schema.ts";
+import { keyPoliciesOf } from "./key-options.ts";
 import { checkPivot, findPivot } from "./pivot.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
 import { buildSagaChart } from "./saga-chart.ts";
@@ -58,6 +59,7 @@ interface Declared {
   readonly warnings: readonly string[];
   readonly itemLogic: readonly ForEachLogic[];
   readonly limits: ServiceLimits;
+  readonly keys: NonNullable<MachineLogic["keys"]>;
   readonly conditions: ReadonlyMap<string, FromContext>;
 }
 
@@ -68,6 +70,7 @@ const NOTHING_DECLARED: Declared = {
   warnings: [],
   itemLogic: [],
   limits: {},
+  keys: {},
   conditions: new Map(),
 };
 
@@ -150,6 +153,10 @@ function createBuilder(
     warn(unknownPolicyOptionsOf(owner, options));
     return withDefaults(options, defaults);
   };
+  const addKeys = (keys: Declared["keys"]): object => {
+    declared = { ...declared, keys: { ...declared.keys, ...keys } };
+    return builder;
+  };
   const add = (
     kind: "step" | "parallel",
     stageName: string,
@@ -158,8 +165,11 @@ function createBuilder(
   ): object => {
     const steps: SagaStep[] = [];
     const services: Record<string, Service> = {};
+    const keys = {};
     for (const [step, own] of Object.entries(given)) {
-      const { invoke, compensate, ...options } = ofItems ? own : prepare("step", step, own);
+      const prepared = ofItems ? own : prepare("step", step, own);
+      if (!ofItems) Object.assign(keys, keyPoliciesOf(step, prepared, defaults));
+      const { invoke, compensate, ...options } = prepared;
       const named = {
         invoke: nameOf(invoke as string | Service, step, services),
         compensate: nameOf(compensate, `compensate_${step}`, services),
@@ -169,7 +179,8 @@ function createBuilder(
     }
     if (steps.length === 0)
       throw new InvalidSagaError(`parallel step '${stageName}' needs at least one step`);
-    return push({ kind, name: stageName, steps } as SagaStage, services, given);
+    push({ kind, name: stageName, steps } as SagaStage, services, given);
+    return addKeys(keys);
   };
   /** @param given - the options of the stage's steps, by name */
   const push = (
@@ -196,13 +207,14 @@ function createBuilder(
     return builder;
   };
   const logic = (): MachineLogic => {
-    const { stages, conditions, functions, limits, itemLogic } = declared;
+    const { stages, conditions, functions, limits, keys, itemLogic } = declared;
     const warnings = [...ownWarnings, ...declared.warnings];
     const merged = itemLogic.reduce<MachineLogic>(mergeForEachLogic, {
       ...sagaLogic(stages, conditions),
       ...policies,
       ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
       ...(Object.keys(limits).length === 0 ? {} : { limits }),
+      ...(Object.keys(keys).length === 0 ? {} : { keys }),
       ...(warnings.length === 0 ? {} : { warnings }),
     });
     return { ...merged, ...childLogic(merged.services) };
@@ -224,17 +236,20 @@ function createBuilder(
     forEach(stepName: string, given: AnyForEachOptions & When) {
       const options = prepare("forEach", stepName, given);
       const ofItems = declareForEach(stepName, options);
+      const keys = keyPoliciesOf(stepName, options, defaults);
       const { when, limit, compensateLimit, tolerate, invoke } = options;
       const step = { ...ofItems.step, when, limit, compensateLimit } as AnyStepOptions;
       add("step", stepName, { [stepName]: step }, { child: childOf(invoke)?.machineId, tolerate });
       declared = { ...declared, itemLogic: [...declared.itemLogic, ofItems.logic] };
-      return builder;
+      return addKeys(keys);
     },
     waitFor(stepName: string, given: AnyWaitOptions) {
       const { compensate, ...options } = prepare("waitFor", stepName, given);
       const services: Record<string, Service> = {};
       const named = { compensate: nameOf(compensate, `compensate_${stepName}`, services) };
-      return push(waitStage(stepName, { ...options, ...named }), services, { [stepName]: options });
+      const keys = keyPoliciesOf(stepName, { ...options, compensate }, defaults);
+      push(waitStage(stepName, { ...options, ...named }), services, { [stepName]: options });
+      return addKeys(keys);
     },
     request(stepName: string, options: RequestDeclaration & When) {
       const stage = requestStage(stepName, options);

@@ -38,6 +38,9 @@ export function stepOfCompensation(ref: string): string | undefined {
   return ref.startsWith(COMPENSATION_PREFIX) ? ref.slice(COMPENSATION_PREFIX.length) : undefined;
 }
 
+/** The prefix of the ref of an operator's lookup. No step has a name with this prefix. */
+export const LOOKUP_PREFIX = "lookup#";
+
 /** The prefix of the context fields in which retry policies count attempts. */
 export const ATTEMPT_PREFIX = "attempt_";
 

@@ -2,6 +2,7 @@ import type { CallLimit } from "../charts/call-limit.ts";
 import type { ServiceCall } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChildOptions, Saga } from "./child-saga.ts";
+import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import type { SagaStepOptions } from "./saga-step.ts";
 
 /** An event as a client sends it. */
@@ -51,6 +52,9 @@ export interface SagaCall<Input, Results> extends Omit<ServiceCall, "context"> {
   readonly context: SagaContext<Input, Results>;
 }
 
+/** What every call receives. These fields are optional in {@link SagaCall}, so that tests can build one without them. */
+export type SentKey = Required<Pick<ServiceCall, "idempotencyUuid" | "firstSentAt">>;
+
 /** A value after it has been stored as JSON. */
 export type Stored<Value> = unknown extends Value
   ? JsonValue
@@ -96,6 +100,12 @@ export interface CompensationCall<Input, Results, Result> extends SagaCall<Input
 export interface TypedStepOptions<Input, Results, Name extends string, Result, ChildInput = unknown>
   extends Omit<SagaStepOptions, "invoke" | "compensate">,
     StepLimits<Input, Results>,
+    KeyLifetimes,
+    Lookups<
+      SagaCall<Input, Results> & SentKey,
+      NoInfer<Result>,
+      CompensationCall<Input, Results, Stored<NoInfer<Result>>> & SentKey
+    >,
     ChildOptions<Pick<SagaCall<Input, Results>, "subject" | "context">, ChildInput> {
   /**
    * The name of a service, or a function, which is registered as a service with the step's name. Or a saga, which runs
@@ -103,7 +113,7 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result, C
    */
   readonly invoke:
     | string
-    | ((call: SagaCall<Input, Results>) => Promise<Result>)
+    | ((call: SagaCall<Input, Results> & SentKey) => Promise<Result>)
     | Saga<ChildInput, Result>;
   /**
    * The name of a service, or a function, which is registered as the service `compensate_<step>`. Read the step's own result
@@ -117,7 +127,8 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result, C
           Input,
           Results & { readonly [Key in Name]: Stored<NoInfer<Result>> },
           Stored<NoInfer<Result>>
-        >,
+        > &
+          SentKey,
       ) => Promise<unknown>);
   readonly compensateOnFailure?: false;
 }
@@ -146,7 +157,8 @@ export interface AlwaysCompensatedStepOptions<
           Input,
           Results & { readonly [Key in Name]?: Stored<NoInfer<Result>> },
           Stored<NoInfer<Result>>
-        >,
+        > &
+          SentKey,
       ) => Promise<unknown>);
 }
 
@@ -165,7 +177,12 @@ export interface WaitOptions<
   OnTimeout,
   Result,
 > extends Pick<SagaStepOptions, "compensateRetry" | "compensateTimeoutMs">,
-    Pick<StepLimits<Input, Results>, "compensateLimit"> {
+    Pick<StepLimits<Input, Results>, "compensateLimit">,
+    Pick<KeyLifetimes, "compensateKeyLifetimeMs">,
+    Pick<
+      Lookups<never, never, SagaCall<Input, Results> & SentKey & { readonly result: Result }>,
+      "compensateLookup"
+    > {
   /**
    * The event that completes the step; its data becomes the step's result. With a list, the first to arrive completes
    * it, and the result is `{ event, data }`. An event that arrives early is deferred until the saga reaches this step.
@@ -185,9 +202,10 @@ export interface WaitOptions<
     | string
     | null
     | ((
-        call: SagaCall<Input, Results & { readonly [Key in Name]: Result }> & {
-          readonly result: Result;
-        },
+        call: SagaCall<Input, Results & { readonly [Key in Name]: Result }> &
+          SentKey & {
+            readonly result: Result;
+          },
       ) => Promise<unknown>);
 }
 

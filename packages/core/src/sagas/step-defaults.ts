@@ -1,5 +1,6 @@
 import { childOf } from "../charts/child-mark.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { checkLifetime, type KeyLifetimes } from "./key-options.ts";
 import { checkPolicy, checkTimeout, type SagaStepOptions } from "./saga-step.ts";
 import { defaultableOptionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -8,7 +9,8 @@ import { refuseUnknownOptions } from "./unknown-options.ts";
 export type StepDefaults = Pick<
   SagaStepOptions,
   "retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs"
->;
+> &
+  KeyLifetimes;
 
 const OF_INVOKE = defaultableOptionsOf("invoke");
 const OF_COMPENSATE = defaultableOptionsOf("compensate");
@@ -26,6 +28,8 @@ export function checkDefaults(defaults: StepDefaults): void {
   checkPolicy("defaults.compensateRetry", defaults.compensateRetry);
   checkTimeout(defaults.timeoutMs, "defaults.timeoutMs");
   checkTimeout(defaults.compensateTimeoutMs, "defaults.compensateTimeoutMs");
+  checkLifetime("defaults.keyLifetimeMs", defaults.keyLifetimeMs);
+  checkLifetime("defaults.compensateKeyLifetimeMs", defaults.compensateKeyLifetimeMs);
 }
 
 /** A step's options, with the defaults for the calls that it makes. A child saga has its own. */

@@ -62,6 +62,10 @@ const STEP_OPTIONS = {
     isCheckedWhenRemoved: true,
   },
   pauseOn: { kinds: WITH_EFFECT, fact: "canPause", isCheckedWhenAdded: true },
+  keyLifetimeMs: { kinds: CALLS, defaultFor: "invoke" },
+  compensateKeyLifetimeMs: { kinds: UNDONE_BY_CALL, defaultFor: "compensate" },
+  lookup: { kinds: CALLS },
+  compensateLookup: { kinds: UNDONE_BY_CALL },
   limit: { kinds: CALLS },
   compensateLimit: { kinds: UNDONE_BY_CALL },
 } as const satisfies Record<string, OptionTraits>;

@@ -3,6 +3,8 @@ import { assign, createMachine, fromPromise } from "xstate";
 import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { verifyProject } from "./verify-project.ts";
 
 function alarmsOf(states: object, verify: VerifySettings = { once: [] }): readonly string[] {
@@ -64,4 +66,21 @@ describe("verify, on a compensation that is an action", () => {
   it("refuses an assign, which changes nothing outside the instance", () => {
     expect(() => undoneBy("forget")).toThrow("unknown call 'forget'");
   });
+});
+
+it("verify reports the same for a saga whose lookups can find a refusal", () => {
+  const run = async () => null;
+  const verify = (options: object) => {
+    const retry = new RetryPolicy({ maxAttempts: 2 });
+    const order = sagaBuilder("order")
+      .step("reserve", { invoke: run, compensate: run })
+      .step("charge", { invoke: run, compensate: run, retry, ...options })
+      .step("ship", { invoke: run, pivot: true, ...options })
+      .machine();
+    return verifyProject(defineProject({ name: "p", machines: [order] }))[0];
+  };
+  const [plain, asking] = [verify({}), verify({ lookup: async () => ({ found: "nothing" }) })];
+  const idsOf = (report: typeof plain) => report?.findings.map(({ id }) => id).sort();
+  expect(idsOf(asking)).toEqual(idsOf(plain));
+  expect(asking).toMatchObject({ states: plain?.states, bounds: [] });
 });

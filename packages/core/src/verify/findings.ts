@@ -76,6 +76,7 @@ const RESULTS = {
   success: "succeeds",
   failure: "fails",
   final_failure: "fails with a non-retryable error",
+  found_refused: "is found refused by its lookup",
   timeout: "times out but takes effect",
   bug: "takes effect, then throws a TypeError",
 };

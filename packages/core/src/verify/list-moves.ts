@@ -6,6 +6,8 @@ import { isCancelling } from "../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import { takesEvent } from "../planner/machines/machine-runtime.ts";
 import { findChild } from "../planner/saga/child-links.ts";
+import { itemGroupOf } from "../planner/saga/item-groups.ts";
+import { keyPolicyOf } from "../planner/saga/key-policy.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import type { Model } from "./model.ts";
 import type { CallResult } from "./report.ts";
@@ -127,6 +129,10 @@ function resultsOf({ saga, runtime }: Model, call: OpenCall): readonly CallResul
   return [
     ...(["success", "failure", "timeout"] as const),
     ...((step?.retryState ?? ownPauseOn) === undefined ? [] : (["final_failure"] as const)),
+    // A lookup that finds the call applied is a success. Only one call of a `forEach` stands for all its items.
+    ...(keyPolicyOf(runtime, call.ref)?.lookup && !itemGroupOf(runtime, call.src)
+      ? (["found_refused"] as const)
+      : []),
     ...(step === undefined || (pauseOn ?? ownPauseOn) === undefined ? [] : (["bug"] as const)),
   ];
 }

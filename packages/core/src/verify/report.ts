@@ -25,7 +25,13 @@ export type Severity = (typeof SEVERITIES)[number];
  * How a call ends, after the engine's own attempts. With `timeout` and `bug`, the call has taken effect although the
  * caller sees an error.
  */
-export type CallResult = "success" | "failure" | "final_failure" | "timeout" | "bug";
+export type CallResult =
+  | "success"
+  | "failure"
+  | "final_failure"
+  | "timeout"
+  | "bug"
+  | "found_refused";
 
 /** An input that makes an instance take a step. `name` is the event, the call's invoke id, or the timer's label. */
 export type Stimulus =

@@ -2,6 +2,7 @@ import type { TakenTransition } from "../charts/markers.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
+import { LookupRefusedError } from "../planner/errors.ts";
 import type { Plan } from "../planner/plan.ts";
 import { planWork } from "../planner/plan-work.ts";
 import { findChild } from "../planner/saga/child-links.ts";
@@ -57,6 +58,7 @@ const ERRORS: Readonly<Record<Exclude<CallResult, "success">, Error>> = {
   final_failure: errorOf(Error, { outcomeUnknown: false, nonRetryable: true }),
   timeout: errorOf(Error, { outcomeUnknown: true }),
   bug: errorOf(TypeError, { outcomeUnknown: true }),
+  found_refused: Object.assign(new LookupRefusedError(""), { message: UNKNOWN, stack: undefined }),
 };
 
 function errorOf(Class: ErrorConstructor, facts: object): Error {
@@ -206,6 +208,13 @@ function ledgerAfter(
 ): Ledger {
   const result = stimulus.kind === "call" ? stimulus.result : "failure";
   const isSuccess = result === "success";
+  // The refusal covers the earlier attempts with the key too.
+  if (call !== undefined && result === "found_refused")
+    return applySagaStep(
+      model,
+      ledger.filter(({ key }) => key !== call.idempotencyKey),
+      step,
+    );
   const isRefusal = isSuccess ? isRefused(model, call, step) : result.endsWith("failure");
   if (call !== undefined && !isSuccess && isForEach(model, call)) {
     const first = withCall(model, ledger, call, true);

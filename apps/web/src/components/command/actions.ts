@@ -39,7 +39,8 @@ export const ACTIONS = {
     label: "Resume",
     glyph: "replay",
     verb: "Resume the instance",
-    description: "Retries the failed step with the same idempotency key.",
+    description:
+      "Retries the failed step with the same idempotency key. The dry run says how old that is.",
     bulkDescription: "Retries the failed step of each active or failed instance.",
   },
   skip: {

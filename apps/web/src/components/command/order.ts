@@ -7,7 +7,8 @@ import type { CommandAnswer } from "./report-format.ts";
 type InstanceOrder = ActionParams & { readonly machineId: string; readonly subject: string };
 
 type LetterOrder = { readonly id: string } & (
-  | { readonly kind: "replay"; readonly force: boolean }
+  | { readonly kind: "replay"; readonly force: boolean; readonly answer?: "no-effect" | undefined }
+  | { readonly kind: "lookup" }
   | { readonly kind: "edit"; readonly edit: RouterInputs["deadLetters"]["editAndReplay"]["edit"] }
   | { readonly kind: "resolve"; readonly answer?: Answer | undefined }
   | { readonly kind: "put-back" }
@@ -51,10 +52,20 @@ export function sendOrder(
   const target = { id: order.id, seen };
   const { dryRun, reason = "" } = how;
   switch (order.kind) {
-    case "replay":
+    case "replay": {
+      const input = {
+        ...target,
+        force: order.force,
+        ...(order.answer && { answer: order.answer }),
+      };
       return dryRun
-        ? deadLetters.dryRun.mutate({ ...target, force: order.force })
-        : deadLetters.replay.mutate({ ...target, reason, force: order.force });
+        ? deadLetters.dryRun.mutate(input)
+        : deadLetters.replay.mutate({ ...input, reason });
+    }
+    case "lookup":
+      return dryRun
+        ? deadLetters.dryRunLookup.mutate(target)
+        : deadLetters.lookup.mutate({ ...target, reason });
     case "edit":
       return deadLetters.editAndReplay.mutate({
         ...target,

@@ -1,4 +1,4 @@
-import { checkCodeOf } from "@sagascope/core/internal/reasons";
+import { checkCodeOf, isLookupOutcome, LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
@@ -24,11 +24,22 @@ export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "re
   return verdict;
 }
 
+const LOOKUP_VERDICTS = {
+  found_applied: { title: "It took effect", tone: "green", glyph: "st-done" },
+  found_refused: { title: "It had no effect", tone: "green", glyph: "st-done" },
+  found_pending: { title: "Not settled yet", tone: "amber", glyph: "alert" },
+  found_nothing: { title: "Not found", tone: "amber", glyph: "alert" },
+} as const satisfies Record<keyof typeof LOOKUP_TEXTS, Omit<Verdict, "detail">>;
+
 /** Summarizes a report by what becomes of the dead letter. */
 export function letterVerdict(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const pick = (dry: string, real: string) => (dryRun ? dry : real);
-  if (outcome === "processed" && report.checks.some((check) => checkCodeOf(check) === "answer"))
+  if (isLookupOutcome(outcome))
+    return { ...LOOKUP_VERDICTS[outcome], detail: `${sentence(LOOKUP_TEXTS[outcome])}.` };
+  const isAnswer = report.checks.some((check) => checkCodeOf(check) === "answer");
+  // The answer about an expired key comes with a call.
+  if (outcome === "processed" && isAnswer && report.effects.length === 0)
     return {
       title: pick("Would record the answer", "Answer recorded"),
       detail: "No service is called.",
@@ -107,6 +118,7 @@ export function letterVerdict(report: Report): Verdict {
         tone: "amber",
         glyph: "alert",
       };
+    case "old_key":
     case "refused":
       return (
         // A dialog's dry run names no facts, so its `target` check can fail only for another reason.

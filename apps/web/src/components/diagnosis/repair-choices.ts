@@ -53,14 +53,18 @@ export function choicesOf(
   cause: DiagnosedCause,
   inEffect: Diagnosis["inEffect"] = [],
 ): readonly Choice[] {
-  const [first] = cause.actions;
+  const first = firstAnswerable(cause.actions);
   const asked = first?.kind === "resolve" ? letterOf(first) : undefined;
   const isQuestion = asksForFinding(cause);
   const isRefused = ({ kind }: SuggestedAction): boolean =>
     cause.problem.isRetryRefused === true && (kind === "resume" || kind === "replay");
-  // "No" comes after every "Yes", and only a retry that was refused comes after that.
+  const isLateLookup = (action: SuggestedAction): boolean =>
+    action.kind === "lookup" && action !== cause.actions[0] && action === cause.actions.at(-1);
+  // "No" comes after every "Yes", and only a refused retry, or a lookup that is advised last, comes after that.
   const rank = ({ action, answer }: { action: SuggestedAction; answer?: Answer }): number =>
-    isRefused(action) ? 2 : Number(isQuestion && answer === "no-effect");
+    isRefused(action) || isLateLookup(action)
+      ? 2
+      : Number(isQuestion && (answer === "no-effect" || action.isKeyExpired === true));
   return cause.actions
     .filter((action) => asked === undefined || letterOf(action) === asked)
     .flatMap((action) => answersOf(action).map((answer) => ({ action, answer })))
@@ -74,15 +78,22 @@ export function choicesOf(
         stepName(targetOf(cause, inEffect)) || "the step",
       );
       if (words === undefined) return [];
+      const isFinding = Boolean(answer ?? onlyIf ?? action.isKeyExpired);
       return {
         ...words,
         value: `${kind} ${answer}`,
         order: orderOf(action, answer),
         permission: permissionOf(action),
-        mayBeDefault: !answer && !onlyIf && kind !== "compensate" && !isRefused(action),
+        mayBeDefault:
+          !isFinding && kind !== "compensate" && !isRefused(action) && !isLateLookup(action),
         needsResult: needsResult === true,
       };
     });
+}
+
+/** A lookup needs no answer, so the action after it says what the operator is asked. */
+function firstAnswerable(actions: readonly SuggestedAction[]): SuggestedAction | undefined {
+  return actions.find(({ kind }) => kind !== "lookup");
 }
 
 function answersOf({ answers }: SuggestedAction): readonly (Answer | undefined)[] {
@@ -101,13 +112,13 @@ export function targetOf(
 
 function permissionOf({ request: { kind } }: SuggestedAction): Choice["permission"] {
   if (kind === "instance") return "operate";
-  return kind === "replay" ? "replay" : "resolve";
+  return kind === "resolve" ? "resolve" : "replay";
 }
 
 /** Whether the choices depend on what the operator finds in the step's service. */
 export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
   if (problem.kind === "stopped" && problem.pivot === "after" && !problem.isInDoubt) return false;
-  const [first] = actions;
+  const first = firstAnswerable(actions);
   return (
     (first?.kind === "resolve" && first.answers !== undefined) ||
     actions.some(({ onlyIf }) => onlyIf)
@@ -134,18 +145,19 @@ function letterOf({ request }: SuggestedAction): string | undefined {
   return request.kind === "instance" ? undefined : request.target.letterId;
 }
 
-function orderOf({ request }: SuggestedAction, answer: Answer | undefined): Order {
+function orderOf({ request, isKeyExpired }: SuggestedAction, answer: Answer | undefined): Order {
   if (request.kind === "instance")
     return { ...request.action, ...request.target, ...(answer && { answer }) } as Order;
   const { letterId: id, seen } = request.target;
+  if (request.kind === "lookup") return { kind: "lookup", id, seen };
   return request.kind === "resolve"
     ? { kind: "resolve", id, answer, seen }
-    : { kind: "replay", id, force: false, seen };
+    : { kind: "replay", id, force: false, seen, ...(isKeyExpired && { answer: "no-effect" }) };
 }
 
 /** Undefined for an action that the repair form does not offer. */
 function wordsOf(
-  { kind, onlyIf }: SuggestedAction,
+  { kind, onlyIf, isKeyExpired }: SuggestedAction,
   answer: Answer | undefined,
   cause: DiagnosedCause,
   step: string,
@@ -156,7 +168,7 @@ function wordsOf(
   const button = (verb: string, glyph: Confirmation["glyph"]): Confirmation => ({
     verb,
     glyph,
-    kind: kind === "resolve" ? "solid" : "danger",
+    kind: kind === "resolve" || kind === "lookup" ? "solid" : "danger",
   });
   const undo = `the compensation of ${step}`;
   const skip = button("Skip the compensation", "right");
@@ -193,6 +205,19 @@ function wordsOf(
       action: `skipping ${undo}`,
       confirmation: skip,
     };
+  if (isKeyExpired) {
+    const isUndo = problem.isCompensation === true || unknown !== undefined;
+    const what = isUndo ? undo : step;
+    return {
+      label: isUndo
+        ? "The service has no record of the compensation: send its expired key again"
+        : "No, send its expired key again",
+      effect: `record that ${what} had no effect, and retry it`,
+      action: `retrying ${what}`,
+      isUndo,
+      confirmation: button(`Retry the ${isUndo ? "compensation" : "step"}`, "replay"),
+    };
+  }
   const cancel = button("Cancel and compensate", "st-compensated");
   switch (kind) {
     case "replay":
@@ -210,6 +235,13 @@ function wordsOf(
             action: `replaying the dead letter of ${step}`,
             confirmation: button("Replay the dead letter", "replay"),
           };
+    case "lookup":
+      return {
+        label: "Ask the provider",
+        effect: `ask the provider about ${step}`,
+        action: `asking the provider about ${step}`,
+        confirmation: button("Ask the provider", "search"),
+      };
     case "resolve":
       return {
         label: "Resolve the dead letter",

@@ -13,7 +13,7 @@ import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { readJson } from "../command/action-form.ts";
 import { CommandPanel } from "../command/command-panel.tsx";
 import { needsDryRun, type Order } from "../command/order.ts";
-import { changeOf, checksOf } from "../command/report-format.ts";
+import { changeOf, checksOf, type Report } from "../command/report-format.ts";
 import { ReportView } from "../command/report-view.tsx";
 import { RunView } from "../command/run-view.tsx";
 import {
@@ -252,6 +252,11 @@ function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
 
 const UNANSWERED = { confirmation: { verb: "Confirm", glyph: "check" } } as const;
 
+/** A key's age and what its lookup does are shown even if they are no warning. */
+function isAboutKey({ code }: Report["checks"][number]): boolean {
+  return code === "key_age" || code === "lookup";
+}
+
 function Pending({ children }: { readonly children: string }) {
   return <div className="px-3 py-4.5 text-12 text-ink-3">{children}</div>;
 }
@@ -275,11 +280,13 @@ function Prediction({
   const first = calls ? `Calls ${calls}.` : "Makes no call of its own.";
   // The report covers one transition of one saga.
   const movesSaga = "kind" in report && report.kind !== "retry";
-  const detail = movesSaga
-    ? `${first} The remaining steps or compensations follow, also in a parent saga.`
-    : first;
+  const next = movesSaga
+    ? " The remaining steps or compensations follow, also in a parent saga."
+    : "";
+  const detail = choice.order.kind === "lookup" ? "Sends nothing but the question." : first + next;
   const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
-  const warnings = checksOf(report).filter(({ kind }) => kind === "warning");
+  const checks = report.checks.filter((check) => !check.ok || isAboutKey(check));
+  const warnings = checksOf({ ...report, checks }).filter(({ kind }) => kind !== "refusal");
   return (
     <>
       <VerdictBanner

@@ -1,4 +1,5 @@
 import type { PathLevel } from "@sagascope/core/internal";
+import { isLookupOutcome } from "@sagascope/core/internal/reasons";
 import { Note } from "@/ui/note.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
 import { CommandResult } from "../command/command-panel.tsx";
@@ -30,8 +31,9 @@ export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Re
       />
       {status === "failed" && intent?.isUndo && hasCalled && (
         <p className="text-12 text-ink-2">
-          The service may have undone the step despite this error. A retry has the same key, so it
-          is safe; check the service before you undo the step by hand.
+          The service may have undone the step despite this error. A retry has the same key, which
+          protects it while the service remembers that key. Check the service before you undo the
+          step by hand.
         </p>
       )}
     </>
@@ -49,6 +51,7 @@ function isSameStep(place: PathLevel): (other: PathLevel) => boolean {
 
 function outcomeVerdict(report: Report): Verdict {
   const verdict = instanceVerdict(report);
+  if (isLookupOutcome(report.outcome)) return verdict;
   if (report.outcome === "dead_lettered") return { ...verdict, title: "Did not succeed" };
   if (verdict.tone === "green") return { ...verdict, title: "Succeeded", detail: "" };
   return verdict.tone === "teal"

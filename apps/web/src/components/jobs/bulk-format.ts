@@ -18,9 +18,10 @@ export interface JobSelection
     Pick<Selection, "id" | "hash" | "reasons">,
     Partial<Pick<Selection, "kinds" | "moreKinds">> {}
 
-/** @param selection - frozen for a replay or a resolution */
+/** @param selection - frozen for a replay, a resolution or a lookup */
 export function ofLetters(selection: Selection): JobSelection {
-  return { ...selection, kind: selection.purpose === "resolve" ? "resolve" : "replay" };
+  const { purpose } = selection;
+  return { ...selection, kind: purpose === "resolve" || purpose === "lookup" ? purpose : "replay" };
 }
 
 /** Instances have none of the kinds and reasons of dead letters. */
@@ -44,7 +45,7 @@ export function bulkDialogTitle(selection: Titled): string {
 /** The confirm button's label, which repeats the action and the count. */
 export function bulkButtonLabel({ purpose, letters, action }: Titled): string {
   if (purpose === "assign") return "Assign causes";
-  if (purpose === "replay" || purpose === "resolve")
+  if (purpose === "replay" || purpose === "resolve" || purpose === "lookup")
     return actionTitle({ kind: purpose, letters, action });
   return `${sentence(purpose)} ${formatPlural(letters, "dead letter")}`;
 }
@@ -110,6 +111,7 @@ const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone:
   requested: { label: REPLAY_OUTCOMES.requested.dry, tone: "teal" },
   duplicate: { label: REPLAY_OUTCOMES.duplicate.dry, tone: "faint" },
   ignored: { label: `${REPLAY_OUTCOMES.ignored.dry}, and stay open`, tone: "amber" },
+  old_key: { label: REPLAY_OUTCOMES.old_key.dry, tone: "amber" },
   dead_lettered: { label: REPLAY_OUTCOMES.dead_lettered.dry, tone: "red" },
   refused: { label: `${REPLAY_OUTCOMES.refused.dry}, and stay open`, tone: "red" },
   failed: { label: "could not be attempted", tone: "red" },
@@ -121,7 +123,8 @@ export function outcomeLines(
   job: Pick<Job, "outcomes" | "skipped" | "sent"> & Omit<Worded, "letters">,
   reasons: Selection["reasons"] = {},
 ): OutcomeLine[] {
-  const { outcomes, skipped, sent = 0 } = job;
+  const { outcomes, sent = 0 } = job;
+  const skipped = job.skipped - (outcomes.old_key ?? 0);
   const order = Object.keys(OUTCOMES);
   const isMixed = actionOf(job) === "replay";
   // The stored outcomes count a sent imported message as processed, so separate the two here.
@@ -168,7 +171,10 @@ export function bulkDisabledReason(form: {
   readonly typedAbove?: number;
   readonly reason: string;
   readonly typed: string;
-  readonly dryRunJob: Pick<Job, "letters" | "open" | "waiting" | "state" | "succeeded"> | undefined;
+  readonly dryRunJob:
+    | (Pick<Job, "letters" | "open" | "waiting" | "state" | "succeeded"> &
+        Partial<Pick<Job, "outcomes">>)
+    | undefined;
   readonly isPending: boolean;
   readonly numbersFit: boolean;
 }): string | undefined {
@@ -187,6 +193,8 @@ export function bulkDisabledReason(form: {
       return `Waiting for the dry run to check ${formatCount(needed)}.`;
     }
     if (dryRunJob.succeeded === 0) {
+      if (dryRunJob.outcomes?.old_key)
+        return "Nothing to do: their keys are old, so they are left out.";
       return dryRunJob.state === "done"
         ? "Nothing to do: none would succeed."
         : "None would succeed in the dry run so far.";
@@ -209,9 +217,11 @@ export function bulkReplayCliCommand(
     readonly pauseAt: string;
     readonly canaryWait?: string;
   },
+  includeOldKeys = false,
 ): string | undefined {
   if (kind === "resolve") return undefined;
   const rate = pace.rate === "" ? "" : ` --rate ${pace.rate}`;
   const wait = pace.canaryWait === undefined ? "" : ` --canary-wait ${pace.canaryWait}s`;
-  return `sagascope replay-job start ${id} --hash ${hash} --canary ${pace.canary}${wait}${rate} --pause-at ${pace.pauseAt} --no-dry-run --yes --reason …`;
+  const old = includeOldKeys ? " --include-old-keys" : "";
+  return `sagascope replay-job start ${id} --hash ${hash} --canary ${pace.canary}${wait}${rate} --pause-at ${pace.pauseAt}${old} --no-dry-run --yes --reason …`;
 }

@@ -73,8 +73,10 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
   const [chosenForce, setForce] = useState<boolean>();
   const force = chosenForce ?? origin.data?.force ?? false;
   const [consent, setConsent] = useState({ reason: "", typed: "" });
+  const [includeOldKeys, setIncludeOldKeys] = useState(false);
   const { dryRunJob, running, error, rehearse } = useBulkDryRun(selection, {
     force,
+    includeOldKeys,
     isWanted: mayDryRun && !origin.isLoading,
   });
   const approval = useApproval();
@@ -84,8 +86,8 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
       const input = { selectionId, hash, reason: consent.reason, ...approval.input };
       if (kind === "resolve") return client.replayJobs.resolve.mutate(input);
       return isInstanceJob(selection)
-        ? client.instanceJobs.start.mutate({ ...input, ...numbers })
-        : client.replayJobs.start.mutate({ ...input, ...numbers, force });
+        ? client.instanceJobs.start.mutate({ ...input, ...numbers, includeOldKeys })
+        : client.replayJobs.start.mutate({ ...input, ...numbers, force, includeOldKeys });
     },
     onSuccess: (job) => (onStarted ? onStarted(job) : router.push(paths.replayJob(job.id))),
     onError: approval.onError,
@@ -102,13 +104,21 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
           numbersFit: numbers !== undefined,
           isPending: start.isPending || start.isSuccess,
         });
-  const command = bulkReplayCliCommand(selection, pace);
+  const command = bulkReplayCliCommand(selection, pace, includeOldKeys);
   return (
     <>
       <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
         <div className="min-w-0 px-5 py-4">
           {running && <Running job={running} />}
           {children}
+          {(includeOldKeys || dryRunJob?.outcomes.old_key !== undefined) && (
+            <Checkbox
+              className="mt-3"
+              label="Also repeat keys that are more than 24 hours old. A provider that has forgotten one applies its call twice. A key past its declared lifetime is still left out."
+              checked={includeOldKeys}
+              onChange={(event) => setIncludeOldKeys(event.target.checked)}
+            />
+          )}
           {mayStart ? (
             <ConsentFields
               count={letters}
@@ -118,7 +128,7 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
             />
           ) : (
             <Note kind="info" className="mt-3" title="You can only run a dry run.">
-              Your role may not {kind} dead letters.
+              Your role may not {permissionsOf(selection)[1]} dead letters.
             </Note>
           )}
           <details className="mt-3">
@@ -167,7 +177,7 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
           selection={selection}
           dryRunJob={dryRunJob}
           error={error}
-          onAgain={() => rehearse(force)}
+          onAgain={rehearse}
         />
       </div>
       <DialogFoot obstacle={obstacle} error={approval.failureOf(start.error)} onClose={onClose}>

@@ -1,6 +1,7 @@
+import { LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
 import { workLabel } from "@sagascope/core/internal/sagas";
 import { formatCount } from "@/lib/format-number.ts";
-import { REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
+import { LOOKUP_OUTCOMES, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
@@ -39,7 +40,8 @@ export function jobStatusBadge(
     | "dryRun"
     | "failedAgain"
     | "replay"
-  >,
+  > &
+    Partial<Pick<Job, "outcomes">>,
 ): JobBadge {
   const { failedAgain = 0, replay } = job;
   switch (job.state) {
@@ -56,6 +58,13 @@ export function jobStatusBadge(
         return { ...SEND_STATUS_STYLES["failed-again"], label: "Failed again" };
       if (job.failed + job.held + failedAgain === 0) {
         if (replay) return { ...SEND_STATUS_STYLES[replay.state], label: replay.label };
+        const { old_key = 0, found_pending = 0, found_nothing = 0 } = job.outcomes ?? {};
+        if (old_key + found_pending + found_nothing > 0)
+          return {
+            label: `${job.succeeded === 0 ? "All" : "Some"} left open`,
+            tone: "amber",
+            glyph: "alert",
+          };
         return job.succeeded === 0 && job.skipped > 0
           ? { label: "All skipped", tone: "plain", glyph: "minus" }
           : { label: "Done", tone: "green", glyph: "st-done" };
@@ -101,7 +110,7 @@ export function sharesOf(job: Job): readonly Share[] {
     ...(sent > 0 ? sends : []),
     { label: failedLabel(job), count: failed, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
-    { label: "skipped", count: skipped, tone: "plain" },
+    { label: job.kind === "lookup" ? "not settled" : "skipped", count: skipped, tone: "plain" },
     { label: inFlightLabel(job), count: open, tone: "blue" },
     { label: "waiting", count: waiting, tone: "faint" },
   ];
@@ -110,6 +119,7 @@ export function sharesOf(job: Job): readonly Share[] {
 /** The label for this job's successful items. */
 export function jobSucceededLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
   if (dryRun) return "passed";
+  if (kind === "lookup") return "found";
   return kind === "resolve" ? "resolved" : "succeeded";
 }
 
@@ -158,7 +168,7 @@ export function jobItemFilterOptions(
     ["failedAgain", "Failed again", failedAgain],
     ["failed", failedLabel(job), failed],
     ["held", "Held back", held],
-    ["skipped", "Skipped", skipped],
+    ["skipped", job.kind === "lookup" ? "Not settled" : "Skipped", skipped],
     ["open", inFlightLabel(job), open],
     ["waiting", "Waiting", waiting],
   ];
@@ -209,6 +219,8 @@ export function jobItemBadge(
   const appearance = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
   if (state === "open") return { ...appearance, label: inFlightLabel({ kind, dryRun }) };
   if (outcome === null) return appearance;
+  if (outcome in LOOKUP_OUTCOMES)
+    return { ...appearance, label: LOOKUP_OUTCOMES[outcome] ?? outcome };
   if (outcome === "unknown") return { label: "unknown", tone: "amber" };
   if (replay)
     return { label: replay.label.toLowerCase(), tone: SEND_STATUS_STYLES[replay.state].tone };
@@ -254,6 +266,11 @@ export function describeReplayJobFilter(filter: Readonly<Record<string, unknown>
 }
 
 const EXPLANATIONS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    Object.entries(LOOKUP_TEXTS).map(([outcome, text]) => [outcome, `${sentence(text)}.`]),
+  ),
+  old_key:
+    "Its idempotency key is old, and may have taken effect. Open it, and check its provider.",
   held: "An earlier dead letter of this subject failed.",
   skipped: "Already resolved or deleted.",
   ignored: "The chart has no transition for it in the current state.",

@@ -42,6 +42,7 @@ const WORDS = {
   undo: { title: ({ ofStep }) => `Undo ${ofStep("call")}`, done: "undone" },
   replay: { title: ({ count }) => `Replay ${count("dead letter")}`, done: "processed" },
   resolve: { title: ({ count }) => `Resolve ${count("dead letter")}`, done: "resolved" },
+  lookup: { title: ({ ofStep }) => `Ask the provider about ${ofStep("call")}`, done: "looked up" },
   answer: {
     title: ({ ofStep, action: { answer = "kept" } }) =>
       `Record ${ofStep("call")} as ${RECORDED_AS[answer]}`,

@@ -9,12 +9,12 @@ import { isInstanceJob } from "./instance-job-format.ts";
 const JOBS_MAX = 20;
 
 export interface SelectionJobs {
-  /** The selection's latest dry run with the requested `force` setting. */
+  /** The selection's latest dry run with the requested settings. */
   readonly dryRunJob: Job | undefined;
   /** The selection's real (not dry-run) job that is running or paused, regardless of who started it. */
   readonly running: Job | undefined;
   readonly error: unknown;
-  readonly rehearse: (force: boolean) => void;
+  readonly rehearse: () => void;
 }
 
 /**
@@ -23,7 +23,11 @@ export interface SelectionJobs {
  */
 export function useBulkDryRun(
   selection: JobSelection,
-  { force, isWanted }: { readonly force: boolean; readonly isWanted: boolean },
+  {
+    force,
+    includeOldKeys,
+    isWanted,
+  }: Readonly<Record<"force" | "includeOldKeys" | "isWanted", boolean>>,
 ): SelectionJobs {
   const trpc = useTRPC();
   const client = useTRPCClient();
@@ -38,6 +42,7 @@ export function useBulkDryRun(
       selectionId: string;
       hash: string;
       force: boolean;
+      includeOldKeys: boolean;
     }) =>
       isInstanceJob(selection)
         ? client.instanceJobs.dryRun.mutate(frozen)
@@ -45,16 +50,18 @@ export function useBulkDryRun(
     onSuccess: refresh,
   });
   const { id: selectionId, hash, letters } = selection;
-  const rehearse = (forced: boolean) => mutate({ selectionId, hash, force: forced });
-  const dryRunJob = jobs.data?.find((job) => job.dryRun && job.force === force);
+  const rehearse = (): void => mutate({ selectionId, hash, force, includeOldKeys });
+  const dryRunJob = jobs.data?.find(
+    (job) => job.dryRun && job.force === force && (job.includeOldKeys ?? false) === includeOldKeys,
+  );
   const isMissing = jobs.data !== undefined && dryRunJob === undefined && letters > 0;
   const startedFor = useRef<string>(undefined);
   useEffect(() => {
-    const key = `${selectionId} ${force}`;
+    const key = `${selectionId} ${force} ${includeOldKeys}`;
     if (!isWanted || !isMissing || startedFor.current === key) return;
     startedFor.current = key; // prevents a second dry run, since React may run an effect twice
-    mutate({ selectionId, hash, force });
-  }, [isWanted, isMissing, selectionId, hash, force, mutate]);
+    mutate({ selectionId, hash, force, includeOldKeys });
+  }, [isWanted, isMissing, selectionId, hash, force, includeOldKeys, mutate]);
   const running = jobs.data?.find(
     ({ dryRun, state }) => !dryRun && (state === "running" || state === "paused"),
   );

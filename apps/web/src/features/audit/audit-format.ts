@@ -1,5 +1,6 @@
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { LOOKUP_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
 export type AuditRow = RouterOutputs["audit"]["list"]["rows"][number];
@@ -23,6 +24,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   erase: "erase a customer",
   "feed forget": "delete a feed",
   "feed move": "move a feed",
+  lookup: "ask the provider",
   replay: "replay",
   "replay-job": "run a bulk job",
   reseal: "reseal",
@@ -133,7 +135,7 @@ export function describeAuditOutcome(
     case "duplicate":
       return { words: "changed nothing", tone: "plain" };
     default:
-      return { words: outcome, tone: "plain" };
+      return { words: LOOKUP_OUTCOMES[outcome] ?? outcome, tone: "plain" };
   }
 }
 

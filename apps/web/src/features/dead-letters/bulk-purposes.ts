@@ -3,7 +3,10 @@ import type { LetterFilter } from "./letter-filter.ts";
 import type { Chosen } from "./use-chosen.ts";
 
 /** The bulk action that a selection is frozen for. */
-export type Purpose = NonNullable<RouterInputs["replayJobs"]["preview"]["purpose"]>;
+export type Purpose = Exclude<
+  RouterInputs["replayJobs"]["preview"]["purpose"],
+  "lookup" | undefined
+>;
 
 interface BulkAction {
   readonly purpose: Purpose;

@@ -1,3 +1,4 @@
+import { LOOKUP_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { deadLetterReasonLabel } from "./letter-format.ts";
@@ -115,6 +116,7 @@ function foldDryRuns(newestFirst: readonly Command[]): Folded[] {
     const isSame =
       last?.dryRun === true &&
       command.dryRun &&
+      last.kind === command.kind &&
       last.actor === command.actor &&
       last.outcome === command.outcome &&
       last.status === command.status;
@@ -141,6 +143,7 @@ function commandLine(command: Folded, compensates: boolean): HistoryLine {
 
 function describeCommand({ kind, dryRun, force, times }: Folded): string {
   if (kind === "put-back") return dryRun ? "ran a dry run of a put-back" : "put it back";
+  if (kind === "lookup") return dryRun ? "ran a dry run of a lookup" : "asked the provider";
   if (dryRun) return times === 1 ? "ran a dry run" : `ran ${times} dry runs`;
   if (kind === "resolve") return "resolved it without a replay";
   return force ? "replayed it, forced" : "replayed it";
@@ -171,6 +174,8 @@ function endWords({ kind, status, outcome, dryRun }: Command, compensates: boole
   if (outcome === "unknown") return "not confirmed, may have arrived";
   if (kind === "resolve" || kind === "put-back") return status === "done" ? "done" : status;
   if (status === "running" && outcome === null) return "in flight";
+  if (kind === "lookup" && outcome !== "refused")
+    return dryRun ? "would ask" : (LOOKUP_OUTCOMES[outcome ?? ""] ?? "no answer");
   if (compensates && outcome === "retrying")
     return dryRun ? "would run the compensation" : "compensating";
   if (compensates && outcome === "processed") return "compensated";

@@ -98,6 +98,8 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.migrate": ofInstance,
   "deadLetters.dryRun": ofLetter,
   "deadLetters.replay": ofLetter,
+  "deadLetters.dryRunLookup": ofLetter,
+  "deadLetters.lookup": ofLetter,
   "deadLetters.putBack": ofLetter,
   "deadLetters.dryRunResolve": ofLetter,
   "deadLetters.resolve": ofLetter,

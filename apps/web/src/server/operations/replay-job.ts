@@ -73,7 +73,7 @@ export async function previewSelection(
 }
 
 /**
- * Start a replay, or the dry run of a replay or a resolution.
+ * Start a replay or a lookup, or the dry run of one of them or of a resolution.
  *
  * @throws {ReplayRefusedError} if the selection was frozen for something else, or cannot be replayed
  */
@@ -84,11 +84,11 @@ export async function startJob(
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
   await requireVisibleChildren(pool, actor, request.selectionId);
-  const isResolution =
-    request.dryRun && (await findPurpose(pool, request.selectionId)) === "resolve";
+  const purpose = await findPurpose(pool, request.selectionId);
+  const isAsFrozen = purpose === "lookup" || (purpose === "resolve" && request.dryRun);
   const id = await startReplayJob(sql, {
     ...request,
-    kind: isResolution ? "resolve" : "replay",
+    kind: isAsFrozen ? purpose : "replay",
     actor: actor.email,
     account: actor,
   });

@@ -28,3 +28,6 @@ export const optionalAnswer = z.enum(ANSWERS).optional();
 export const optionalSeen = z
   .object({ entry: z.string().min(1).max(4_096).optional(), state: name })
   .optional();
+
+/** The answer that lets a repair send an expired idempotency key again. */
+export const noEffect = z.literal("no-effect").optional();

@@ -84,8 +84,15 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
     assign: (cause, assignee, reason) => deadLetters.assign.mutate({ cause, assignee, reason }),
     note: (cause, note, reason) => deadLetters.note.mutate({ cause, note, reason }),
     // An older console reads only `q`.
-    preview: (project, { consumer: machine, eventType: type, ...filter }) =>
-      replayJobs.preview.mutate({ project, machine, type, q: filter.subject, ...writable(filter) }),
+    preview: (project, { consumer: machine, eventType: type, ...filter }, purpose) =>
+      replayJobs.preview.mutate({
+        project,
+        purpose,
+        machine,
+        type,
+        q: filter.subject,
+        ...writable(filter),
+      }),
     listFailureGroups: (machine) => api.failedSagas.groups.query({ machine }),
     selectInstances: (filter, action) =>
       instanceJobs.preview.mutate({ ...writable(filter), action: writable(action) }),
@@ -185,11 +192,16 @@ async function requestLetterAct(
   const required = { id, seen, reason: reason ?? "" }; // only a dry run may lack a reason
   if (kind === "resolve")
     return deadLetters[dryRun ? "dryRunResolve" : "resolve"].mutate({ ...required, answer });
+  if (kind === "lookup") return deadLetters[dryRun ? "dryRunLookup" : "lookup"].mutate(required);
   const input = { id, force, reason };
   if (kind === "put-back") return deadLetters.putBack.mutate({ ...input, dryRun });
   if (edit !== undefined)
     return deadLetters.editAndReplay.mutate(writable({ ...input, edit, dryRun }));
-  return deadLetters[dryRun ? "dryRun" : "replay"].mutate({ ...required, force });
+  return deadLetters[dryRun ? "dryRun" : "replay"].mutate({
+    ...required,
+    force,
+    ...(answer === "no-effect" && { answer }),
+  });
 }
 
 /** Poll until the command has ended. @throws {CommandFailedError} if no worker answered in time */

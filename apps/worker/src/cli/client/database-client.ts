@@ -99,9 +99,9 @@ export function databaseClient(
     assign: (fingerprint, assignee, reason) =>
       assignLetterGroup(sql, { fingerprint, assignee, reason, actor }),
     note: (fingerprint, note, reason) => noteLetterGroup(sql, { fingerprint, note, reason, actor }),
-    async preview(named, filter) {
+    async preview(named, filter, purpose) {
       const project = await chooseLetterProject(sql, named, filter);
-      return freezeSelection(sql, { project, filter, actor });
+      return freezeSelection(sql, { project, filter, actor, purpose });
     },
     listFailureGroups: (machine) => rankFailureGroups(sql, { machine }),
     async selectInstances(filter, action) {

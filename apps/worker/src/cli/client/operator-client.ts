@@ -107,7 +107,7 @@ export interface LetterListFilter {
 }
 
 export interface LetterAct {
-  readonly kind: "replay" | "resolve" | "put-back";
+  readonly kind: "replay" | "resolve" | "put-back" | "lookup";
   readonly letterId: string;
   readonly project: string;
   readonly dryRun: boolean;
@@ -177,7 +177,11 @@ export interface OperatorClient {
   findTriage(fingerprint: string): Promise<CauseTriage>;
   assign(fingerprint: string, assignee: string | undefined, reason?: string): Promise<void>;
   note(fingerprint: string, note: string, reason?: string): Promise<void>;
-  preview(project: string | undefined, filter: LetterFilter): Promise<LetterSelection>;
+  preview(
+    project: string | undefined,
+    filter: LetterFilter,
+    purpose?: "lookup",
+  ): Promise<LetterSelection>;
   listFailureGroups(machine: string | undefined): Promise<FailureGroups>;
   selectInstances(filter: InstanceTargetFilter, action: BulkAction): Promise<InstanceSelection>;
   listRetryGroups(machine: string | undefined): Promise<RetryGroups>;

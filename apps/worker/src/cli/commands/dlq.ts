@@ -3,6 +3,7 @@ import { parseTagged } from "@sagascope/core/internal/json-text";
 import {
   ACT_OPTIONS,
   ANSWER,
+  NO_EFFECT,
   readConsent,
   readSeen,
   SEEN_OPTIONS,
@@ -56,7 +57,8 @@ export const dlqShow = defineCommand({
 
 export const dlqReplay = defineCommand({
   summary: "Replay a dead letter (dry run by default).",
-  usage: "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--wait 30s]",
+  usage:
+    "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--answer no-effect] [--wait 30s]",
   arguments: ["ID"],
   options: {
     ...CLIENT_OPTIONS,
@@ -67,13 +69,24 @@ export const dlqReplay = defineCommand({
       'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
       parseEdit,
     ),
+    answer: NO_EFFECT,
   },
   run: (invocation) =>
     act(invocation, {
       kind: "replay",
       force: invocation.options.force,
       edit: invocation.options.edit,
+      answer: invocation.options.answer,
     }),
+});
+
+export const dlqLookup = defineCommand({
+  summary:
+    "Ask the provider what became of a paused step, or of a call with an unknown outcome (dry run by default).",
+  usage: "ID [--no-dry-run --yes --reason TEXT] [--wait 30s]",
+  arguments: ["ID"],
+  options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS, ...SEEN_OPTIONS },
+  run: (invocation) => act(invocation, { kind: "lookup", force: false }),
 });
 
 export const dlqResolve = defineCommand({

@@ -4,6 +4,7 @@ import { wholeNumberOf } from "../arguments.ts";
 import {
   ACT_OPTIONS,
   ANSWER,
+  NO_EFFECT,
   readConsent,
   readSeen,
   SEEN_OPTIONS,
@@ -61,7 +62,7 @@ export const instancesSkip = defineCommand({
 
 export const instancesResume = defineCommand({
   summary: "Retry an instance's failed call, compensation or timer.",
-  usage: `KEY [--letter ID] [--call ID] [--revision N] ${CONSENT}`,
+  usage: `KEY [--letter ID] [--call ID] [--revision N] [--answer no-effect] ${CONSENT}`,
   arguments: ["KEY"],
   options: {
     ...OPTIONS,
@@ -71,10 +72,11 @@ export const instancesResume = defineCommand({
       "resume from this revision (default: the one just before the failure)",
       wholeNumberOf,
     ),
+    answer: NO_EFFECT,
   },
   run: async (invocation) => {
-    const { letter, call, revision } = invocation.options;
-    await act(invocation, { kind: "resume", letterId: letter, call, revision });
+    const { letter, call, revision, answer } = invocation.options;
+    await act(invocation, { kind: "resume", letterId: letter, call, revision, answer });
   },
 });
 

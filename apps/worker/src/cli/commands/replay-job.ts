@@ -14,14 +14,19 @@ import { instanceSelectionText } from "./instances-select.ts";
 const LIST_LIMIT = 50;
 const ITEMS_LIMIT = 100;
 const POLL_INTERVAL_MS = 500;
+/** The outcomes of skipped items that still need an operator. */
+const UNSETTLED = ["old_key", "found_pending", "found_nothing"];
 
 export const replayJobPreview = defineCommand({
   summary:
     "Freeze a selection of open dead letters that match a filter, and summarize it. Replays nothing.",
   usage:
-    "[--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
+    "[--lookup] [--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
   options: {
     ...CLIENT_OPTIONS,
+    lookup: flag(
+      "select paused steps and unknown outcomes, to ask their providers instead of replaying",
+    ),
     project: text("required if several projects have dead letters"),
     machine: text("filter by machine"),
     "reason-code": text("filter by reason, such as max_attempts"),
@@ -57,7 +62,11 @@ export const replayJobPreview = defineCommand({
     await withClient(invocation, async (client) => {
       const { succeededIn, ...others } = filter;
       if (succeededIn === undefined || !(await client.findJob(succeededIn))?.machineId) {
-        const selection = await client.preview(options.project, filter);
+        const selection = await client.preview(
+          options.project,
+          filter,
+          options.lookup ? "lookup" : undefined,
+        );
         return output.result(selection, selectionText(selection));
       }
       if (Object.values(others).some((value) => value !== undefined))
@@ -71,7 +80,7 @@ export const replayJobPreview = defineCommand({
 export const replayJobStart = defineCommand({
   summary: "Run a frozen selection of dead letters or instances (dry run by default).",
   usage:
-    "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--canary-wait 30s] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--wait 10m]",
+    "SELECTION --hash HASH [--no-dry-run --yes --reason TEXT] [--canary 5] [--canary-wait 30s] [--rate N] [--parallel 32] [--pause-at 20] [--force] [--include-old-keys] [--wait 10m]",
   arguments: ["SELECTION"],
   options: {
     ...CLIENT_OPTIONS,
@@ -89,6 +98,9 @@ export const replayJobStart = defineCommand({
     parallel: parsed("maximum dead letters in flight; at most one per subject", wholeNumberOf),
     "pause-at": decimal("pause automatically when the failure rate exceeds this percentage", 0),
     force: flag("replay even if the chart changed or only the redacted payload is stored"),
+    "include-old-keys": flag(
+      "also repeat idempotency keys that may have taken effect and are more than 24 hours old",
+    ),
     wait: parsed(
       "how long to wait for the job to finish (default: do not wait)",
       parseDurationOption,
@@ -104,6 +116,7 @@ export const replayJobStart = defineCommand({
       hash,
       ...readConsent(options),
       force: options.force,
+      ...(options["include-old-keys"] && { includeOldKeys: true }),
       canary: options.canary,
       canaryWaitMs: options["canary-wait"],
       ratePerSecond: options.rate,
@@ -156,7 +169,7 @@ export const replayJobShow = defineCommand({
       if (found === undefined) throw new UsageError(`no replay job with id '${id}'`);
       return [found, await client.listItems(id, options.all, options.limit)] as const;
     });
-    output.result({ ...job, items: letters }, `${jobText(job)}\n${itemsText(letters)}`);
+    output.result({ ...job, items: letters }, `${jobText(job)}\n${itemsText(letters, job.kind)}`);
   },
 });
 
@@ -214,6 +227,8 @@ function isInProgress({ state, open, waitsUntil }: ReplayJobView): boolean {
 function throwUnlessSucceeded(job: ReplayJobView): void {
   const { state, letters, succeeded, skipped, failedAgain = 0, waitsUntil } = job;
   const isUnproven = waitsUntil || (!job.dryRun && job.canaryWaitMs && job.withoutConsumer);
-  if (state === "done" && succeeded + skipped - failedAgain === letters && !isUnproven) return;
+  const unsettled = UNSETTLED.reduce((sum, outcome) => sum + (job.outcomes[outcome] ?? 0), 0);
+  if (state === "done" && succeeded + skipped - unsettled - failedAgain === letters && !isUnproven)
+    return;
   throw new CommandFailedError(shortfallText(job));
 }

@@ -9,6 +9,7 @@ import type { ChildInput } from "./children.ts";
 import { buildInvokingMachine } from "./invoking-machine.ts";
 import {
   ITEM_CONCURRENCY,
+  KEY_LIFETIME_TICKS,
   LIMITED_CALLS_PER_TICK,
   type Saga,
   type Step,
@@ -29,7 +30,8 @@ export interface Release {
   readonly listsPrevious: boolean;
 }
 
-export type ServiceOf = (step: Step, isCompensation: boolean) => Service;
+/** The code of a step's call, or of its lookup. */
+export type ServiceOf = (step: Step, isCompensation: boolean, isLookup?: boolean) => Service;
 
 /** How a scenario's durations become those of a project. */
 export interface Pace {
@@ -139,6 +141,12 @@ export function buildMachine(
     ...(tolerate && { tolerate }),
     ...(isLimited && { limit, ...(compensation !== "none" && { compensateLimit: limit }) }),
   });
+  const keysOf = (step: Step): object => ({
+    ...(step.keys && { keyLifetimeMs: Math.round(KEY_LIFETIME_TICKS * tickMs) }),
+    ...(step.keys === "lookup" && { lookup: serviceOf(step, false, true) }),
+    ...(step.keys === "lookup" &&
+      step.compensation !== "none" && { compensateLookup: serviceOf(step, true, true) }),
+  });
   const childCallOf = (step: Step) => ({
     ...policiesOf(step),
     invoke: childOf(step) as never,
@@ -160,6 +168,7 @@ export function buildMachine(
   const callOf = (step: Step) => (step.child ? childCallOf(step) : serviceCallOf(step));
   const serviceCallOf = (step: Step) => ({
     ...policiesOf(step),
+    ...keysOf(step),
     invoke: named(
       step === renamed && version !== undefined ? `${step.name}_v${version}` : step.name,
       serviceOf(step, false),
@@ -184,6 +193,7 @@ export function buildMachine(
       builder.forEach(name, {
         ...list,
         ...policiesOf(first),
+        ...keysOf(first),
         invoke: (call): Promise<unknown> =>
           serviceOf(steps[call.index] as Step, false)(call as never),
         timeoutMs: timeoutOf(first),

@@ -1,5 +1,6 @@
-import type { ServiceCall } from "../../charts/logic.ts";
+import type { LookupResult, ServiceCall } from "../../charts/logic.ts";
 import type { Timers } from "../../kernel/clock.ts";
+import { createBankKeys } from "./bank-keys.ts";
 import { BEHAVIOURS, type Behaviour, errorMessageOf } from "./behaviours.ts";
 import { placeOf, rootOf } from "./children.ts";
 import {
@@ -47,6 +48,8 @@ export interface Request {
    * The response; absent if none reached the caller. `isLate` means that the call's signal had already been aborted.
    */
   answer?: { readonly tick: number; readonly error?: string; readonly isLate: boolean };
+  /** Set if it was sent after the bank had forgotten that its key took effect. A real bank would apply it again. */
+  isForgotten?: boolean;
 }
 
 /** An entry in a provider's books: a charge, reservation, shipment or incoming payment. */
@@ -75,6 +78,16 @@ export interface Providers {
     isCompensation: boolean,
     call: ServiceCall,
   ): Promise<Behaviour>;
+  /** Answer a lookup. Unless the providers have recovered, the answer may be late, outdated or an error. */
+  lookUp(
+    order: Order,
+    key: string,
+    isCompensation: boolean,
+  ): Promise<LookupResult<{ readonly id: string }>>;
+  /** Whether a request has left its queue, if it was in one, and has reached its provider. */
+  hasReceived(request: Request): boolean;
+  /** What the lookups have been answered. */
+  readonly lookups: readonly { readonly order: Order; readonly found: string }[];
   receivePayment(order: Order, step: Step, id: string): void;
   undoByHand(entry: Entry): void;
   /** Whether a request of this order's family has yet to take effect, not counting those in a queue. */
@@ -107,6 +120,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   const hanging = new Set<Order>();
   const unapplied = new Set<Request>();
   const queue = new Map<Request, () => void>();
+  const keys = createBankKeys(tickNow, (request) => unapplied.has(request));
+  const lookups: { readonly order: Order; readonly key: string; readonly found: string }[] = [];
+  const received = new Set<Request>();
   let hasRecovered = false;
 
   const book = (order: Order, step: Step, id: string, request?: Request): void => {
@@ -224,6 +240,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         // An abort only rejects the caller's promise; the provider still applies the request.
         if (obeysSignal) signal.addEventListener("abort", () => reject(signal.reason));
         const perform = (): void => {
+          received.add(request);
+          request.isForgotten =
+            keys.receive(request) && step.keys !== undefined && timing !== "queued";
           if (does.takesEffect) unapplied.add(request);
           after(timing === "lateEffect" ? delayTicks : 0, () => {
             if (!unapplied.delete(request)) return;
@@ -244,6 +263,23 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         if (timing === "queued") queue.set(request, perform);
         else perform();
       }),
+    lookUp: (order, key, isCompensation) =>
+      new Promise((resolve, reject) => {
+        const dice = createDice(seed, key, lookups.filter((one) => one.key === key).length);
+        const fault = hasRecovered
+          ? "none"
+          : dice.pick(["none", "none", "late", "lags", "fails", "fails"]);
+        // A refusal is final, so the bank reports none while a request with the key may still take effect.
+        const isQueued = [...queue.keys()].some((one) => one.key === key);
+        const found = keys.find(key, fault === "lags");
+        const answer =
+          found.found === "refused" && isQueued ? ({ found: "nothing" } as const) : found;
+        lookups.push({ order, key, found: fault === "fails" ? "failure" : answer.found });
+        if (fault === "fails") return reject(new Error("the bank's search is down"));
+        after(fault === "late" ? dice.int(1, isCompensation ? 1 : 2) : 0, () => resolve(answer));
+      }),
+    lookups,
+    hasReceived: (request) => received.has(request),
     hasAccepted: (key) =>
       requests.some((one) => one.key === key && BEHAVIOURS[one.behaviour].takesEffect),
     receivePayment: book,

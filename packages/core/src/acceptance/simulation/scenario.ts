@@ -9,6 +9,8 @@ import type { Behaviour } from "./behaviours.ts";
 export const TICK_MS = 10_000;
 /** Upper bound on provider delays and timeouts. */
 export const DELAY_TICKS_MAX = 7;
+/** How long the bank keeps the keys of a step with `keys`. It exceeds the lag of a lookup and the wait for its answer together. */
+export const KEY_LIFETIME_TICKS = 4.2;
 /** The concurrency of every `forEach`. Every generated `forEach` has more items than this. */
 export const ITEM_CONCURRENCY = 2;
 /** The rate of the limit that all sagas share. */
@@ -59,6 +61,8 @@ export interface Step {
   readonly isWrapping?: boolean;
   /** For a child of an XState machine: whether its failure leads to a dead-letter state. */
   readonly stopsMachine?: boolean;
+  /** Set if the bank forgets the keys of this step and its compensation, with what the step declares for that. */
+  readonly keys?: "lifetime" | "lookup";
 }
 
 export interface Stage {

@@ -100,17 +100,15 @@ export async function startWorker(
   const { clock } = backend;
   const caller: Caller = {};
   const serviceOf =
-    (step: Step, isCompensation: boolean): Service =>
-    (call) =>
-      providers
-        .call(
-          caller,
-          findOrder(world.orders, call.subject, call.context.input) as Order,
-          step,
-          isCompensation,
-          call,
-        )
-        .then((behaviour) => readAnswer(behaviour, call.idempotencyKey));
+    (step: Step, isCompensation: boolean, isLookup?: boolean): Service =>
+    (call) => {
+      const order = findOrder(world.orders, call.subject, call.context.input) as Order;
+      return isLookup
+        ? providers.lookUp(order, call.idempotencyKey, isCompensation)
+        : providers
+            .call(caller, order, step, isCompensation, call)
+            .then((behaviour) => readAnswer(behaviour, call.idempotencyKey));
+    };
   const project = defineProject(describeProject(sagas, release, serviceOf, world.remote.receive));
   const charts = await backend.register(project);
   const mortality = createMortality();
@@ -137,7 +135,7 @@ export async function startWorker(
     workers: { ...own.workers, balance },
     effects: { ...own.effects, claimEffects },
   });
-  const callCount = () => providers.requests.length + claimCount;
+  const callCount = () => providers.requests.length + providers.lookups.length + claimCount;
   await stores.workers.register({ host: "simulation", pid: 0, version: "0", machines: [] });
   const context = createRoundContext(
     {

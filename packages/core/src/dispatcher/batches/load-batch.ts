@@ -5,13 +5,13 @@ import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { InstanceRecord, LetterRecord } from "../../ports/records.ts";
+import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { isUndoneAbove } from "./undone-above.ts";
 
 export interface LoadDependencies {
-  readonly store: Pick<LaneStore, "load" | "findLedger" | "findLetter">;
+  readonly store: Pick<LaneStore, "load" | "findLedger" | "findLetter" | "findPastLetters">;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly cache: Pick<InstanceCache, "find">;
@@ -84,11 +84,10 @@ async function withLedgers(
 ): Promise<LoadedWork> {
   const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
   const undoneAbove = new Set<string>();
-  const sentLetters = new Map<string, readonly LetterRecord[]>();
+  const letters = new Map<string, readonly PastLetter[] | undefined>();
   for (const lane of lanes) {
-    const ledger = await store.findLedger?.(lane);
-    ledgers.set(laneKey(lane), ledger);
-    sentLetters.set(laneKey(lane), await findSentLetters(store, ledger ?? []));
+    ledgers.set(laneKey(lane), await store.findLedger?.(lane));
+    letters.set(laneKey(lane), await store.findPastLetters?.(lane));
     if (await isUndoneAbove(store, lane)) undoneAbove.add(laneKey(lane));
   }
   return {
@@ -96,21 +95,8 @@ async function withLedgers(
     receipt: (key) => loaded.receipt(key),
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
-    sentLetters: (key) => sentLetters.get(laneKey(key)),
+    pastLetters: (key) => letters.get(laneKey(key)),
   };
-}
-
-async function findSentLetters(
-  store: LoadDependencies["store"],
-  ledger: readonly LedgerEntry[],
-): Promise<readonly LetterRecord[]> {
-  const sent: LetterRecord[] = [];
-  for (const { deadLetterId, item } of ledger) {
-    if (deadLetterId === undefined || item !== undefined) continue;
-    const letter = await store.findLetter?.(deadLetterId);
-    if (letter?.isSent) sent.push(letter);
-  }
-  return sent;
 }
 
 async function prepareChartsOf(

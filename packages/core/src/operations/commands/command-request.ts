@@ -32,7 +32,7 @@ interface Request {
 
 /** An operator's command on a dead letter. */
 export interface LetterRequest extends Request {
-  readonly kind: "replay" | "resolve" | "put-back";
+  readonly kind: "replay" | "resolve" | "put-back" | "lookup";
   readonly target: { readonly letterId: string } & TargetConditions;
   /** Proceed even if the chart's structure or version changed, or only the redacted form is stored. */
   readonly force?: boolean;
@@ -41,7 +41,10 @@ export interface LetterRequest extends Request {
    * original. An imported message is replayed with an edited body or fewer headers.
    */
   readonly edit?: readonly EditStep[];
-  /** For resolving an unknown outcome: what the operator found. A restart needs it to choose the step's key. */
+  /**
+   * For resolving an unknown outcome: what the operator found. A restart needs it to choose the step's key. A replay takes
+   * only `no-effect`, to send an expired idempotency key again.
+   */
   readonly answer?: Answer;
 }
 
@@ -80,8 +83,11 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
   if (seen !== undefined) readName("seen", "state", seen.state);
   if (request.kind !== "instance") {
     const { kind, target, force = false, edit, answer } = request;
-    if (answer !== undefined && kind !== "resolve")
-      throw refused(request, "only a resolution takes an answer");
+    if (answer !== undefined && kind !== "resolve" && (kind !== "replay" || answer !== "no-effect"))
+      throw refused(
+        request,
+        "only a resolution takes an answer, apart from no-effect for the replay of a call",
+      );
     if (edit !== undefined && kind !== "replay") throw refused(request, "there is nothing to edit");
     // Accept the paths of both envelopes and imported messages. The worker knows the dead letter's kind, and restricts
     // the paths further.

@@ -40,7 +40,7 @@ export async function runCommand(
 ): Promise<CommandOutcome> {
   if (command.kind === VERIFY_COMMAND) return answerVerify(deps, command).then(() => NOTHING);
   for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
-    const plan = await planCommand(deps, command);
+    const plan = withoutOldKeys(command, await planCommand(deps, command));
     if (plan.isUnderWay) return NOTHING;
     if (plan.commit === undefined) {
       const { outcome } = plan.report;
@@ -60,6 +60,21 @@ function planCommand(deps: OperationDependencies, command: CommandRecord): Promi
   return kind === undefined
     ? planLetterCommand(deps, command)
     : planInstanceCommand(deps, command, kind);
+}
+
+/** Nobody reads the warning of one item in a job, so a job leaves out what would repeat an old key, unless it was asked. */
+function withoutOldKeys({ parameters, target }: CommandRecord, plan: CommandPlan): CommandPlan {
+  const { report } = plan;
+  const old = report.checks.filter(({ code }) => code === "old_key").map(({ detail }) => detail);
+  if (parameters.jobId === undefined || old.length === 0) return plan;
+  const isExpired = report.refusals.length > 0;
+  const isOnlyReason = report.refusals.every((refusal) => old.includes(refusal));
+  if (!isOnlyReason || (target.includeOldKeys && !isExpired)) return plan;
+  const nothing = { effects: [], publications: [], branches: [], after: undefined, refusals: [] };
+  return {
+    report: { ...report, ...nothing, outcome: "old_key", warnings: old },
+    commit: undefined,
+  };
 }
 
 /** @returns undefined on a commit conflict */

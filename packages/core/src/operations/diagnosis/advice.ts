@@ -25,7 +25,9 @@ export interface SuggestedAction {
     | "abandon-pivot"
     | "compensate"
     | "restart"
-    | "retry";
+    | "retry"
+    /** Ask the provider. */
+    | "lookup";
   readonly request: SuggestedRequest;
   /** If set, ask the operator what became of the step, and pass one of these to {@link withAnswer}. */
   readonly answers?: readonly Answer[];
@@ -33,6 +35,11 @@ export interface SuggestedAction {
   readonly onlyIf?: "took-effect" | "no-effect";
   /** Set if the operator has to supply the step's result, as the action's `output` or `payload`. */
   readonly needsResult?: true;
+  /**
+   * Set if the call's idempotency key has expired. The request then answers that this call, which may be a compensation, has
+   * had no effect, so the operator must check its provider first.
+   */
+  readonly isKeyExpired?: true;
 }
 
 /** The request of an action that has `answers`, with the operator's answer. */
@@ -56,7 +63,8 @@ export function answerLetter(letterId: string): SuggestedAction {
   return { ...onLetter("resolve", letterId), answers: ANSWERS };
 }
 
-function onLetter(kind: "replay" | "resolve", letterId: string): SuggestedAction {
+/** An action on a dead letter. */
+export function onLetter(kind: "replay" | "resolve" | "lookup", letterId: string): SuggestedAction {
   return { kind, request: { kind, target: { letterId } } };
 }
 

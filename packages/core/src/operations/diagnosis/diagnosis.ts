@@ -2,6 +2,7 @@ import { actionsOf, type SuggestedAction } from "./advice.ts";
 import { hiddenText, summaryOf } from "./diagnosis-text.ts";
 import type { Explanation } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
+import { withKeyAdvice } from "./key-advice.ts";
 import { offer } from "./offer.ts";
 import type { PathLevel } from "./place.ts";
 import type { SubjectFacts } from "./subject-facts.ts";
@@ -102,7 +103,7 @@ export function toDiagnosis(
 function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
   const { machineId, actions: first = [], ...cause } = found;
   const { letterId } = cause.problem;
-  const actions = offer(facts, [...first, ...actionsOf(cause)]);
+  const actions = offer(facts, [...first, ...withKeyAdvice(facts, cause, actionsOf(cause))]);
   return {
     ...cause,
     text: summaryOf([found]),

@@ -10,6 +10,7 @@ import { doubleCompensationFindings } from "../letters/double-compensation.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
 import { type SuggestedAction, type SuggestedRequest, withAnswer } from "./advice.ts";
+import { reachesExpiredKey } from "./key-advice.ts";
 import { isAt } from "./place.ts";
 import { allowsRestart } from "./restart-advice.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
@@ -46,10 +47,14 @@ function passes(facts: SubjectFacts, instance: InstanceFacts, request: Suggested
   const { reading } = instance;
   if (request.kind === "instance" && request.action.kind === "restart")
     return allowsRestart(facts, instance, request.action.repeat ?? []);
+  const kind = request.kind === "instance" ? request.action.kind : request.kind;
+  if (["resume", "replay"].includes(kind) && reachesExpiredKey(facts, instance, repairOf(request)))
+    return false;
   if (reading === undefined) return true;
   const targets = targetsOf(reading, repairOf(request));
   if (facts.isPartial && targets.some(({ isChildMissing }) => isChildMissing)) return false;
   if (request.kind !== "instance") {
+    if (request.kind === "lookup") return true;
     const found = letterEntryOf(reading, request.target.letterId);
     if (request.kind === "replay") return allows(doubleCompensationFindings(found));
     return !found || !request.answer || allows(letterAnswerFindings(found, request.answer));

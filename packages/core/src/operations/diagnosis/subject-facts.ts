@@ -3,6 +3,7 @@ import type { Retry } from "../../kernel/display-status.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { DeclaredKeys } from "../../projects/declared-keys.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { RemainingEffect } from "./in-effect.ts";
@@ -176,6 +177,7 @@ export interface MachineFacts {
   /** The topic that the machine publishes to; undefined if an older worker registered the machine. */
   readonly topic: string | undefined;
   readonly hasWorker: boolean;
+  readonly keys?: DeclaredKeys | undefined;
 }
 
 /** A consistent snapshot of everything that the diagnosis of one subject depends on. */

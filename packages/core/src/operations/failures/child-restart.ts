@@ -7,6 +7,8 @@ import { standingOf } from "../../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { type Finding, finding } from "../findings.ts";
+import { checkKeys } from "../keys/check-keys.ts";
+import { keysOfRestart } from "../keys/repeated-keys.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { effectFindings } from "./effect-findings.ts";
@@ -34,6 +36,7 @@ export async function checkChildRestart(
   const lookup = deps.env.machines.version(child.machineId, child.chartId);
   const past = await deps.commands.findPast?.(child);
   const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  const ledger = saga && past ? ledgerOf(saga, child, past) : [];
   const found =
     child.phase === "failed" || saga === undefined || past === undefined
       ? [
@@ -44,7 +47,7 @@ export async function checkChildRestart(
           ),
         ]
       : [
-          ...effectFindings(saga, ledgerOf(saga, child, past), []),
+          ...effectFindings(saga, ledger, []),
           ...(await childVersionFindings(deps, past.children?.values() ?? [])),
         ];
   const name = `the child saga '${child.machineId}'`;
@@ -54,7 +57,11 @@ export async function checkChildRestart(
     return { findings: [finding("Child", "warning", detail)] };
   }
   const detail = `${name} runs again from its first step, and a step that may have taken effect keeps its key`;
-  return { findings: [finding("Child", "fine", detail), ...found], revision: child.revision };
+  const ofKeys = await checkKeys(deps, keysOfRestart({ ...child, ledger }), { by: "restart" });
+  return {
+    findings: [finding("Child", "fine", detail), ...found, ...ofKeys],
+    revision: child.revision,
+  };
 }
 
 /**

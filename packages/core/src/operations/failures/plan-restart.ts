@@ -18,6 +18,8 @@ import {
   versionFinding,
 } from "../instances/action-context.ts";
 import type { RestartAction } from "../instances/instance-action.ts";
+import { checkKeys } from "../keys/check-keys.ts";
+import { keysOfRestart } from "../keys/repeated-keys.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
@@ -33,6 +35,7 @@ export interface RestartFacts {
   readonly past: SagaPast | undefined;
   readonly ofConsumers: readonly Finding[];
   readonly ofChildren: readonly Finding[];
+  readonly ofKeys: readonly Finding[];
 }
 
 /** @throws {StoreUnavailableError} if the store cannot be reached */
@@ -44,7 +47,11 @@ export async function loadRestartFacts(
   const ofConsumers =
     lookup.kind === "found" ? await consumerFindings(deps, instance, lookup.runtime) : [];
   const ofChildren = await childVersionFindings(deps, past?.children?.values() ?? []);
-  return { past, ofConsumers, ofChildren };
+  const saga = lookup.kind === "found" && instance.status === "done" && lookup.runtime.saga;
+  const ledger =
+    saga && past && instance.phase === "compensated" ? ledgerOf(saga, instance, past) : [];
+  const ofKeys = await checkKeys(deps, keysOfRestart({ ...instance, ledger }), { by: "restart" });
+  return { past, ofConsumers, ofChildren, ofKeys };
 }
 
 /**
@@ -54,7 +61,7 @@ export async function loadRestartFacts(
  */
 export function planRestart(
   situation: Restart,
-  { past, ofConsumers, ofChildren }: RestartFacts,
+  { past, ofConsumers, ofChildren, ofKeys }: RestartFacts,
 ): InstancePlan {
   const { env, command, action, instance, lookup } = situation;
   const report = reportOf(situation, [
@@ -67,6 +74,7 @@ export function planRestart(
         : [
             ...restartFindings(situation, lookup.runtime, past, ofConsumers),
             ...ofChildren,
+            ...ofKeys,
             ...olderVersionFindings(situation, lookup.runtime),
           ]),
   ]);

@@ -27,6 +27,8 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   /** How many other descendants the command resumes too, if `instance` is a descendant of its target. */
   readonly furtherCauses?: number;
   readonly target?: CheckedTarget;
+  /** The result of `checkKeys`. */
+  readonly ofKeys?: readonly Finding[];
 }
 
 /** The result of `checkTarget`. */
@@ -55,11 +57,13 @@ export function commonFindings({
   action,
   instance,
   target,
+  ofKeys = [],
 }: ActionContext): readonly Finding[] {
   const { ifRevision } = action;
   const reason = (command.reason ?? "").trim();
   return [
     ...(target?.findings ?? []),
+    ...ofKeys,
     ...(command.dryRun || reason !== ""
       ? []
       : [finding("Reason", "refusal", "a reason is required")]),

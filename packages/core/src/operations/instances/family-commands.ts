@@ -110,7 +110,9 @@ export async function planContinuedParent(
 }
 
 /** The ref of the compensation at which a saga has stopped, if any. */
-export function failedCallOf(instance: InstanceRecord | undefined): string | undefined {
+export function failedCallOf(
+  instance: Pick<InstanceRecord, "status" | "phase" | "states" | "snapshot"> | undefined,
+): string | undefined {
   const step = instance && hasFailedToCompensate(instance) && failureIn(instance.snapshot)?.step;
   return step ? COMPENSATION_PREFIX + step : undefined;
 }

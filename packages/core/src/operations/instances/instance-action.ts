@@ -70,6 +70,8 @@ export interface ResumeAction extends Guarded {
   readonly call?: string;
   /** Resume from this revision instead of the one just before the failure. */
   readonly revision?: number;
+  /** The operator has found that the failed call had no effect. Needed if its idempotency key has expired. */
+  readonly answer?: "no-effect";
 }
 
 interface RetryAction extends Guarded {
@@ -114,7 +116,7 @@ export interface MigrateAction extends Guarded {
 const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   send: ["event", "payload"],
   skip: ["call", "output", "answer"],
-  resume: ["letterId", "call", "revision"],
+  resume: ["letterId", "call", "revision", "answer"],
   cancel: [],
   retry: [],
   compensate: ["abandonPivot", "answer"],
@@ -163,6 +165,7 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         ...optional("letterId", readName),
         ...optional("call", readName),
         ...optional("revision", readRevision),
+        ...optional("answer", readNoEffect),
         ...guarded,
       };
     case "retry":
@@ -218,6 +221,14 @@ export function readAnswer(kind: string, field: string, value: unknown): Answer 
   const answer = ANSWERS.find((one) => one === value);
   if (answer !== undefined) return answer;
   throw new OperationRefusedError(`${kind}: ${field} must be one of '${ANSWERS.join("', '")}'`);
+}
+
+/** @throws {OperationRefusedError} unless the value is the one answer with which a call is repeated */
+export function readNoEffect(kind: string, field: string, value: unknown): "no-effect" {
+  if (value === "no-effect") return value;
+  throw new OperationRefusedError(
+    `${kind}: ${field} can only be 'no-effect'; a call that took effect is not repeated`,
+  );
 }
 
 function checkedFields(

@@ -14,6 +14,8 @@ export type InstanceOutcome =
   | "cancelled"
   /** The action passed its checks but could not be executed, or the retried call failed and the instance moved on. */
   | "failed"
+  /** A job left the instance out, because the action would repeat an old idempotency key. */
+  | "old_key"
   | "refused";
 
 /** Pending work: calls by name, timers by label. */

@@ -4,10 +4,14 @@ import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
-import type { ChartRecord } from "../../ports/records.ts";
+import type { ChartRecord, EffectRecord } from "../../ports/records.ts";
+import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
 import { loadRestartFacts, planRestart } from "../failures/plan-restart.ts";
+import type { Finding } from "../findings.ts";
+import { checkKeys, isChecked } from "../keys/check-keys.ts";
+import { keysOfCall } from "../keys/repeated-keys.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { ActionContext, InstancePlan, Situation } from "./action-context.ts";
 import type { InstanceAction, MigrateAction } from "./instance-action.ts";
@@ -16,7 +20,7 @@ import { planCancel } from "./plan-cancel.ts";
 import { planCompensate } from "./plan-compensate.ts";
 import { type Migration, planMigrate } from "./plan-migrate.ts";
 import { planResume } from "./plan-resume.ts";
-import { planRetry } from "./plan-retry.ts";
+import { keysOfRetry, planRetry } from "./plan-retry.ts";
 import { type EarlierStep, planRewind } from "./plan-rewind.ts";
 import { planSend } from "./plan-send.ts";
 import { planSkip } from "./plan-skip.ts";
@@ -57,8 +61,11 @@ export async function planAction(
       const past = action.answer && (await deps.commands.findPast?.(instance));
       return now(() => planSkip({ ...situation, action }, step, past));
     }
-    case "retry":
-      return planRetry({ ...situation, action });
+    case "retry": {
+      const keys = keysOfRetry({ ...situation, action });
+      const ofKeys = await checkKeys(deps, [{ ...situation.instance, keys }], { by: "retry" });
+      return planRetry({ ...situation, action, ofKeys });
+    }
     case "cancel":
       return planCancel({ ...situation, action });
     case "compensate": {
@@ -85,13 +92,37 @@ export async function planAction(
         isReturn && action.revision !== undefined
           ? await deps.commands.findPast?.(situation.instance)
           : undefined;
-      return now(() => planResume(resume, target, { earlier: step, children, past }));
+      const ofKeys = await checkResumedKeys(deps, situation, repeatedCalls(target, step));
+      return now(() =>
+        planResume({ ...resume, ofKeys }, target, { earlier: step, children, past }),
+      );
     }
     case "migrate": {
       const migration = await loadMigration(deps, situation.instance, action);
       return now(() => planMigrate({ ...situation, action }, migration));
     }
   }
+}
+
+function repeatedCalls(
+  target: ResumeTarget,
+  earlier: EarlierStep | undefined,
+): readonly EffectRecord[] {
+  return target.kind === "call"
+    ? [target.call]
+    : (earlier?.calls.filter(({ wasOver }) => !wasOver) ?? []);
+}
+
+async function checkResumedKeys(
+  deps: OperationDependencies,
+  { instance, command }: Situation,
+  repeated: readonly EffectRecord[],
+): Promise<readonly Finding[]> {
+  const own = repeated.filter(({ call }) => call.child === undefined);
+  const hasGroup = own.some(({ ref, src }) => serviceOfGroup(src) === ref);
+  const calls = (hasGroup && (await deps.commands.findPast?.(instance))?.calls) || [];
+  const keys = own.flatMap((call) => keysOfCall(calls, call));
+  return checkKeys(deps, [{ ...instance, keys }], { by: "call", isChecked: isChecked(command) });
 }
 
 /** What a resume does to the failed children of the calls that it repeats, by the ref of the call. */
@@ -101,12 +132,8 @@ async function checkRepeatedChildren(
   target: ResumeTarget,
   earlier: EarlierStep | undefined,
 ): Promise<ReadonlyMap<string, ChildRestart>> {
-  const calls =
-    target.kind === "call"
-      ? [target.call]
-      : (earlier?.calls.filter(({ wasOver }) => !wasOver) ?? []);
   const checked = new Map<string, ChildRestart>();
-  for (const call of calls) {
+  for (const call of repeatedCalls(target, earlier)) {
     const child = await checkRestartOfCall(deps, instance, call);
     if (child !== undefined) checked.set(call.ref, child);
   }

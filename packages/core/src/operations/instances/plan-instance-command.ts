@@ -2,6 +2,7 @@ import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { CommandRecord } from "../../ports/records.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
 import { OperationRefusedError } from "../errors.ts";
+import { finding } from "../findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import {
   type CheckedTarget,
@@ -26,6 +27,9 @@ import {
 } from "./instance-action.ts";
 import { emptyInstanceReport } from "./instance-report.ts";
 import { isCallInFlight, planAction } from "./plan-action.ts";
+
+const SEVERAL_CAUSES =
+  "several child sagas have stopped, and an answer is for one: use the command that the diagnosis gives for each";
 
 /**
  * Load the data for a command on an instance, and plan it. Nothing is written.
@@ -65,6 +69,9 @@ export async function planInstanceCommand(
     ...roleFindings(command, causes),
     ...(action.kind === "skip"
       ? passedSkipFindings({ ...situation, action }, ofCause, causes)
+      : []),
+    ...(action.kind === "resume" && action.answer && further.length > 0
+      ? [finding("Child", "refusal", SEVERAL_CAUSES)]
       : []),
   ];
   // The report describes the instance that was named, because the operator may not be allowed to see the other.

@@ -20,6 +20,7 @@ import {
   repeatedSuccessFindings,
   summarizeFindings,
 } from "../findings.ts";
+import { checkedFieldOf, isChecked } from "../keys/check-keys.ts";
 import { branchesOf, cancellingFindings } from "../letters/plan-effect-replay.ts";
 import { resendFinding } from "../letters/plan-paused-request-replay.ts";
 import {
@@ -133,14 +134,19 @@ function planCallAgain(
       ...(letter === undefined ? {} : { letterId: letter.id }),
       action: "resume",
       restartsChildAt: child?.revision,
+      ...checkedFieldOf(command, situation.env.clock.now()),
       target: instanceTarget(instance),
       actor: command.actor,
       ...(command.reason === undefined ? {} : { reason: command.reason }),
     },
     progress: report,
   };
-  const audit = auditsOf(command, report, { call: ref, idempotencyKey });
+  const audit = auditsOf(command, report, { call: ref, idempotencyKey, ...answerOf(situation) });
   return { report, commit: settleOnly(instance, [again], { audit }) };
+}
+
+function answerOf({ command }: Resume): { readonly answer?: string } {
+  return isChecked(command) ? { answer: "no-effect" } : {};
 }
 
 function planRequestAgain(
@@ -218,9 +224,10 @@ function planReturn(
     const starts = changes.starts.map((call) => {
       if (checked?.renewed.has(call.ref)) return { ...call, keepsKey: false };
       const restartsChildAt = children.get(call.ref)?.revision;
-      return restartsChildAt === undefined
+      const answer = checkedFieldOf(command, situation.env.clock.now());
+      return (restartsChildAt ?? answer) === undefined
         ? call
-        : { ...call, replay: { actor: command.actor, restartsChildAt } };
+        : { ...call, replay: { actor: command.actor, restartsChildAt, ...answer } };
     });
     const turnover = { ...changes, starts };
     const only = turnover.starts.length === 1 ? turnover.starts[0] : undefined;
@@ -238,7 +245,7 @@ function planReturn(
       letters: work.letters.filter((one) => one.id === letter?.id || isUndone(one, wanted)),
       resolution: "resumed",
     };
-    const detail = { fromRevision: wanted };
+    const detail = { fromRevision: wanted, ...answerOf(situation) };
     return planRestoration(situation, { ...base, checks, branches }, restoration, detail);
   } catch (error) {
     return refusedPlan(

@@ -27,6 +27,13 @@ interface Backoff {
   readonly isLast?: boolean;
 }
 
+/** The idempotency keys of the attempts that a retry starts. */
+export function keysOfRetry(situation: ActionContext): readonly string[] {
+  return [...stepBackoffs(situation), ...callBackoffs(situation)].flatMap(
+    ({ call }) => call.idempotencyKey ?? [],
+  );
+}
+
 /**
  * End the backoff of an instance's steps and calls. This only moves due times: the engine makes each attempt as it
  * would have later, under the same limits, and after any event that was stored before.

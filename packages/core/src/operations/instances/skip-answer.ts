@@ -51,8 +51,10 @@ function checkCompensation(
     ({ step, isSuperseded, item, compensation }) =>
       step === name && !isSuperseded && (item === undefined || compensation !== undefined),
   );
-  const remaining = covered.filter(remainsInEffect);
-  // A compensation with `compensateOnFailure` also runs for a step that has failed.
+  // A compensation with `compensateOnFailure` also runs for a step that has failed, and may have had an effect.
+  const remaining = covered.filter(
+    (entry) => remainsInEffect(entry) || (entry.state === "assumed" && entry.compensation?.error),
+  );
   const failed = covered.filter(
     ({ state, child }) => !child && (state === "refused" || state === "assumed"),
   );

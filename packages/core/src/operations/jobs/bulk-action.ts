@@ -39,7 +39,7 @@ export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction
       `a bulk action must be one of ${BULK_ACTIONS.join(", ")}, got '${kind}'`,
     );
   }
-  const single = ["ifRevision", "revision", "letterId", "abandonPivot"].find(
+  const single = ["ifRevision", "revision", "letterId", "abandonPivot", "answer"].find(
     (name) => name in parameters,
   );
   if (single !== undefined)

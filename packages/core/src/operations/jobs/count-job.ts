@@ -1,7 +1,12 @@
 import type { ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import { RESTART_SUCCESSES } from "../failures/restart-outcome.ts";
 
-const SUCCESSES: readonly string[] = ["processed", "duplicate", "requested", ...RESTART_SUCCESSES];
+const SUCCESSES: readonly string[] = [
+  ...["processed", "duplicate", "requested", "found_applied", "found_refused"],
+  ...RESTART_SUCCESSES,
+];
+/** The outcomes that leave an item as it was, although nothing has failed. */
+const UNCHANGED: readonly string[] = ["old_key", "found_pending", "found_nothing"];
 
 /** A job item whose command has finished. */
 export interface EndedLetter {
@@ -27,16 +32,17 @@ export function endedStateOf(
   item: EndedLetter,
 ): "succeeded" | "failed" | "skipped" {
   if (job.kind === "retry" && item.outcome === "ignored") return "skipped";
+  if (UNCHANGED.includes(item.outcome)) return "skipped";
   return isSuccess(job, item) ? "succeeded" : "failed";
 }
 
 /**
- * The outcome of the items for which a job calls no service. They say nothing about whether an outage is over, so they
+ * The outcomes of the items for which a job calls no service. They say nothing about whether an outage is over, so they
  * count towards neither the canary nor the failure limit.
  */
-export function untriedOutcomeOf({ kind }: Pick<ReplayJobRecord, "kind">): string | undefined {
-  if (kind === "restart") return "refused";
-  return kind === "retry" ? "ignored" : undefined;
+export function untriedOutcomesOf({ kind }: Pick<ReplayJobRecord, "kind">): readonly string[] {
+  if (kind === "restart" || kind === "lookup") return ["old_key", "refused"];
+  return kind === "retry" ? ["old_key", "ignored"] : ["old_key"];
 }
 
 /**
@@ -51,7 +57,7 @@ export function withEnded(
 ): ReplayJobRecord {
   const countOf = (state: ReturnType<typeof endedStateOf>): number =>
     ended.filter((item) => endedStateOf(job, item) === state).length;
-  const tried = ended.filter(({ outcome }) => outcome !== untriedOutcomeOf(job));
+  const tried = ended.filter(({ outcome }) => !untriedOutcomesOf(job).includes(outcome));
   const outcomes: Record<string, number> = { ...job.outcomes };
   for (const { outcome } of ended) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   return {
@@ -67,7 +73,7 @@ export function withEnded(
     },
     lately: {
       ended: job.lately.ended + tried.length,
-      failed: job.lately.failed + tried.filter((one) => !isSuccess(job, one)).length,
+      failed: job.lately.failed + tried.filter((one) => endedStateOf(job, one) === "failed").length,
     },
   };
 }

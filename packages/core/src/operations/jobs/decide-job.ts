@@ -1,5 +1,5 @@
 import type { JobDecision, ReplayJobRecord } from "../../ports/replay-jobs.ts";
-import { untriedOutcomeOf } from "./count-job.ts";
+import { untriedOutcomesOf } from "./count-job.ts";
 
 /** The number of dead letters that must have finished before the failure share is meaningful. */
 export const PAUSE_SAMPLE_MIN = 10;
@@ -28,9 +28,9 @@ export function decideJob(job: ReplayJobRecord): JobDecision {
  */
 function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision {
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
-  const outcome = untriedOutcomeOf(job);
-  const untried = job.outcomes[outcome ?? ""] ?? 0;
-  const failed = counts.failed - (outcome === "refused" ? untried : 0);
+  const outcomes = untriedOutcomesOf(job);
+  const untried = outcomes.reduce((sum, outcome) => sum + (job.outcomes[outcome] ?? 0), 0);
+  const failed = counts.failed - (outcomes.includes("refused") ? (job.outcomes.refused ?? 0) : 0);
   if (failed > 0 && counts.open === 0) {
     const of = counts.succeeded + failed;
     return { ...unchanged, state: "paused", why: `${failed} of the first ${of} failed` };

@@ -56,7 +56,9 @@ export function jobSettingsOf(request: JobRequest): JobSettings {
   }
   const rate = ratePerSecond === undefined ? {} : { ratePerSecond };
   const wait = canaryWaitMs === undefined ? {} : { canaryWaitMs };
-  return { dryRun, force, actor, canary, parallel, pauseShare, ...rate, ...wait, ...reason };
+  const old = request.includeOldKeys ? { includeOldKeys: true } : {};
+  const settings = { dryRun, force, actor, canary, parallel, pauseShare };
+  return { ...settings, ...rate, ...wait, ...old, ...reason };
 }
 
 /** A job's concurrency and rate limit. */
@@ -93,7 +95,8 @@ export function jobKindOf(
     throw refused(
       "the selection is a saved preview, without an action: use it as a filter of 'instances select'",
     );
-  if (isMeant && (purpose === "replay" || purpose === "resolve")) return purpose;
+  if (isMeant && (purpose === "replay" || purpose === "resolve" || purpose === "lookup"))
+    return purpose;
   throw refused(
     `the selection was frozen to ${purpose} its dead letters: preview it again for a job`,
   );

@@ -107,7 +107,10 @@ function severalFindings(entries: readonly LedgerEntry[]): readonly Finding[] {
 }
 
 /** An answer about a child covers its steps, but not those that are still its own to settle. */
-function childRefusal({ child }: LedgerEntry, answer: Answer): Finding | undefined {
+function childRefusal(
+  { child, isPending, compensation }: LedgerEntry,
+  answer: Answer,
+): Finding | undefined {
   if (child === undefined) return undefined;
   const refusal = (why: string): Finding =>
     finding("Child", "refusal", `the child saga '${child.machineId}' ${why}`);
@@ -119,6 +122,8 @@ function childRefusal({ child }: LedgerEntry, answer: Answer): Finding | undefin
     return refusal("has a failed compensation: resume or skip that first");
   if (phases.includes("running") || phases.includes("compensating"))
     return refusal("has not ended: wait for it, or cancel it");
+  if (child.phase === "completed" && isPending && compensation && !compensation.error)
+    return refusal("has been asked to undo its steps: wait for it");
   if (leaves.some(({ entry }) => awaitsOperator(entry)))
     return refusal("has an unknown outcome: settle its dead letter first");
   const kept = leaves.find(({ entry }) => entry.answer === "kept" && entry.deadLetterId)?.entry;

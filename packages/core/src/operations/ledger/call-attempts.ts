@@ -22,9 +22,15 @@ export function attemptsOfCalls(stored: readonly PastCall[], isPassed: boolean):
   const calls = stored.map(withoutHarmlessInterruptions);
   const errors = calls.flatMap((call) => call.errors);
   const outcome = outcomeOf(calls, isPassed);
-  const error = errors.findLast(({ outcomeUnknown }) => outcomeUnknown) ?? errors.at(-1);
+  const isFound =
+    outcome === "succeeded"
+      ? calls.some(({ found }) => found === "applied")
+      : outcome === "refused" && isFoundRefused(calls);
+  const doubt = isFound ? undefined : errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
+  const error = doubt ?? errors.at(-1);
   return {
     outcome,
+    ...(isFound && { source: "lookup" }),
     attempts: calls.reduce((sum, call) => sum + countAttempts(call), 0),
     error: outcome === "succeeded" ? undefined : error,
     isPending: calls.some(({ status }) => status === "pending" || status === "dead"),
@@ -48,6 +54,7 @@ function outcomeOf(calls: readonly PastCall[], isPassed: boolean): Attempts["out
   if (calls.length === 0) return "unknown";
   if (calls.some((call) => isAnswered(call) || call.hasSucceededLate)) return "succeeded";
   if (isPassed || calls.some(({ isSupplied }) => isSupplied)) return "skipped";
+  if (isFoundRefused(calls)) return "refused";
   if (calls.some(mayHaveTakenEffect)) return "unknown";
   // The service's decision on a key also covers the earlier requests with that key, but no later one.
   const refusals = calls
@@ -57,6 +64,12 @@ function outcomeOf(calls: readonly PastCall[], isPassed: boolean): Attempts["out
   return refusals.at(-1) !== "inconclusive" && !refusals.includes(undefined)
     ? "refused"
     : "assumed";
+}
+
+/** A lookup's refusal covers every attempt before it. */
+function isFoundRefused(calls: readonly PastCall[]): boolean {
+  const last = calls.at(-1);
+  return last?.status !== "pending" && last?.errors.at(-1)?.found === "refused";
 }
 
 function mayHaveTakenEffect({ status, deaths, errors }: PastCall): boolean {

@@ -4,7 +4,7 @@ import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 
 /** The combined outcome of all attempts to perform a step under one key, or to compensate it. */
-export interface Attempts extends Pick<LedgerEntry, "attempts" | "error"> {
+export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "source"> {
   readonly outcome: "succeeded" | "skipped" | "refused" | "assumed" | "unknown";
   readonly isPending?: boolean;
 }
@@ -61,7 +61,8 @@ export function verdictOf(evidence: Evidence): Verdict {
   // An open dead letter outranks a successful compensation, because an attempt may have landed after it.
   if (letter?.resolution === null) return { state: "unknown" };
   if (letter?.resolution === "compensated") return { state: "undone" };
-  if (answer !== undefined) return verdictOfAnswer(evidence, answer);
+  const isFoundRefused = step.outcome === "refused" && step.source === "lookup";
+  if (answer !== undefined && !isFoundRefused) return verdictOfAnswer(evidence, answer);
   // A restart repeats the key, and the service's answer then replaces the operator's resolution.
   const isRepeated = compensation === undefined && (isAnswered || step.isPending);
   if (letter !== undefined && !isRepeated && step.outcome !== "refused")

@@ -1,7 +1,7 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
-import { groupRefOf } from "../../ports/item-groups.ts";
+import { callIdOf } from "../../planner/saga/key-policy.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
 import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
@@ -105,7 +105,7 @@ export function ownerOfCall(
   saga: SagaModel,
   { ref }: Pick<PastCall, "ref">,
 ): { readonly step: string; readonly isCompensation: boolean } {
-  const name = groupRefOf(ref.replace(/#.*/s, ""));
+  const name = callIdOf(ref);
   const undone = saga.calls.has(name) ? undefined : stepOfCompensation(name);
   return { step: undone ?? name, isCompensation: undone !== undefined };
 }
@@ -143,11 +143,15 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   };
 }
 
-type Shown = Pick<Attempts, "attempts" | "error">;
+type Shown = Pick<Attempts, "attempts" | "error" | "source">;
 
-function shownAttempts({ attempts, error }: Shown, mask: (text: string) => string = String): Shown {
-  if (error === undefined) return { attempts };
+function shownAttempts(
+  { attempts, error, source }: Shown,
+  mask: (text: string) => string = String,
+): Shown {
+  const facts = source === undefined ? { attempts } : { source, attempts };
+  if (error === undefined) return facts;
   const { name, message, code } = error;
   const shown = { name: mask(name), message: mask(message) };
-  return { attempts, error: code === undefined ? shown : { ...shown, code: mask(String(code)) } };
+  return { ...facts, error: code === undefined ? shown : { ...shown, code: mask(String(code)) } };
 }

@@ -72,11 +72,17 @@ export function awaitsReply({ isSent, resolution }: PastLetter): boolean {
 }
 
 /** What to do first, if the saga has yet to run the entry's compensation itself. */
-export function whyOwed({ instance, entry, step, hasResult }: LetterEntry): string | undefined {
+export function whyOwed(found: LetterEntry): string | undefined {
+  const { instance, entry, step, hasResult, records } = found;
+  // A step whose result an operator has supplied is compensated too.
+  const isSupplied =
+    entry.item === undefined
+      ? progressOf(step, instance).result !== undefined
+      : records.calls.some((call) => call.isSupplied && call.idempotencyKey === entry.key);
   const isOwed =
     !entry.isSuperseded &&
     step.compensation !== undefined &&
-    (hasResult || step.compensation.isOnFailure) &&
+    (hasResult || isSupplied || step.compensation.isOnFailure) &&
     !progressOf(step, instance).hasPassedCompensation;
   if (!isOwed) return undefined;
   if (hasFailedToCompensate(instance)) return "resume the saga first";

@@ -4,13 +4,16 @@ import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
 import { childFieldOf } from "../../planner/saga/child-links.ts";
 import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
+import { lookupMarkOf } from "../../planner/saga/key-policy.ts";
 import { groupKeyOf } from "../../ports/item-groups.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
+import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
+import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
 import { findLetterEntry } from "./letter-entry.ts";
@@ -44,11 +47,22 @@ export async function planCompensationReplay(
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
   const found = await findLetterEntry(deps, letter, undoing.call.idempotencyKey);
   const twice = doubleCompensationFindings(found, replayKeyOf(undoing));
+  const keys = undoing.call.call.child ? [] : [replayKeyOf(undoing)];
+  const ofKeys = await checkKeys(deps, [{ ...key, keys }], {
+    by: "call",
+    isChecked: isChecked(command),
+  });
   return {
-    findings: [...findings, ...twice, keyFinding(undoing.call), resultOf(undoing, command.dryRun)],
+    findings: [
+      ...findings,
+      ...twice,
+      ...ofKeys,
+      keyFinding(undoing.call),
+      resultOf(undoing, command.dryRun),
+    ],
     facts: key,
     prepare() {
-      const effect = compensationCall(command, letter, undoing);
+      const effect = compensationCall(command, letter, undoing, deps.env.clock.now());
       const { kind, src, idempotencyKey } = effect;
       const effects = [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }];
       return {
@@ -56,7 +70,7 @@ export async function planCompensationReplay(
         perform: (progress) => ({
           waits: { kind: "command-waits", commandId: command.id, progress },
           writes: { effects: [effect] },
-          audit: { detail: { idempotencyKey } },
+          audit: { detail: { idempotencyKey, ...(isChecked(command) && { answer: "no-effect" }) } },
         }),
       };
     },
@@ -65,34 +79,21 @@ export async function planCompensationReplay(
 
 /** @returns the call and its compensation, or the findings that say why they are unavailable */
 async function loadCompensationTarget(
-  { env, commands, prepareCharts }: OperationDependencies,
-  { consumer: machineId, subject, revision: reported }: LetterRecord,
-  { step, revision }: { readonly step: string; readonly revision: number },
+  deps: OperationDependencies,
+  letter: LetterRecord,
+  abandoned: { readonly step: string; readonly revision: number },
 ): Promise<CompensationTarget | readonly Finding[]> {
   const refusal = (why: string): Finding => finding("Compensation", "refusal", why);
-  const findCall = async (upTo = revision): Promise<EarlierCall | undefined> =>
-    (await commands.findCalls({ machineId, subject }, [step], upTo))[0];
-  // A worker of 0.3 puts the number of the call's key in the work key, which can be lower than the call's revision.
-  const call = (await findCall()) ?? (await findCall(reported));
-  if (call?.chartId === undefined) return [refusal("the instance no longer exists")];
-  await prepareCharts([call.chartId]);
-  const lookup = env.machines.version(machineId, call.chartId);
-  if (lookup.kind === "missing") return [refusal(lookup.why)];
-  const { runtime } = lookup;
+  const loaded = await loadAbandonedCall(deps, letter, abandoned);
+  if (typeof loaded === "string") return [refusal(loaded)];
+  const { runtime, call } = loaded;
+  const { step } = abandoned;
   const ofItem = isItem(call) ? stepOfItem(runtime, step)?.compensation : undefined;
   const compensation = ofItem
     ? { ...ofItem, step, ref: `compensate_${step}` }
     : runtime.saga?.calls.get(step)?.compensation;
   if (compensation === undefined) return [refusal(noCompensationText(step)), keyFinding(call)];
-  // The store keeps the context with a step's first attempt, and may have dropped it from a later one.
-  let first = call;
-  while (first.call.earlierAttempts && Object.keys(first.call.context).length === 0) {
-    const earlier = await findCall(first.revision - 1);
-    if (earlier === undefined) break;
-    first = earlier;
-  }
-  const { context } = first.call;
-  return { runtime, call: { ...call, call: { ...call.call, context } }, compensation };
+  return { runtime, call, compensation };
 }
 
 export function noCompensationText(step: string): string {
@@ -160,6 +161,7 @@ function compensationCall(
   command: CommandRecord,
   letter: LetterRecord,
   target: CompensationTarget,
+  now: Date,
 ): EffectWrite {
   const { runtime, call, compensation } = target;
   const { step, ref, src } = compensation;
@@ -178,6 +180,7 @@ function compensationCall(
         ? { input: null, context: lateOutput === undefined ? context : { ...context, results } }
         : { input, context, forEach: { ...forEach, result: lateOutput } }),
       ...childFieldOf(runtime, src),
+      ...lookupMarkOf(runtime, ref),
       stepIdempotencyKey: call.idempotencyKey,
       replays: {
         workKey: letter.workKey,
@@ -191,6 +194,7 @@ function compensationCall(
     commandId: command.id,
     replay: {
       letterId: letter.id,
+      ...checkedFieldOf(command, now),
       actor: command.actor,
       ...(command.reason === undefined ? {} : { reason: command.reason }),
     },

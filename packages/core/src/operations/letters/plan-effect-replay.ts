@@ -20,6 +20,7 @@ import {
   statusText,
 } from "../findings.ts";
 import { type Family, unawaitedFindings } from "../instances/family.ts";
+import { checkedFieldOf } from "../keys/check-keys.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
 import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
 
@@ -31,6 +32,8 @@ export interface EffectReplay {
   readonly instance: InstanceRecord | undefined;
   readonly parent?: Family["parent"];
   readonly child?: ChildRestart | undefined;
+  /** The result of `checkKeys`. */
+  readonly ofKeys?: readonly Finding[];
 }
 
 /**
@@ -68,20 +71,23 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Pr
     findings: [
       ...checks,
       ...repeatedSuccessFindings(letter, effect.src),
+      ...(replay.ofKeys ?? []),
       ...(replay.child?.findings ?? []),
       ...(cancelling.length > 0 ? [] : pauseFindings(pauses, letter)),
       ...(cancelling.length > 0 ? cancelling : unawaitedFindings(replay.parent)),
     ],
     facts,
-    prepare: () => ({ prediction, perform: (report) => callAgain(replay, effect, report) }),
+    prepare: () => ({ prediction, perform: (report) => callAgain(env, replay, effect, report) }),
   };
 }
 
 function callAgain(
+  { clock }: PlanEnvironment,
   { command, letter, child }: EffectReplay,
   effect: EffectRecord,
   report: ReplayReport,
 ): Performed {
+  const checked = checkedFieldOf(command, clock.now());
   const again: Settlement = {
     kind: "effect-again",
     effectId: effect.id,
@@ -89,12 +95,14 @@ function callAgain(
     replay: {
       letterId: letter.id,
       restartsChildAt: child?.revision,
+      ...checked,
       actor: command.actor,
       ...(command.reason === undefined ? {} : { reason: command.reason }),
     },
     progress: report,
   };
-  return { waits: again, audit: { detail: { idempotencyKey: effect.idempotencyKey } } };
+  const detail = { idempotencyKey: effect.idempotencyKey, ...(checked && { answer: "no-effect" }) };
+  return { waits: again, audit: { detail } };
 }
 
 function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {

@@ -17,6 +17,7 @@ import { finding } from "../findings.ts";
 import type { CheckedTarget, InstancePlan } from "../instances/action-context.ts";
 import { loadParent } from "../instances/family.ts";
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
+import { checkKeys, isChecked } from "../keys/check-keys.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { conclude, type Proposal, type ReplayPlan } from "./conclude.ts";
@@ -30,6 +31,7 @@ import {
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { planDestinationReplay } from "./plan-destination-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
+import { planLookup } from "./plan-lookup.ts";
 import { planPausedRequestReplay } from "./plan-paused-request-replay.ts";
 import { planEnvelopeReplay } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
@@ -92,6 +94,9 @@ async function planReplay(
 ): Promise<Proposal> {
   if (command.kind === "put-back" && letter.source !== "external")
     return refuse("only an imported dead letter can be put back");
+  if (command.kind === "lookup") return planLookup(deps, command, letter);
+  if (letter.source !== "effect" && command.parameters.answer !== undefined)
+    return refuse("only the replay of a service call takes an answer");
   if (letter.source === "effect") {
     if (command.parameters.edit !== undefined) {
       return refuse("a service call has no envelope of its own to edit");
@@ -110,7 +115,12 @@ async function planReplay(
     await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
     const parent = instance?.phase === "running" ? await loadParent(deps, instance) : undefined;
     const child = effect && instance && (await checkRestartOfCall(deps, instance, effect));
-    return planEffectReplay(deps.env, { command, letter, effect, instance, parent, child });
+    const keys = effect?.status === "dead" && !effect.call.child ? [effect.idempotencyKey] : [];
+    const ofKeys = await checkKeys(deps, [{ ...key, keys }], {
+      by: "call",
+      isChecked: isChecked(command),
+    });
+    return planEffectReplay(deps.env, { command, letter, effect, instance, parent, child, ofKeys });
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (["relay", "feed", "intake"].includes(letter.source)) {

@@ -1,4 +1,5 @@
 import type { TakenTransition } from "../../charts/markers.ts";
+import type { LookupOutcome } from "../../dead-letters/lookups.ts";
 import type { ContextChange } from "../../instances/context-diff.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Seen } from "../../ports/records.ts";
@@ -23,6 +24,10 @@ export type ReplayOutcome =
   | "cancelled"
   /** A message was sent but not confirmed, so it may have arrived. The dead letter stays open. */
   | "unknown"
+  /** What an operator's lookup found. */
+  | LookupOutcome
+  /** A job left the dead letter out, because its replay would repeat an old idempotency key. */
+  | "old_key"
   | "refused";
 
 /** A precondition that was checked before anything was changed. */

@@ -4,7 +4,7 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
 import { pausesOnAnyError } from "../../sagas/error-policies.ts";
-import { ChildStartError, ItemsFailedError } from "../errors.ts";
+import { ChildStartError, ItemsFailedError, KeyExpiredError } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import { willRetry } from "./saga-events.ts";
 import { mustStop } from "./stop-steps.ts";
@@ -46,11 +46,13 @@ function isUndecided({ errors }: EffectRecord, error: unknown): boolean {
 
 /**
  * Whether this error pauses a step: by the saga's `pauseOn`, by the step's own, or because it follows the pivot. A bug
- * in a function that prepares the call always does, as a bug in `when` stops the saga.
+ * in a function that prepares the call always does, as a bug in `when` stops the saga. So does a repair that finds its
+ * key expired.
  */
 export function matchesPausePolicy(runtime: MachineRuntime, step: string, error: unknown): boolean {
   const isPreparationBug = error instanceof ChildStartError || error instanceof LimitKeyError;
-  return isPreparationBug || matchesDeclaredPause(runtime, step, error);
+  const needsAnswer = error instanceof KeyExpiredError && error.isOfRepair;
+  return isPreparationBug || needsAnswer || matchesDeclaredPause(runtime, step, error);
 }
 
 /** The part of {@link matchesPausePolicy} that the saga's author declared. Only the author's functions read the error. */

@@ -7,8 +7,8 @@ import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
-import { findStepCall, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
+import { findStepCall, ownUndoOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import {
   type RequestLetterKey,
   requestOfLetter,
@@ -92,7 +92,15 @@ export function planUnawaitedReply(
     );
   const entry = ledger?.find(({ key }) => key === id.ofStep);
   const reply = { handling, instance, request, id, event, entry };
-  if (id.undo !== undefined && id.undo !== "undo")
+  const isSpent =
+    isCurrent(instance, id) && ownUndoOf(runOf(instance.snapshot), id.ofStep) !== "undo";
+  // A further confirmation of a spent id says nothing about the compensation that has replaced it.
+  if (isSpent && id.undo === "undo") return settled(handling, "ignored");
+  const isOwnUndo =
+    isSpent &&
+    id.undo === "undo-late" &&
+    (isWaitingFor(instance, request) || !lettersOf(handling, id).some(({ isSent }) => isSent));
+  if (id.undo !== undefined && id.undo !== "undo" && !isOwnUndo)
     return planReplayedUndo(reply, { ...id, undo: id.undo });
   if (!isCurrent(instance, id) && entry === undefined)
     return refuse(
@@ -211,15 +219,21 @@ function planSkippedUndo(reply: Reply): Plan {
 
 /** Report a confirmed compensation that is not the step's only one. Undefined unless a replay has sent a command. */
 function planSecondUndo(reply: Reply): Plan | undefined {
-  const { handling, id, entry } = reply;
-  const letter = handling.work.sentLetters?.find((one) => one.id === entry?.deadLetterId);
+  const { id, entry } = reply;
+  const letters = lettersOf(reply.handling, id);
+  const letter = letters.find((one) => one.id === entry?.deadLetterId);
   const key = letter && requestOfLetter(letter);
-  if (letter === undefined || key === undefined) return undefined;
+  const wasSent = letters.some((one) => one.sentOccurrence && one.errorName !== "Rejected");
+  if (letter === undefined || key === undefined || !wasSent) return undefined;
   // The new occurrence must not hide that the replay's command is still on its way.
-  const isStillSent = id.undo !== key.undo && letter.resolution !== "compensated";
-  const occurrence = letter.occurrences + 1;
+  const isStillSent = letter.isSent && id.undo !== key.undo && letter.resolution !== "compensated";
+  const occurrence = Number(letter.sentOccurrence) + 1;
   const sent: Settlement = { kind: "letter-sent", letterId: letter.id, occurrence };
   return reported(reply, key, { evidence: { kind: "undone-twice" } }, isStillSent ? [sent] : []);
+}
+
+function lettersOf({ work }: Handling, { ofStep }: RequestId): readonly PastLetter[] {
+  return work.pastLetters?.filter((one) => requestOfLetter(one)?.ofStep === ofStep) ?? [];
 }
 
 function planLateCompensation(reply: Reply): Plan {

@@ -4,7 +4,15 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import { type SkipAnswers, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import {
+  findStepCall,
+  ownUndoOf,
+  reusedKeysOf,
+  runOf,
+  type SagaRun,
+  type SkipAnswers,
+  skipAnswersOf,
+} from "../../ports/saga-snapshot.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
@@ -45,11 +53,34 @@ export function restartSaga(
   const step = { ...first, snapshot: { ...(first.snapshot as JsonObject), stepCalls: {} } };
   const restart = { ...cause, event: RESTART_EVENT };
   const commit = buildStepCommit(env, runtime, instance.subject, instance, step, restart, [], {
-    reusedKeys: saga && keysToReuse(saga, instance, ledger),
+    carried: saga && carriedKeys(saga, instance, ledger),
     answers: saga && compensatedRequests(saga, instance, ledger),
     parent,
   });
   return { step, commit };
+}
+
+function carriedKeys(
+  saga: SagaModel,
+  instance: InstanceRecord,
+  ledger: readonly LedgerEntry[],
+): Pick<SagaRun, "reused" | "spentUndos"> {
+  const { snapshot } = instance;
+  const reused = keysToReuse(saga, instance, ledger);
+  const isSpent = ({ step, key = "", compensation }: LedgerEntry): boolean =>
+    ownUndoOf(runOf(snapshot), key) !== "undo" ||
+    skipAnswersOf(snapshot)?.[key]?.isCompensated === true ||
+    (compensation !== undefined &&
+      compensation.error === undefined &&
+      findStepCall(snapshot, step)?.compensationReply === undefined);
+  const spentUndos = ledger
+    .filter(
+      ({ step, key = "" }) =>
+        findStep(saga, step)?.kind === "request" && reusedKeysOf({ reused }, step)?.includes(key),
+    )
+    .filter(isSpent)
+    .flatMap(({ key }) => key ?? []);
+  return spentUndos.length === 0 ? { reused } : { reused, spentUndos };
 }
 
 /**

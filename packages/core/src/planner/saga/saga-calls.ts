@@ -29,6 +29,8 @@ export interface CallFacts {
     readonly attempts: number;
     readonly message: string;
   };
+  /** The failed call that led to the step, if a lookup found its key refused. That clears the doubt of earlier attempts. */
+  readonly refusedRef?: string | undefined;
   /** The idempotency keys of the calls that repeat an earlier call, by ref. */
   readonly repeatedKeys?: ReadonlyMap<string, string>;
 }
@@ -120,6 +122,11 @@ export function trackCalls(
     const doubt = findDoubt(declared, instance, step, facts);
     if (doubt === undefined) continue;
     const { own, why, revision } = doubt;
+    if (facts.refusedRef === declared.name && own !== undefined) {
+      const { unconfirmed: _cleared, ...settled } = own;
+      calls.set(declared.name, settled);
+      continue;
+    }
     const isLatestCall =
       own !== undefined && firstRevisionOf(calls.get(declared.name)) === revision;
     if (isLatestCall) {
@@ -250,7 +257,7 @@ function newDoubt(name: string, step: StepResult, { unconfirmed }: CallFacts): s
 export interface CallLineage
   extends Pick<
     EffectCall,
-    "earlierAttempts" | "stepIdempotencyKey" | "reusedItemKeys" | "restartsChild"
+    "earlierAttempts" | "stepIdempotencyKey" | "reusedItemKeys" | "restartsChild" | "repeatsKey"
   > {
   readonly idempotencyKey: string;
 }
@@ -273,11 +280,13 @@ export function lineageOf(
   if (declared !== undefined) {
     const earlierAttempts = declared.retryState === undefined ? 0 : failuresOf(declared, snapshot);
     const reusedItemKeys = declared.kind === "forEach" && reusedKeysOf(run, ref);
+    const isCarriedOver = findStepCall(snapshot, ref)?.key !== undefined;
     return {
       idempotencyKey: keyOfStepCall(instance, ref) ?? keyOf(),
       ...(earlierAttempts > 0 && { earlierAttempts }),
       ...(reusedItemKeys && { reusedItemKeys }),
-      ...(declared.child && findStepCall(snapshot, ref)?.key && { restartsChild: true }),
+      ...(declared.child && isCarriedOver && { restartsChild: true }),
+      ...(!declared.child && isCarriedOver && earlierAttempts === 0 && { repeatsKey: true }),
     };
   }
   const undone = saga?.compensations.find((one) => one.ref === ref)?.step;

@@ -1,7 +1,7 @@
 import type { Publication, StepResult } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { findStepCall, reusedKeysOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
+import { findStepCall, ownUndoOf, reusedKeysOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import {
   buildRequestId,
@@ -88,7 +88,7 @@ export function trackRequests(
     }
     const requestId = kept ?? recordRequest(name);
     const attributes = isCompensation
-      ? undoAttributes(requestId, "undo")
+      ? undoAttributes(requestId, ownUndoOf(facts.run, requestId))
       : {
           [REQUEST_ID]: requestId,
           ...(isUnanswered && { [RESENT]: "true" }),

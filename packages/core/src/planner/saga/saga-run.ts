@@ -1,7 +1,7 @@
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import { type ReusedKeys, runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
+import { runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
@@ -13,20 +13,25 @@ const MOVES: readonly string[] = ["operator.rewind", "operator.resume", "operato
 /**
  * The run that a saga's next step belongs to.
  *
- * @param reused - given only by a restart
+ * @param carried - given only by a restart
  */
 export function runOfStep(
   saga: SagaModel,
   instance: InstanceRecord | undefined,
   cause: { readonly kind: string; readonly id: string; readonly event: string },
-  reused: ReusedKeys | undefined,
+  carried: Pick<SagaRun, "reused" | "spentUndos"> | undefined,
 ): SagaRun | undefined {
   const revision = (instance?.revision ?? 0) + 1;
   const stored = runOf(instance?.snapshot);
-  if (instance === undefined || reused !== undefined) {
+  if (instance === undefined || carried !== undefined) {
     const hasRequests = saga.steps.some(({ kind }) => kind === "request");
     const origin = hasRequests && { origin: stored?.origin ?? cause.id };
-    return { number: revision, revision, ...origin, ...(reused && { reused, isRestarted: true }) };
+    return {
+      number: revision,
+      revision,
+      ...origin,
+      ...(carried && { ...carried, isRestarted: true }),
+    };
   }
   if (stored?.revision !== instance.revision) return undefined;
   if (MOVES.includes(cause.event))

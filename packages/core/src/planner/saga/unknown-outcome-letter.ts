@@ -6,6 +6,7 @@ export function unconfirmedBecause({
   deaths,
 }: Pick<EffectRecord, "errors" | "deaths">): string | undefined {
   const last = errors.at(-1);
+  if (last?.found === "refused") return undefined;
   // The latest reading of a child saga covers all that the child has done.
   if (last?.child !== undefined) return last.outcomeUnknown ? last.message : undefined;
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);

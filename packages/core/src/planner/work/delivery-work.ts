@@ -3,7 +3,7 @@ import type { Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import type { ReceiptKey } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { DeliveryRecord, InstanceRecord, LetterRecord } from "../../ports/records.ts";
+import type { DeliveryRecord, InstanceRecord, PastLetter } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 
 /** A delivery's envelope, or the error from decoding it. */
@@ -36,8 +36,8 @@ export interface DeliveryWork {
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** See `LoadedWork.isUndoneAbove`. */
   readonly isUndoneAbove?: boolean | undefined;
-  /** See `LoadedWork.sentLetters`. */
-  readonly sentLetters?: readonly LetterRecord[] | undefined;
+  /** See `LoadedWork.pastLetters`. */
+  readonly pastLetters?: readonly PastLetter[] | undefined;
   /** See `PreparedWork.undoneStep`. */
   readonly undoneStep?: string;
   /** Attempts before dead-lettering. Defaults to the machine definition's limit. A replay sets it to 1. */

@@ -22,9 +22,11 @@ export function sentLettersContract(options: EngineContractOptions): void {
         commitOf("o-1", [{ kind: "letter-sent", letterId: "l-1", occurrence: 1 }]),
       ]);
       expect(await readLetters()).toMatchObject([{ isSent: true }]);
-      expect(await stores.lanes.findLetter?.("l-1")).toMatchObject({ isSent: true });
+      expect(await stores.lanes.findPastLetters?.({ machineId: "order", subject: "o-1" })).toEqual(
+        await readLetters(),
+      );
       await stores.lanes.commit([commitOf("o-1", [], { deadLetters })]);
-      expect(await readLetters()).toMatchObject([{ isSent: false }]);
+      expect(await readLetters()).toMatchObject([{ isSent: false, sentOccurrence: 1 }]);
     });
   });
 }

@@ -1,11 +1,13 @@
 import { describe } from "vitest";
 import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
+import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
 import { makeMemoryStores } from "../../testing/fixtures/memory-contract-stores.ts";
 
 describe("memoryEngineStores", () => {
   engineStoresContract({ makeStores: makeMemoryStores });
   importedLettersContract({ makeStores: makeMemoryStores });
+  keyCallsContract({ makeStores: makeMemoryStores });
   sentLettersContract({ makeStores: makeMemoryStores });
 });

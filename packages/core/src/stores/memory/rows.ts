@@ -4,7 +4,7 @@ import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
-import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
+import type { ChartRecord, CommandRecord, Found, InstanceRecord } from "../../ports/records.ts";
 import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
   EffectWrite,
@@ -12,6 +12,7 @@ import type {
   ReplayOrigin,
   TimerWrite,
 } from "../../ports/step-commit.ts";
+import type { DeclaredKeys } from "../../projects/declared-keys.ts";
 import type { Subscription } from "../../projects/subscriptions.ts";
 
 /*
@@ -32,6 +33,7 @@ export interface MachineRow {
   readonly machineId: string;
   readonly project: string;
   readonly chartId: number;
+  readonly keys?: DeclaredKeys | undefined;
 }
 
 export interface EventRow {
@@ -135,6 +137,9 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
     readonly answer?: Answer | undefined;
   };
   readonly progress?: string;
+  /** When the call was first leased. */
+  readonly startedAtMs?: number | undefined;
+  readonly found?: Found;
 }
 
 /** One attempt's share of its service's limits; see `PermitReport`. */

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
+import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
 import type { StoresRequest } from "../../testing/fixtures/contract-stores.ts";
 import { openPostgresContracts } from "../../testing/fixtures/postgres-contract-stores.ts";
@@ -14,5 +15,6 @@ describe("postgresEngineStores", () => {
 
   engineStoresContract({ makeStores: (request: StoresRequest) => contracts.makeStores(request) });
   importedLettersContract({ makeStores: (request) => contracts.makeStores(request) });
+  keyCallsContract({ makeStores: (request) => contracts.makeStores(request) });
   sentLettersContract({ makeStores: (request) => contracts.makeStores(request) });
 });

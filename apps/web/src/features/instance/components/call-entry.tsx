@@ -87,6 +87,7 @@ function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }
             {call.idempotencyKey}
           </span>,
         ],
+        ...(call.found ? [["its lookup found", call.found] as const] : []),
         ...(call.progress
           ? [["last progress", whole(<JsonInline value={call.progress.value} />)] as const]
           : []),
@@ -102,7 +103,7 @@ function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }
                     {late.at && <Time at={late.at} show="ms" />}{" "}
                     {late.output ? <JsonInline value={late.output.value} /> : late.error}
                     {late.attempt !== undefined && ` of attempt ${late.attempt}`}
-                    <span className="text-ink-3"> was ignored</span>
+                    {call.found !== "applied" && <span className="text-ink-3"> was ignored</span>}
                   </>,
                 ),
               ] as const,
@@ -121,7 +122,7 @@ function CallStatusText({
   readonly isQueued: boolean;
 }) {
   const { call, state, attempt, error } = entry;
-  const late = call.late ? ", a late result was ignored" : "";
+  const late = call.late && call.found !== "applied" ? ", a late result was ignored" : "";
   if (error) return <span className={TONES[state]}>{error}</span>;
   if (call.items && state !== "cancelled") return <>{itemsText(call.items)}</>;
   if (state === "running" && call.child !== undefined) return <>waiting for its child saga</>;
@@ -151,7 +152,8 @@ function CallStatusText({
   if (state === "cancelled") return <>cancelled before it returned{late}</>;
   return (
     <>
-      succeeded{attempt > 1 && ` on attempt ${attempt}`}
+      {call.found === "applied" ? "found by its lookup" : "succeeded"}
+      {attempt > 1 && ` on attempt ${attempt}`}
       {late}
     </>
   );

@@ -39,7 +39,7 @@ export function describePart(part: Part): { state: StateName; text: string; href
   return { state: "dead", text: formatPlural(part.count, "dead letter"), href };
 }
 
-/** Whether the choices depend on what the operator finds in the step's service, so that none may be preselected. */
+/** Whether the choices depend on what the operator finds in the step's service. */
 export function asksForFinding(part: Part): boolean {
   return part.kind === "letters" && part.work.reason === "unknown_outcome";
 }
@@ -66,7 +66,7 @@ export function choicesOf(part: Part): readonly Choice[] {
           ),
         ];
   }
-  const { work, isInDoubt } = part;
+  const { work, isInDoubt, lookup } = part;
   const { reason, source, step, name } = work;
   if (reason === "unstorable_result") return [];
   if (UNREPLAYABLE.includes(reason))
@@ -86,13 +86,19 @@ export function choicesOf(part: Part): readonly Choice[] {
     ];
   }
   const replay = { kind: "replay", action: { work } } as const;
+  const ask = choice(
+    { kind: "lookup", action: { work } },
+    "Runs the step’s lookup for each, and sends no call again. Those that the provider does not find stay open.",
+  );
+  const asking = lookup === undefined ? [] : [ask];
   if (reason !== "unknown_outcome") {
     const doubt = isInDoubt ? "An earlier attempt may have taken effect. " : "";
+    const repeat = lookup
+      ? "Each is looked up first, and sent again only if the provider does not find it."
+      : "Each call keeps its idempotency key, and those with an old key are left out.";
     const advice =
-      source === "effect"
-        ? `${doubt}Each call keeps its idempotency key.`
-        : "Each is delivered again, with its original data.";
-    return [choice(replay, `Fix the cause first. ${advice}`)];
+      source === "effect" ? doubt + repeat : "Each is delivered again, with its original data.";
+    return [choice(replay, `Fix the cause first. ${advice}`), ...asking];
   }
   const undo = {
     ...choice(
@@ -109,15 +115,15 @@ export function choicesOf(part: Part): readonly Choice[] {
     value: answer,
     label: ANSWER_LABELS[answer],
   }));
-  return [...(step?.hasCompensation ? [undo] : []), ...answers].map((one) => ({
+  const findings = [...(step?.hasCompensation ? [undo] : []), ...answers].map((one) => ({
     ...one,
     isFinal: true,
   }));
+  return lookup === "open" ? [ask, ...findings] : [...findings, ...asking];
 }
 
 /** The text of the button that opens a part. */
 export function buttonText(part: Part): string | undefined {
-  return asksForFinding(part)
-    ? `Settle ${formatPlural(part.count, "outcome")}`
-    : choicesOf(part)[0]?.label;
+  const [first] = choicesOf(part);
+  return first?.isFinal ? `Settle ${formatPlural(part.count, "outcome")}` : first?.label;
 }

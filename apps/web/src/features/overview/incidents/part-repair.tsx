@@ -29,31 +29,35 @@ interface Props {
 export function PartRepair(props: Props) {
   const { part } = props;
   const me = useMe().data;
-  const [value, setValue] = useState<string>();
   const all = choicesOf(part);
+  // The order can change while the form is open, and the selection must not.
+  const [value, setValue] = useState(all[0]?.isFinal ? undefined : all[0]?.value);
   if (me === undefined) return null;
   if (all.length === 0)
     return <p className="px-5 pb-3 text-12 text-ink-2">Open each one to see what it needs.</p>;
   const choices = all.filter((one) => me.permissions.includes(permissionsOf(one)[0]));
   if (choices.length === 0)
     return <MissingPermission className="mx-5 mb-3" roleName={me.role} action="repair these" />;
-  const isQuestion = asksForFinding(part);
-  const chosen = isQuestion ? choices.find((one) => one.value === value) : choices[0];
+  const chosen = choices.find((one) => one.value === value);
   return (
     <>
-      {isQuestion && (
+      {(choices.length > 1 || chosen === undefined) && (
         <div className="px-5 pb-3">
           <RadioGroup
             label={
-              <>
-                Did it take effect?{" "}
-                <span className="block text-12 font-normal text-ink-2">
-                  Check in the service. The answer is for every one of them; if they differ, open
-                  each.
-                </span>
-              </>
+              !asksForFinding(part) ? (
+                "Repair"
+              ) : (
+                <>
+                  Did it take effect?{" "}
+                  <span className="block text-12 font-normal text-ink-2">
+                    Check in the service. The answer is for every one of them; if they differ, open
+                    each.
+                  </span>
+                </>
+              )
             }
-            value={value}
+            value={chosen?.value}
             options={choices}
             onChange={setValue}
           />

@@ -18,7 +18,10 @@ export function useFrozenPart() {
   return useMutation({
     async mutationFn({ part, choice, repeat }: Request): Promise<JobSelection> {
       const { kind } = choice;
-      if (part.kind === "letters" && (kind === "replay" || kind === "resolve")) {
+      if (
+        part.kind === "letters" &&
+        (kind === "replay" || kind === "resolve" || kind === "lookup")
+      ) {
         const all = await replayJobs.preview.mutate({
           ...part.filter,
           project: part.project,

@@ -1,4 +1,4 @@
-import type { LetterWork } from "@sagascope/core/internal";
+import type { DescribedLetter, LetterWork } from "@sagascope/core/internal";
 import type { InstanceFilter } from "../instances/instance-filter.ts";
 
 /** The filter of the dead-letter list, and of a selection, that matches exactly a part's dead letters. */
@@ -21,6 +21,7 @@ export type Part = {
       readonly project: string;
       readonly work: LetterWork;
       readonly isInDoubt: boolean;
+      readonly lookup?: DescribedLetter["lookup"];
     }
   | {
       /** `failed`: a compensation has failed, and the reader sees no dead letter for it. */

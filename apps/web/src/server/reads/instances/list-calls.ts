@@ -1,5 +1,6 @@
 import type { Redactor } from "@sagascope/core";
 import { awaitedChildOf } from "@sagascope/core/internal";
+import { LOOKUP_PREFIX } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
 import type { ItemCounts } from "../sagas/saga-run.ts";
@@ -40,6 +41,8 @@ export interface CallView {
   readonly output: Shown | undefined;
   /** A masked result that arrived after the chart had moved on, and so had no effect. */
   readonly late: LateResult | undefined;
+  /** What its latest lookup found. */
+  readonly found?: string | undefined;
 }
 
 export interface LateResult {
@@ -69,6 +72,8 @@ export async function listCalls(
         machineId,
         subject,
         status: { not: "waiting" },
+        // An operator's lookup is listed with the other things that operators have tried.
+        NOT: { kind: "action", ref: { startsWith: LOOKUP_PREFIX } },
         ...(before === undefined ? {} : { id: { lt: before } }),
       },
       orderBy: { id: "desc" },
@@ -127,6 +132,7 @@ export async function listCalls(
       idempotencyKey: row.idempotencyKey,
       output: row.status === "done" ? shown(row.output, redactor) : undefined,
       late: lateOf(row.late, redactor, row.call, contextOf(row)),
+      found: row.found ?? undefined,
     })),
   };
 }

@@ -2,6 +2,7 @@ import type { Answer } from "@sagascope/core";
 import type { DescribedLetter } from "@sagascope/core/internal";
 import { serviceOfGroup, stepOfCompensation } from "@sagascope/core/internal/sagas";
 import { FINDINGS } from "@/lib/answer-words.ts";
+import { LOOKUP_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import { sentence } from "@/lib/sentence.ts";
 
 /** What an operator did, why, and with which result. */
@@ -89,7 +90,8 @@ export function wordAttempt(row: StoredAttempt, context: Context): Attempt {
   const failure = failureOf(row, context);
   const isRunning = status === "waiting" || status === "running";
   const success =
-    report?.outcome === "processed" && row.kind === "replay" ? "succeeded" : "applied";
+    LOOKUP_OUTCOMES[report?.outcome ?? ""] ??
+    (report?.outcome === "processed" && row.kind === "replay" ? "succeeded" : "applied");
   return {
     ...{ id, at, actor, machineId, subject, isRunning, letterId: target.letterId },
     action: `${actionOf(row, context.letter)}${subject === context.subject ? "" : ` in ${machineId}`}`,
@@ -129,6 +131,8 @@ function actionOf(
       return letter.reason === "unknown_outcome"
         ? `Undo ${letter.name}`
         : `Retry ${callWords(effect?.src ?? letter.name)}`;
+    case "lookup":
+      return `Ask the provider about ${letter?.name ?? "the step"}`;
     case "resolve":
       return answer
         ? `Record that ${letter?.name ?? "the step"} ${FINDINGS[answer]}`

@@ -23,6 +23,7 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 import {
   filterText,
   id,
+  noEffect,
   optionalAnswer,
   optionalReason,
   optionalSeen,
@@ -37,6 +38,7 @@ const NOTE_MAX = 4_000;
 
 const idInput = z.object({ id });
 const commandInput = idInput.extend({ seen: optionalSeen });
+const replayInput = commandInput.extend({ force: z.boolean().default(false), answer: noEffect });
 
 /** Dead letters given by id or by a frozen selection. */
 const targetInput = z.union([
@@ -92,7 +94,7 @@ export const deadLettersRouter = router({
 
   /** Report what a replay would do now, without changing anything. */
   dryRun: protectedProcedure("dryRun")
-    .input(commandInput.extend({ force: z.boolean().default(false) }))
+    .input(replayInput)
     .mutation(({ ctx, input }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "replay",
@@ -100,12 +102,13 @@ export const deadLettersRouter = router({
         letterId: input.id,
         seen: input.seen,
         force: input.force,
+        answer: input.answer,
       }),
     ),
 
   /** Process the dead letter's original again, once. */
   replay: protectedProcedure("replay")
-    .input(commandInput.extend({ reason, force: z.boolean().default(false) }))
+    .input(replayInput.extend({ reason }))
     .mutation(({ ctx, input }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "replay",
@@ -114,7 +117,22 @@ export const deadLettersRouter = router({
         seen: input.seen,
         reason: input.reason,
         force: input.force,
+        answer: input.answer,
       }),
+    ),
+
+  /** Report whether `lookup` can ask the provider. It asks nothing. */
+  dryRunLookup: protectedProcedure("dryRun")
+    .input(commandInput)
+    .mutation(({ ctx, input: { id: letterId, seen } }) =>
+      runLetterCommand(ctx, ctx.actor, { kind: "lookup", dryRun: true, letterId, seen }),
+    ),
+
+  /** Ask the provider what became of a paused step, or of a call with an unknown outcome. */
+  lookup: protectedProcedure("replay")
+    .input(commandInput.extend({ reason }))
+    .mutation(({ ctx, input: { id: letterId, ...request } }) =>
+      runLetterCommand(ctx, ctx.actor, { kind: "lookup", dryRun: false, letterId, ...request }),
     ),
 
   /** Return an imported message to the queue it came from. A dry run by default. */

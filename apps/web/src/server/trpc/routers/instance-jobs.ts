@@ -42,6 +42,8 @@ const previewInput = z.strictObject({
 const startInput = z.object({
   selectionId: id,
   hash: z.string().length(64),
+  /** Also repeat old idempotency keys that may have taken effect. */
+  includeOldKeys: z.boolean().optional(),
   parallel: z.int().optional(),
   ratePerSecond: z.number().optional(),
 });

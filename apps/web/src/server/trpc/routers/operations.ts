@@ -6,6 +6,7 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 import {
   id,
   name,
+  noEffect,
   optionalAnswer,
   optionalReason,
   optionalSeen,
@@ -74,12 +75,13 @@ export const operationsRouter = router({
         letterId: name.optional(),
         call: name.optional(),
         revision: revision.optional(),
+        answer: noEffect,
       }),
     )
-    .mutation(({ ctx, input: { letterId, call, revision: from, ifRevision, ...order } }) =>
+    .mutation(({ ctx, input: { letterId, call, revision: from, answer, ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, {
         ...order,
-        action: { kind: "resume", letterId, call, revision: from, ifRevision },
+        action: { kind: "resume", letterId, call, revision: from, answer, ifRevision },
       }),
     ),
 

@@ -54,6 +54,8 @@ const startInput = z.object({
   /** The preview's hash, which ensures that the job runs on the selection that the user saw. */
   hash: z.string().length(64),
   force: z.boolean().default(false),
+  /** Also repeat old idempotency keys that may have taken effect. */
+  includeOldKeys: z.boolean().optional(),
   parallel: z.int().optional(),
   ratePerSecond: z.number().optional(),
 });
@@ -148,7 +150,7 @@ export const replayJobsRouter = router({
       freezeFailedLetters(fromPgPool(ctx.pool), { jobId: input.id, actor: ctx.actor.email }),
     ),
 
-  /** Replay a selection. */
+  /** Replay a selection, or look it up if it was frozen for that. */
   start: protectedProcedure("replay")
     .input(
       startInput.extend({

@@ -76,6 +76,7 @@ function onInstance({ order }: Report, name: string, action: InstanceAction): Ac
 function plainActions(member: Report, isFinal: boolean): readonly Action[] {
   const { order, letters, state } = member;
   const of = (action: InstanceAction) => onInstance(member, action.kind, action);
+  const hasLookups = stepsUpTo(order.saga).some(({ keys, child }) => keys === "lookup" && !child);
   return [
     ...letters.flatMap(({ id: letterId }): readonly Action[] => [
       {
@@ -88,6 +89,9 @@ function plainActions(member: Report, isFinal: boolean): readonly Action[] {
       },
       { name: "resolve", order, command: { kind: "resolve", target: { letterId } } },
       of({ kind: "resume", letterId }),
+      ...(hasLookups
+        ? [{ name: "lookup", order, command: { kind: "lookup", target: { letterId } } } as const]
+        : []),
     ]),
     of({ kind: "resume" }),
     ...[...openCompensations(member).keys()].map((call) =>

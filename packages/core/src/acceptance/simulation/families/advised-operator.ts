@@ -6,6 +6,7 @@ import {
 import type { SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import type { DiagnosedCause } from "../../../operations/diagnosis/diagnosis.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
+import { BEHAVIOURS } from "../behaviours.ts";
 import { nameOfRow } from "../case.ts";
 import type { Report, World } from "../world.ts";
 import type { Action } from "./actions.ts";
@@ -26,7 +27,7 @@ import {
 export const advisedOperator: Operator = async (root, { world }) => {
   const causes = await readCauses(world, root);
   const blocked = causes.filter(({ status }) => status === "blocked");
-  return followAll(root, blocked).map((action) => ({ ...action, isBest: true }));
+  return followAll(root, blocked, world).map((action) => ({ ...action, isBest: true }));
 };
 
 const diagnoses = new WeakMap<Report, Promise<SubjectDiagnosis>>();
@@ -41,11 +42,36 @@ export async function readCauses(
 }
 
 /** The truthful ways to follow the advice of these causes, best first. */
-export function followAll(root: Report, causes: readonly DiagnosedCause[]): readonly Action[] {
+export function followAll(
+  root: Report,
+  causes: readonly DiagnosedCause[],
+  { providers }: World,
+): readonly Action[] {
   return causes.flatMap(({ problem, actions }) => {
     const isPastPivot = problem.kind === "stopped" && problem.pivot === "after";
-    return actions.flatMap((advice) => follow(root, advice, isPastPivot));
+    return actions
+      .filter(({ isKeyExpired }) => !isKeyExpired || hadNoEffect(root, problem, providers))
+      .flatMap((advice) => follow(root, advice, isPastPivot));
   });
+}
+
+/** Whether the books support the answer that the calls which a problem's repair would repeat have had no effect. */
+function hadNoEffect(
+  root: Report,
+  { kind, step, key, isCompensation }: DiagnosedCause["problem"],
+  providers: World["providers"],
+): boolean {
+  const isUndo = kind !== "stopped" || isCompensation === true;
+  const open = membersOf(root)
+    .flatMap(({ state }) => state?.ledger ?? [])
+    .filter((row) => (key ? row.key === key : row.step === step && row.compensation?.error));
+  return !providers.requests.some(
+    (one) =>
+      one.isCompensation === isUndo &&
+      open.some((row) => row.key === one.stepKey) &&
+      providers.hasReceived(one) &&
+      BEHAVIOURS[one.behaviour].takesEffect,
+  );
 }
 
 /** The request of a piece of advice, with the result that it asks for. */

@@ -1,6 +1,7 @@
 // The rules for a family. They judge by the providers' books, and use none of the engine's own predicates.
 
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
+import { refusalOf } from "../behaviours.ts";
 import { isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
 import { keyAt, placeOf, rootOf } from "../children.ts";
 import { STOPPED } from "../invoking-machine.ts";
@@ -16,6 +17,7 @@ import { outlastedAnswer, outlastedRestart } from "./queue-rules.ts";
 export const SAFETY: readonly FamilyRule[] = [
   noEffectIsDoubled,
   noEffectIsUndoneTwice,
+  noForgottenKeyIsSent,
   noEffectIsHidden,
   noUndoingIsHidden,
   completedSagasHaveEveryEffect,
@@ -59,6 +61,20 @@ function* noEffectIsUndoneTwice(root: Report, taken: readonly Taken[]): Iterable
   for (const { id, undoneBy } of entriesOf(root))
     if (undoneBy.filter((by) => !outlastedAnswer(taken, by)).length > 1)
       yield `${id} was undone ${undoneBy.length} times`;
+}
+
+/** The one exception is a key whose every error said that it was turned away, at a step without a lookup. */
+function* noForgottenKeyIsSent(root: Report): Iterable<string> {
+  const requests = membersOf(root).flatMap((member) => member.requests);
+  for (const [at, { key, step, isForgotten }] of requests.entries()) {
+    const isHidden = requests
+      .slice(0, at)
+      .every(
+        (one) => one.key !== key || (one.answer && refusalOf(one.behaviour)) || one.isForgotten,
+      );
+    if (isForgotten && !(isHidden && step.keys === "lifetime"))
+      yield `${key} was sent again after the bank had forgotten it`;
+  }
 }
 
 /** Require the books to hold every effect that a ledger calls kept, and to have no other undone from a queue unnoticed. */

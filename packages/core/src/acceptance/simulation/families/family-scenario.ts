@@ -30,11 +30,19 @@ export interface FamilyScenario {
   readonly orders: readonly Order[];
 }
 
-export function buildFamilyScenario(seed: number, familyCount: number): FamilyScenario {
+/** @param options.forgetsKeys - whether the bank forgets the keys of every third family */
+export function buildFamilyScenario(
+  seed: number,
+  familyCount: number,
+  { forgetsKeys = false }: { readonly forgetsKeys?: boolean } = {},
+): FamilyScenario {
   const dice = createDice(seed, "families");
   const families = times(familyCount, (at) =>
     // Every fifth root is a machine, so that a few scenarios or families suffice to have one.
-    buildFamily(dice, `family${at}`, (seed + at) % 5 === 2),
+    buildFamily(dice, `family${at}`, {
+      isXState: (seed + at) % 5 === 2,
+      keyDice: forgetsKeys && (seed + at) % 3 === 2 ? createDice(seed, at, "keys") : undefined,
+    }),
   );
   const orders = families.flatMap(({ nested }) =>
     times(ORDERS_PER_FAMILY, (at) => buildFamilyOrder(dice, `${nested.name}-${at}`, nested)),
@@ -88,9 +96,13 @@ function single(step: Step): Stage {
   return { kind: step.isRequest ? "request" : "step", name: step.name, steps: [step] };
 }
 
-function buildFamily(dice: Dice, name: string, isXState: boolean): Family {
+function buildFamily(
+  dice: Dice,
+  name: string,
+  { isXState, keyDice }: { readonly isXState: boolean; readonly keyDice: Dice | undefined },
+): Family {
   const distrustsErrors = dice.chance(0.3);
-  const stages = buildStages(dice, name);
+  const stages = buildStages(dice, name, keyDice);
   const flat = { name, stages, layouts: [stages], distrustsErrors };
   const nesting = { dice, name, children: new Map<string, Saga>() };
   if (isXState) return { flat, nested: buildInvoker(nesting, stages) };
@@ -98,7 +110,7 @@ function buildFamily(dice: Dice, name: string, isXState: boolean): Family {
   return { flat, nested: { name, stages: layouts[0] ?? [], layouts, distrustsErrors } };
 }
 
-function buildStages(dice: Dice, family: string): readonly Stage[] {
+function buildStages(dice: Dice, family: string, keyDice: Dice | undefined): readonly Stage[] {
   const count = dice.int(3, 5);
   const pivotAt = dice.chance(0.25) ? dice.int(1, count - 1) : count;
   const irreversibleAt = dice.chance(0.15) ? dice.int(0, count - 1) : count;
@@ -113,9 +125,11 @@ function buildStages(dice: Dice, family: string): readonly Stage[] {
       compensation: isFinal ? "none" : dice.pick(["afterSuccess", "afterSuccess", "alsoOnFailure"]),
       compensationAttempts: dice.pick([1, 1, 2]),
       ...(at < pivotAt && dice.chance(0.15) && { pauseOn: "any-error" }),
+      ...(keyDice && { keys: keyDice.pick(["lifetime", "lookup", "lookup"]), provider: "bank" }),
     });
     // Only the bank applies a request id once, as the protocol demands.
-    const sent = dice.chance(0.4) && ({ isRequest: true, provider: "bank" } as const);
+    const sent =
+      dice.chance(0.4) && ({ isRequest: true, provider: "bank", keys: undefined } as const);
     if (at === pivotAt) return single({ ...stepOf(`step${at}`), ...sent, isPivot: true });
     const kind = dice.pick(["step", "step", "step", "step", "parallel", "parallel", "forEach"]);
     if (kind === "step") return single({ ...stepOf(`step${at}`), ...sent });

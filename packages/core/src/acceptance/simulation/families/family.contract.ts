@@ -2,7 +2,7 @@ import { env } from "node:process";
 import { expect, it } from "vitest";
 import { sized } from "../../../testing/fixtures/soak.ts";
 import type { Backend } from "../worker.ts";
-import { buildFamilyScenario, type FamilyScenario } from "./family-scenario.ts";
+import { buildFamilyScenario } from "./family-scenario.ts";
 import type { FamilyRun } from "./operate.ts";
 import { simulateAnyOperator, simulateBothForms } from "./simulate-families.ts";
 import {
@@ -32,12 +32,11 @@ export function familyContract(
   const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(sample?.seed ?? 1, Date.now()));
   const [first = start, last = first] = chosen ?? [start, start + scenarios - 1];
   const check =
-    (required: readonly string[], simulate: (scenario: FamilyScenario) => Promise<FamilyRun>) =>
-    async () => {
+    (required: readonly string[], simulate: (seed: number) => Promise<FamilyRun>) => async () => {
       const occurred = new Set<string>();
       const violations: string[] = [];
       for (let seed = first; seed <= last; seed += 1) {
-        const run = await simulate(buildFamilyScenario(seed, families));
+        const run = await simulate(seed);
         violations.push(...run.violations.map((violation) => `seed ${seed}: ${violation}`));
         for (const situation of listSituations(run)) occurred.add(situation);
       }
@@ -51,14 +50,19 @@ export function familyContract(
 
   it(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
-    check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (scenario) =>
-      simulateAnyOperator(scenario, await openBackend()),
+    check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (seed) =>
+      simulateAnyOperator(
+        buildFamilyScenario(seed, families, { forgetsKeys: true }),
+        await openBackend(),
+      ),
     ),
     timeoutMs,
   );
   it(
     "moving steps into children changes nothing in the providers' books",
-    check(isLarge ? OF_BOTH_FORMS : [], (scenario) => simulateBothForms(scenario, openBackend)),
+    check(isLarge ? OF_BOTH_FORMS : [], (seed) =>
+      simulateBothForms(buildFamilyScenario(seed, families), openBackend),
+    ),
     timeoutMs,
   );
 }

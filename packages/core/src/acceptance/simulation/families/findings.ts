@@ -46,8 +46,11 @@ export function trueAnswers(
   const standing = effects.filter(({ isUndone }) => !isUndone);
   if (effects.length === 0) return [{ answer: "no-effect" }];
   if (standing.length === 0) return [{ answer: "undone" }];
-  // One answer covers all the rows, so `kept` is untrue if any of them has been undone.
-  const isKept = standing.length === effects.length || childrenOf(member, rows).length > 0;
+  // One answer covers all the rows, so `kept` is untrue if any of them has been undone, or has had no effect.
+  const isWhole = rows.every(
+    ({ key, state }) => state === "refused" || standing.some(({ id }) => id === key),
+  );
+  const isKept = isWhole || childrenOf(member, rows).length > 0;
   const isReversible = standing.every(({ step }) => step.compensation !== "none");
   return [
     ...(isKept ? [{ answer: "kept" } as const] : []),

@@ -65,7 +65,7 @@ export async function operateAtRest(
   const playTwoOperators = async (): Promise<void> => {
     const choices = new Map<Order, readonly Action[]>();
     for (const root of roots)
-      choices.set(root.order, followAll(root, await readCauses(world, root)));
+      choices.set(root.order, followAll(root, await readCauses(world, root), world));
     const choose = async ({ order }: Report) => shuffle(dice, choices.get(order) ?? []).slice(0, 1);
     await playTurn(desk, choose, roots);
     await releaseQueues([...choices.keys()].filter(() => dice.chance(0.2)));

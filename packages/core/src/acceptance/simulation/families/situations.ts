@@ -17,6 +17,7 @@ export const OF_ANY_OPERATOR = [
     `compensating ${kind} outlasted a restart`,
   ]),
   ...["grandchild", "item child", "invoked saga", "resendsUnseen"],
+  ...["advised lookup", "found by a lookup"],
 ];
 /** These occur in a few families of a hundred, so only a run of {@link RARE_FAMILIES_MIN} requires them. */
 export const RARE = [
@@ -25,6 +26,8 @@ export const RARE = [
   "retry",
   "abandon pivot",
   "pass-over",
+  "expired key",
+  "expired key sent after an answer",
 ];
 export const RARE_FAMILIES_MIN = 1_000;
 export const OF_BOTH_FORMS = [
@@ -62,6 +65,17 @@ export function listSituations({ taken, roots }: FamilyRun): readonly string[] {
       .flatMap(({ doubles, undoneBy }) => [
         ...(doubles.length > 0 ? ["doubled"] : []),
         ...(undoneBy.length > 1 ? ["undone twice"] : []),
+      ]),
+    ...taken.flatMap(({ name, command }) =>
+      /resume|replay/.test(name) && JSON.stringify(command).includes('"no-effect"')
+        ? "expired key sent after an answer"
+        : [],
+    ),
+    ...members
+      .flatMap(({ state }) => state?.ledger ?? [])
+      .flatMap(({ source, error }) => [
+        ...(source === "lookup" ? ["found by a lookup"] : []),
+        ...(error?.code === "KEY_EXPIRED" ? ["expired key"] : []),
       ]),
     ...roots.map(({ result }) => result),
     ...members.flatMap(({ requests }) => requests.map(({ behaviour }) => behaviour)),

@@ -34,6 +34,7 @@ export function writeEffects(
       dueAtMs: db.nowMs(),
       leasedBy: isQueued ? undefined : worker.workerId,
       leasedUntilMs: isQueued ? undefined : db.nowMs() + worker.effectLeaseMs,
+      startedAtMs: isQueued ? undefined : db.nowMs(),
       errors: [],
       output: undefined,
       late: undefined,

@@ -30,6 +30,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   const lease = (row: EffectRow): EffectRecord => {
     const claimed = {
       ...withNewAttempt(db, row),
+      startedAtMs: row.startedAtMs ?? db.nowMs(),
       token: row.token + 1,
       leasedBy: worker.workerId,
       leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
@@ -149,6 +150,33 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       db.transaction(() => {
         const row = db.effects.get(effectId);
         if (row !== undefined) putEffect(db, { ...row, late: withAnswer(row.late, answer) });
+      }),
+
+    recordLookup: async (effectId, found, refusal) =>
+      db.transaction(() => {
+        const row = db.effects.get(effectId);
+        if (row === undefined) return;
+        const isNew = refusal && !row.errors.some((one) => one.found && one.at === refusal.at);
+        putEffect(db, { ...row, found, errors: isNew ? [...row.errors, refusal] : row.errors });
+      }),
+
+    leaseDeadCall: async (effectId, commandId, replay) =>
+      db.transaction(() => {
+        const row = db.effects.get(effectId);
+        const isOwn = findOwnCall(effectId)?.commandId === commandId;
+        if (row === undefined || (row.status !== "dead" && !isOwn)) return undefined;
+        const leased: EffectRow = {
+          ...row,
+          status: "pending",
+          dueAtMs: db.nowMs(),
+          commandId,
+          replay,
+          token: row.token + 1,
+          leasedBy: worker.workerId,
+          leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
+        };
+        putEffect(db, leased);
+        return toEffectRecord(db, leased);
       }),
 
     releaseEffects: async (ids, delayMs = 0, interruption = undefined) =>

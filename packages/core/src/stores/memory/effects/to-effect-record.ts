@@ -27,6 +27,7 @@ export function toEffectRecord(db: MemoryDatabase, row: EffectRow): EffectRecord
     attempts: row.attempts,
     deaths: row.deaths,
     errors: row.errors,
+    ...(row.startedAtMs === undefined ? {} : { startedAtMs: row.startedAtMs }),
     ...(row.commandId === undefined ? {} : { commandId: row.commandId }),
     ...(row.replay === undefined ? {} : { replay: row.replay }),
     ...(row.queue === undefined ? {} : { queue: row.queue }),

@@ -9,7 +9,7 @@ import { keyOf } from "../table.ts";
 import { findEnvelope } from "./find-envelope.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
-import { readLedger } from "./read-ledger.ts";
+import { findKeyCalls, findPastLetters, readLedger } from "./read-ledger.ts";
 import { readTimerOrder } from "./timer-order.ts";
 import { toTimerRecord } from "./to-timer-record.ts";
 
@@ -35,6 +35,8 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
     findLedger: async (key) => readLedger(db, key)?.ledger,
+    findPastLetters: async (key) => findPastLetters(db, key),
+    findKeyCalls: async (key, idempotencyKeys) => findKeyCalls(db, key, idempotencyKeys),
     findLetter: async (letterId) => {
       const row = db.letters.rows().find(({ id }) => id === letterId);
       return row && toLetterRecord(row);

@@ -5,12 +5,19 @@ import { type SagaLedger, sagaLedgerOf } from "../../../operations/ledger/saga-l
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
+import type {
+  KeyCall,
+  PastCall,
+  PastLetter,
+  SagaPast,
+  SagaRecords,
+} from "../../../ports/records.ts";
 import { type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
-import { stepOfCompensation } from "../../../sagas/saga-names.ts";
+import { LOOKUP_PREFIX, stepOfCompensation } from "../../../sagas/saga-names.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { toLetterRecord } from "../operations/to-letter-record.ts";
+import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { loadWork } from "./load-work.ts";
 
@@ -43,6 +50,45 @@ export function findPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
   return { ...findSagaRecords(db, key), isCancelRequested };
 }
 
+/** See `LaneStore.findKeyCalls`. */
+export function findKeyCalls(
+  db: MemoryDatabase,
+  { machineId, subject }: InstanceKey,
+  keys: readonly string[],
+): readonly KeyCall[] {
+  return db.effects
+    .rows()
+    .filter((row) => row.machineId === machineId && row.subject === subject)
+    .filter(
+      ({ idempotencyKey, ref }) => keys.includes(idempotencyKey) && !ref.startsWith(LOOKUP_PREFIX),
+    )
+    .sort((first, second) => first.id - second.id)
+    .map((row) => ({
+      ...toPastCall(db, row),
+      output:
+        row.status === "done"
+          ? JSON.parse(row.output ?? "null")
+          : lateOutputOf([row.late ?? null]).lateOutput,
+      hasLookup: toEffectRecord(db, row).call.hasLookup,
+    }));
+}
+
+function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
+  const { call, ...record } = toEffectRecord(db, row);
+  const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
+  return {
+    ...record,
+    ...(row.startedAtMs !== undefined && { ageMs: db.nowMs() - row.startedAtMs }),
+    ...(row.found && { found: row.found }),
+    hasSucceededLate,
+    isSupplied: row.items?.isSupplied === true,
+    answer: row.items?.answer ?? null,
+    status: row.status,
+    stepIdempotencyKey: call.stepIdempotencyKey,
+    child: awaitedChildOf(call.progress),
+  };
+}
+
 /** See {@link SagaRecords}. */
 function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaRecords {
   const calls = db.effects
@@ -50,21 +96,25 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
     .filter((row) => row.machineId === machineId && row.subject === subject)
     .filter(({ kind, ref }) => kind === "invoke" || stepOfCompensation(ref) !== undefined)
     .sort((first, second) => first.revision - second.revision || first.id - second.id)
-    .map((row) => {
-      const { call, ...record } = toEffectRecord(db, row);
-      const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
-      return {
-        ...record,
-        hasSucceededLate,
-        isSupplied: row.items?.isSupplied === true,
-        answer: row.items?.answer ?? null,
-        status: row.status,
-        stepIdempotencyKey: call.stepIdempotencyKey,
-        child: awaitedChildOf(call.progress),
-      };
-    });
+    .map((row) => toPastCall(db, row));
+  const letters = findPastLetters(db, { machineId, subject });
+  const keys = new Map(calls.flatMap(({ child }) => (child ? [[child.subject, child]] : [])));
+  const children = [...keys.values()].flatMap((key) => {
+    const found = readLedger(db, key);
+    return found
+      ? [[key.subject, { ...key, phase: found.instance.phase, ledger: found.ledger }] as const]
+      : [];
+  });
+  return { calls, letters, children: new Map(children) };
+}
+
+/** See `LaneStore.findPastLetters`. */
+export function findPastLetters(
+  db: MemoryDatabase,
+  { machineId, subject }: InstanceKey,
+): readonly PastLetter[] {
   const current = db.instances.get(keyOf(machineId, subject))?.revision;
-  const letters = db.letters
+  return db.letters
     .rows()
     .filter((row) => row.consumer === machineId && row.subject === subject)
     .filter(
@@ -78,14 +128,7 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
       const { id, workKey, source, effectId = null, resolution = null, revision = null } = row;
       const errorName = toLetterRecord(row).errorName ?? null;
       const isSent = row.sentOccurrence === row.occurrences;
-      return { id, workKey, source, effectId, errorName, isSent, resolution, revision };
+      const sent = { isSent, sentOccurrence: row.sentOccurrence ?? null };
+      return { id, workKey, source, effectId, errorName, ...sent, resolution, revision };
     });
-  const keys = new Map(calls.flatMap(({ child }) => (child ? [[child.subject, child]] : [])));
-  const children = [...keys.values()].flatMap((key) => {
-    const found = readLedger(db, key);
-    return found
-      ? [[key.subject, { ...key, phase: found.instance.phase, ledger: found.ledger }] as const]
-      : [];
-  });
-  return { calls, letters, children: new Map(children) };
 }

@@ -28,7 +28,6 @@ export function toLetterRecord(row: LetterRow): LetterRecord {
     resolution: row.resolution,
     messageKey: row.messageKey,
     occurrences: row.occurrences,
-    ...(row.sentOccurrence === row.occurrences && { isSent: true }),
     resolvedAt: row.resolvedAtMs === undefined ? undefined : new Date(row.resolvedAtMs),
   };
 }

@@ -1,6 +1,7 @@
 import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
+import { declaredKeysOf } from "../../../projects/declared-keys.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import { foreignKeySourceError } from "../../../projects/instance-key.ts";
@@ -45,8 +46,9 @@ function registerMachine(
   db: MemoryDatabase,
   project: string,
   index: number,
-  { chart: source, logic }: MachineDefinition,
+  machine: MachineDefinition,
 ): ChartRecord {
+  const { chart: source, logic } = machine;
   const version = chartVersionOf(source);
   const { machineId } = version;
   const owner = db.machines.get(machineId)?.project ?? project;
@@ -64,7 +66,12 @@ function registerMachine(
     ...(logic.xstate === undefined ? {} : { fingerprints: fingerprintsOf(logic.xstate) }),
   };
   db.charts.put(keyOf(chart.id), chart);
-  db.machines.put(machineId, { machineId, project, chartId: chart.id });
+  db.machines.put(machineId, {
+    machineId,
+    project,
+    chartId: chart.id,
+    keys: declaredKeysOf(machine),
+  });
   return chart;
 }
 

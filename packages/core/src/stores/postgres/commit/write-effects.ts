@@ -3,6 +3,7 @@ import { gather } from "../../../kernel/gather.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
+import { inMs } from "../effects/effect-row.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
 import type { Statement, TextRow } from "../statement.ts";
@@ -38,7 +39,7 @@ const insertEffects = overRows(
          CASE WHEN e.attempts = 1 THEN clock_timestamp() + $16::double precision * interval '1 millisecond' END,
          CASE WHEN e.attempts = 1 THEN clock_timestamp() END
   FROM ${rows} e
-  RETURNING id`,
+  RETURNING id, ${inMs("created_at")}`,
 );
 
 const LINK_COMMAND = `
@@ -131,18 +132,18 @@ export function writtenEffects(
   requested: readonly RequestedEffect[],
   rows: readonly TextRow[],
 ): readonly EffectRecord[] {
-  const ids = rows.map(([id]) => BigInt(id ?? 0)).sort((one, other) => (one < other ? -1 : 1));
+  const sorted = rows.toSorted(([one], [other]) => Number(one) - Number(other));
   return requested
-    .map(({ commit, effect }, at) => toRecord(commit, effect, String(ids[at])))
+    .map(({ commit, effect }, at) => toRecord(commit, effect, sorted[at] ?? []))
     .filter((_, at) => !requested[at]?.effect.isQueued);
 }
 
-function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRecord {
+function toRecord(commit: StepCommit, effect: EffectWrite, [id, atMs]: TextRow): EffectRecord {
   const { machineId, subject, instance } = commit;
   const { revision, ref, kind, src, call, idempotencyKey, causeEventId, causeDepth } = effect;
   const chartId = instance?.chartId ?? effect.chartId;
   return {
-    id,
+    id: String(id),
     token: "1",
     machineId,
     subject,
@@ -157,6 +158,7 @@ function toRecord(commit: StepCommit, effect: EffectWrite, id: string): EffectRe
     attempts: 1,
     deaths: 0,
     errors: [],
+    startedAtMs: Number(atMs),
     ...(chartId === undefined ? {} : { chartId }),
     ...(effect.commandId === undefined ? {} : { commandId: effect.commandId }),
     ...(effect.replay === undefined ? {} : { replay: effect.replay }),

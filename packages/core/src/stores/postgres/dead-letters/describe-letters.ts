@@ -4,7 +4,10 @@ import { isInDoubt, stepRefOfLetter } from "../../../operations/diagnosis/letter
 import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { failureIn } from "../../../operations/failures/step-failure.ts";
 import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
+import { callIdOf } from "../../../planner/saga/key-policy.ts";
 import { itemIndexOf } from "../../../ports/item-groups.ts";
+import type { Found } from "../../../ports/records.ts";
+import type { DeclaredKeys } from "../../../projects/declared-keys.ts";
 import { workLabel } from "../../../sagas/call-labels.ts";
 import { findStep, type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { serviceOfGroup, stepOfCompensation } from "../../../sagas/saga-names.ts";
@@ -33,6 +36,8 @@ export interface DescribedLetter extends LetterWork {
   readonly error: string;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
+  /** Set if its provider can be asked. `found-nothing`: it has been, and had no record of the call. */
+  readonly lookup?: "open" | "found-nothing" | undefined;
 }
 
 const READ_LETTERS = `
@@ -40,14 +45,15 @@ const READ_LETTERS = `
          l.event_type AS "eventType", l.cause_title AS title, l.errors, l.states, l.chart_id AS "chartId",
          CASE WHEN l.source = 'state' THEN l.snapshot END AS snapshot,
          (SELECT e.ref FROM sagascope.effect e WHERE e.id = l.effect_id) AS ref,
+         (SELECT m.keys -> 'current' FROM sagascope.machine m WHERE m.machine_id = l.machine_id) AS keys,
          (SELECT v.content_hash FROM sagascope.machine_version v WHERE v.id = l.chart_id) AS hash
   FROM sagascope.dead_letter l WHERE l.id = ANY ($1::text[])`;
 
 const READ_CALLS = `
-  SELECT k.id, e.errors
+  SELECT k.id, e.errors, e.found
   FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS k (id, machine_id, subject, ref)
   CROSS JOIN LATERAL (
-    SELECT errors FROM sagascope.effect
+    SELECT errors, found FROM sagascope.effect
     WHERE machine_id = k.machine_id AND subject = k.subject AND ref = k.ref AND errors::text <> '[]'
     ORDER BY revision DESC LIMIT 1) e`;
 
@@ -66,6 +72,7 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
   readonly hash: string | null;
   readonly snapshot: unknown;
   readonly ref: string | null;
+  readonly keys: DeclaredKeys["current"] | null;
 }
 
 const CACHED_MAX = 500;
@@ -83,22 +90,32 @@ export async function describeLetters(
   const [sagas, redaction, calls] = await Promise.all([
     readSagas(sql, rows),
     readDisplayRedaction(sql),
-    sql.query<Pick<Row, "id" | "errors">>("read errors of unknown outcomes", READ_CALLS, [
-      unknown.map(({ id }) => id),
-      unknown.map(({ machineId }) => machineId),
-      unknown.map(({ subject }) => subject),
-      unknown.map(({ workKey }) => stepRefOfLetter(workKey) ?? ""),
-    ]),
+    sql.query<Pick<Row, "id" | "errors"> & { found: Found | null }>(
+      "read errors of unknown outcomes",
+      READ_CALLS,
+      [
+        unknown.map(({ id }) => id),
+        unknown.map(({ machineId }) => machineId),
+        unknown.map(({ subject }) => subject),
+        unknown.map(({ workKey }) => stepRefOfLetter(workKey) ?? ""),
+      ],
+    ),
   ]);
   return rows.map((row) => {
     const { id, consumer, source, reason } = row;
     const redactor = redaction.of(row.machineId ?? undefined);
-    const { errors } = calls.find((call) => call.id === id) ?? row;
+    const call = calls.find((one) => one.id === id);
+    const { errors } = call ?? row;
+    const isOpen =
+      reason === "paused" && source === "effect" ? isInDoubt(errors) : call !== undefined;
+    const ref = stepRefOfLetter(row.workKey) ?? row.ref ?? "";
+    const lookup = call?.found === "nothing" ? "found-nothing" : "open";
     return {
       ...{ id, consumer, source, reason },
       ...placeOf(row, sagas.get(row.hash ?? "")),
       error: lastErrorText(errors, redactor) ?? redactor.redactText(row.title),
       isInDoubt: reason === "unknown_outcome" || (source === "effect" && isInDoubt(row.errors)),
+      ...(isOpen && row.keys?.[callIdOf(ref)]?.hasLookup && { lookup }),
     };
   });
 }

@@ -4,7 +4,7 @@ import type { Sql } from "../sql.ts";
 
 /** The columns of a {@link LetterRow}. */
 export const LETTER_COLUMNS =
-  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, sent_occurrence, resolved_at, resolution, message_key, CASE WHEN source = 'state' OR reason = 'unknown_outcome' THEN errors END AS named_errors";
+  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at, resolution, message_key, CASE WHEN source = 'state' OR reason = 'unknown_outcome' THEN errors END AS named_errors";
 
 const FIND_LETTERS = `
   SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
@@ -35,7 +35,6 @@ export interface LetterRow {
   readonly envelope: JsonValue;
   readonly sealed: Uint8Array | null;
   readonly occurrences: number;
-  readonly sent_occurrence: number | null;
   readonly resolved_at: Date | null;
   readonly resolution: string | null;
   readonly message_key: string | null;
@@ -88,7 +87,6 @@ export function toLetter(row: LetterRow): LetterRecord {
     redactedEnvelope: row.envelope,
     sealed: row.sealed ?? undefined,
     occurrences: row.occurrences,
-    ...(row.sent_occurrence === row.occurrences && { isSent: true }),
     resolvedAt: row.resolved_at ?? undefined,
     resolution: row.resolution ?? undefined,
     messageKey: row.message_key ?? undefined,

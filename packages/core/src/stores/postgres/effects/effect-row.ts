@@ -2,10 +2,22 @@ import type { ErrorRecord } from "../../../dead-letters/letter.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, ReplayOrigin } from "../../../ports/step-commit.ts";
 
+const FIRST_STARTED_AT =
+  "CASE WHEN e.started_at IS NOT NULL THEN coalesce(e.first_started_at, e.created_at) END";
+
+/** A time or an interval, in whole milliseconds. */
+export const inMs = (time: string): string =>
+  `floor(extract(epoch FROM ${time}) * 1000)::double precision`;
+
+/** When the first attempt of call `e` began, and how long ago that was. Null until then. */
+export const STARTED_AT_MS = inMs(FIRST_STARTED_AT);
+export const AGE_MS = inMs(`clock_timestamp() - ${FIRST_STARTED_AT}`);
+
 /** Columns of `sagascope.effect e`. */
 export const EFFECT_COLUMNS = `
   e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, e.call, e.idempotency_key, e.cause_event_id,
   e.cause_depth, e.attempts, e.deaths, e.errors, e.command_id, e.replay, e.status, e.queue, e.progress::text,
+  ${STARTED_AT_MS} AS started_at_ms,
   (SELECT i.chart_id FROM sagascope.instance i WHERE i.machine_id = e.machine_id AND i.subject = e.subject) AS chart_id`;
 
 export interface EffectRow {
@@ -29,6 +41,7 @@ export interface EffectRow {
   readonly status: string;
   readonly queue: string;
   readonly progress: string | null;
+  readonly started_at_ms: number | null;
   readonly chart_id: number | null;
   /** The id of the call's permit; set only when the call is leased under its service's limits. */
   readonly permit_id?: string | null;
@@ -51,6 +64,7 @@ export function toEffect(row: EffectRow): EffectRecord {
     attempts: row.attempts,
     deaths: row.deaths,
     errors: row.errors,
+    ...(row.started_at_ms === null ? {} : { startedAtMs: row.started_at_ms }),
     ...(row.chart_id === null ? {} : { chartId: row.chart_id }),
     ...(row.command_id === null ? {} : { commandId: row.command_id }),
     ...(row.replay === null ? {} : { replay: row.replay }),

@@ -16,6 +16,7 @@ export interface EffectOwner {
 export const LEASE = `
   UPDATE sagascope.effect e
   SET leased_by = $1, token = e.token + 1, started_at = clock_timestamp(),
+      first_started_at = CASE WHEN e.started_at IS NULL THEN clock_timestamp() ELSE e.first_started_at END,
       attempts = e.attempts + CASE WHEN e.leased_by IS NULL OR e.alone THEN 1 ELSE 0 END,
       deaths = e.deaths + CASE WHEN e.leased_by IS NULL THEN 0 ELSE 1 END,
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END, alone = false,

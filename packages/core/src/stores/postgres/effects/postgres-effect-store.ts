@@ -4,6 +4,7 @@ import { queueRangeOf } from "../../../projects/service-limits.ts";
 import { createDueFloor } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
+import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
@@ -105,6 +106,7 @@ export function postgresEffectStore(
 
     ...postgresLimitedCalls(sql, owner),
     ...postgresCallProgress(sql, owner),
+    ...postgresCallLookups(sql, owner),
 
     claimEffects: async (shards, limit, except = []) => {
       const ranges = except.map(queueRangeOf);

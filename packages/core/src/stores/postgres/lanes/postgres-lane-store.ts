@@ -4,6 +4,7 @@ import type { Committer } from "../commit/plan-statements.ts";
 import { findLetters } from "../dead-letters/find-letter.ts";
 import { createDueFloor } from "../growth/due-floor.ts";
 import { readLedger } from "../instances/read-ledger.ts";
+import { findKeyCalls, findPastLetters } from "../operations/find-past.ts";
 import { findEnvelope } from "../outbox/find-envelope.ts";
 import type { SqlPool, SqlSession } from "../sql.ts";
 import { countTimerTry, dueTimers } from "../timers/due-timers.ts";
@@ -52,6 +53,8 @@ export function postgresLaneStore(
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,
+    findPastLetters: (key) => findPastLetters(sql, key),
+    findKeyCalls: (key, idempotencyKeys) => findKeyCalls(sql, key, idempotencyKeys),
     findLetter: async (letterId) => (await findLetters(sql, committer.project, [letterId]))[0],
   };
 }

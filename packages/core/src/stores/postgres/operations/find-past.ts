@@ -2,11 +2,20 @@ import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
-import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
+import type { Found, KeyCall, PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
+import type { EffectCall } from "../../../ports/step-commit.ts";
+import { COMPENSATION_PREFIX, LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
+import { AGE_MS, STARTED_AT_MS } from "../effects/effect-row.ts";
 import { childOfCall } from "../instances/family-sql.ts";
+import type { Sql } from "../sql.ts";
 
-interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate" | "child"> {
+type Optional = "startedAtMs" | "ageMs" | "found";
+
+interface PastCallRow
+  extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate" | "child" | Optional> {
+  readonly startedAtMs: number | null;
+  readonly ageMs: number | null;
+  readonly found: Found | null;
   readonly child: InstanceKey | null;
   readonly late: JsonObject | null;
   /** The stored call; set only for a compensation. */
@@ -21,26 +30,40 @@ export interface SagaRecordsRow {
 
 const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
 
+const CALL_COLUMNS = `
+  e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
+  e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer, e.found,
+  ${STARTED_AT_MS} AS "startedAtMs", ${AGE_MS} AS "ageMs",
+  CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call, ${childOfCall("e")} AS child`;
+
 /** A replayed compensation is stored as an action. */
 const CALLS = `
-  SELECT e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
-         e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer,
-         CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call, ${childOfCall("e")} AS child
-  FROM sagascope.effect e
+  SELECT ${CALL_COLUMNS} FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status <> 'waiting' AND (e.kind = 'invoke' OR ${IS_COMPENSATION})
   ORDER BY e.revision, e.id`;
+
+/** The first call with a key is read whole, because a JSON operator fails on a context that holds a NUL. */
+const FIND_KEY_CALLS = `
+  SELECT ${CALL_COLUMNS}, CASE WHEN e.status = 'done' THEN e.output::text END AS output,
+         CASE WHEN row_number() OVER (PARTITION BY e.idempotency_key ORDER BY e.started_at IS NULL, e.id) = 1 THEN e.call END AS first
+  FROM sagascope.effect e
+  WHERE e.machine_id = $1 AND e.subject = $2 AND e.idempotency_key = ANY ($3::text[]) AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
+  ORDER BY e.id`;
 
 /** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
   SELECT l.id, l.work_key AS "workKey", l.source, l.revision, l.effect_id::text AS "effectId",
          CASE WHEN l.source = 'state' OR l.reason = 'unknown_outcome' THEN l.errors -> -1 ->> 'name' END AS "errorName",
-         (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent",
+         (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent", l.sent_occurrence AS "sentOccurrence",
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
   WHERE l.subject = i.subject AND l.consumer = i.machine_id AND (l.resolved_at IS NULL OR l.resolved_at >= i.started_at)
     AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND l.revision = i.revision)
          OR (l.source = 'effect' AND l.resolved_at IS NULL))
   ORDER BY l.last_seen_at, l.id`;
+
+const FIND_LETTERS = `
+  SELECT past.* FROM sagascope.instance i CROSS JOIN LATERAL (${LETTERS}) past WHERE i.machine_id = $1 AND i.subject = $2`;
 
 /** A JSON expression for the {@link SagaRecords} of a row `i` of `sagascope.instance`. */
 export const SAGA_RECORDS = `json_build_object(
@@ -58,10 +81,37 @@ export function toSagaRecords({ calls, letters }: SagaRecordsRow): SagaRecords {
   return { calls: calls.map(toPastCall), letters };
 }
 
-function toPastCall({ late, call, child, ...row }: PastCallRow): PastCall {
+/** See `LaneStore.findPastLetters`. */
+export function findPastLetters(
+  sql: Sql,
+  { machineId, subject }: InstanceKey,
+): Promise<readonly PastLetter[]> {
+  return sql.query<PastLetter>("list past dead letters", FIND_LETTERS, [machineId, subject]);
+}
+
+/** See `LaneStore.findKeyCalls`. */
+export async function findKeyCalls(
+  sql: Sql,
+  { machineId, subject }: InstanceKey,
+  keys: readonly string[],
+): Promise<readonly KeyCall[]> {
+  const rows = await sql.query<
+    PastCallRow & { readonly output: string | null; readonly first: EffectCall | null }
+  >("find calls of keys", FIND_KEY_CALLS, [machineId, subject, keys]);
+  return rows.map(({ output, first, ...row }) => ({
+    ...toPastCall(row),
+    output: output === null ? lateOutputOf([row.late]).lateOutput : JSON.parse(output),
+    hasLookup: first?.hasLookup,
+  }));
+}
+
+function toPastCall(stored: PastCallRow): PastCall {
+  const { late, call, child, startedAtMs, ageMs, found, ...row } = stored;
   const { hasSucceededLate = false } = lateOutputOf([late]);
   return {
     ...row,
+    ...(startedAtMs !== null && ageMs !== null && { startedAtMs, ageMs }),
+    ...(found && { found }),
     hasSucceededLate,
     stepIdempotencyKey: call?.stepIdempotencyKey,
     child: child ?? undefined,

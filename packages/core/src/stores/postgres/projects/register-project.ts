@@ -2,6 +2,7 @@ import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { timeBudgetOf } from "../../../ports/time-budget-of.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
+import { declaredKeysOf } from "../../../projects/declared-keys.ts";
 import { outboundTopicOf, type Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import { machineStartsOf } from "../../../projects/machine-starts.ts";
@@ -47,9 +48,10 @@ const FIND_VERSION = `
   FROM sagascope.machine_version WHERE machine_id = $1 AND content_hash = $2`;
 
 const SET_CURRENT = `
-  INSERT INTO sagascope.machine AS m (machine_id, project, chart_id, topic, starts) VALUES ($1, $2, $3, $4, $5::json)
+  INSERT INTO sagascope.machine AS m (machine_id, project, chart_id, topic, starts, keys) VALUES ($1, $2, $3, $4, $5::json, $6::json)
   ON CONFLICT (machine_id) DO UPDATE
-    SET chart_id = excluded.chart_id, topic = excluded.topic, starts = excluded.starts, registered_at = clock_timestamp()
+    SET chart_id = excluded.chart_id, topic = excluded.topic, starts = excluded.starts, keys = excluded.keys,
+        registered_at = clock_timestamp()
     WHERE m.project = excluded.project
   RETURNING 1`;
 
@@ -134,6 +136,7 @@ async function registerMachine(
     record.id,
     outboundTopicOf(machine),
     JSON.stringify(machineStartsOf(project, machine)),
+    JSON.stringify(declaredKeysOf(machine) ?? null),
   ]);
   if (owned.length === 0) {
     throw new InvalidProjectError(

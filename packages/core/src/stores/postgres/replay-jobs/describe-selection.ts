@@ -36,7 +36,7 @@ export async function describeSelection(sql: Sql, selectionId: string): Promise<
   );
   const [letter] = await describeLetters(sql, common ? [common.id] : []);
   if (common === undefined || letter === undefined) return;
-  const { id: _id, isInDoubt: _isInDoubt, error, name, ...rest } = letter;
+  const { id: _id, isInDoubt: _isInDoubt, lookup: _lookup, error, name, ...rest } = letter;
   const { fingerprint, isOneType } = common;
   const cause = fingerprint && { fingerprint, error: failurePattern({ reason: "error", error }) };
   const action: LetterAction = {

@@ -46,7 +46,8 @@ const dispatchText = (pick: string): string => `
   ), written AS (
     INSERT INTO sagascope.operator_command
       (id, project, kind, target, parameters, dry_run, force, reason, actor, shard, status, claimed_by, claimed_until)
-    SELECT command_id, $4, $10, target, parameters, $6, $7, $8, $9, shard,
+    SELECT command_id, $4, $10, CASE WHEN $13 THEN (target::jsonb || '{"includeOldKeys": true}')::json ELSE target END,
+           parameters, $6, $7, $8, $9, shard,
            CASE WHEN is_claimed THEN 'running' ELSE 'waiting' END, CASE WHEN is_claimed THEN $11::text END,
            CASE WHEN is_claimed THEN clock_timestamp() + interval '${COMMAND_LEASE_MS} milliseconds' END
     FROM picked WHERE is_open
@@ -104,6 +105,7 @@ export async function dispatchJobItems(
     job.kind,
     claimant.workerId,
     claimant.shards,
+    job.includeOldKeys === true,
   ]);
   const skipped = picked.filter(({ isOpen }) => !isOpen);
   await releaseNextItems(sql, jobNo, skipped);
@@ -118,7 +120,7 @@ function commandOf(job: ReplayJobRecord, row: PickedRow): CommandRecord {
   const command = {
     id,
     kind,
-    target,
+    target: job.includeOldKeys ? { ...target, includeOldKeys: true } : target,
     parameters,
     dryRun,
     force,

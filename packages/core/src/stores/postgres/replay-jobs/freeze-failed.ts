@@ -11,7 +11,7 @@ export interface RetryRequest {
   readonly actor: string;
 }
 
-const FIND_REPLAY = `SELECT project FROM sagascope.replay_job WHERE id = $1 AND kind = 'replay' AND NOT dry_run`;
+const FIND_REPLAY = `SELECT project, kind FROM sagascope.replay_job WHERE id = $1 AND kind IN ('replay', 'lookup') AND NOT dry_run`;
 
 const FIND_INSTANCE_JOB = `
   SELECT j.kind, s.machine_id AS "machineId", s.parameters
@@ -52,19 +52,25 @@ export async function countLeftToRetry(sql: Sql, jobId: string): Promise<number>
 }
 
 /**
- * Create a selection for another replay, from the still open dead letters that failed or were held back in a job.
+ * Create a selection for another replay or lookup, from the still open dead letters that failed or were held back in a job.
  *
- * @throws {OperationRefusedError} if the job is not a real replay
+ * @throws {OperationRefusedError} if the job is not a real replay or lookup
  */
 export async function freezeFailedLetters(
   sql: SqlPool,
   { jobId, actor }: RetryRequest,
 ): Promise<LetterSelection> {
-  const [job] = await sql.query<{ project: string }>("find job to retry", FIND_REPLAY, [jobId]);
+  type Row = { project: string; kind: "replay" | "lookup" };
+  const [job] = await sql.query<Row>("find job to retry", FIND_REPLAY, [jobId]);
   if (job === undefined) {
     throw new OperationRefusedError(`job '${jobId}' is not a real replay of dead letters`);
   }
-  return freezeSelection(sql, { project: job.project, filter: { failedIn: jobId }, actor });
+  return freezeSelection(sql, {
+    project: job.project,
+    purpose: job.kind,
+    filter: { failedIn: jobId },
+    actor,
+  });
 }
 
 /**

@@ -23,6 +23,7 @@ const FREEZE = `
     WHERE project = $2 AND captured_at <= statement_timestamp()
       AND CASE $13::text WHEN 'archive' THEN resolved_at IS NOT NULL AND archived_at IS NULL
                          WHEN 'restore' THEN archived_at IS NOT NULL ELSE resolved_at IS NULL END
+      AND ($13 <> 'lookup' OR reason IN ('paused', 'unknown_outcome'))
       AND ($4::text IS NULL OR consumer = $4) AND ($5::text IS NULL OR reason = $5)
       AND ($6::text IS NULL OR fingerprint = $6) AND ($7::text IS NULL OR event_type = $7)
       AND ($8::text IS NULL OR subject ~* $8)
@@ -97,7 +98,7 @@ export async function freezeSelection(
   const [row] = await sql.transaction("freeze selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);
     const rows = await tx.query<LetterSelection>("freeze selection", FREEZE, values);
-    if (rows[0] && (purpose === "replay" || purpose === "resolve"))
+    if (rows[0] && ["replay", "resolve", "lookup"].includes(purpose))
       await describeSelection(tx, rows[0].id);
     return rows;
   });

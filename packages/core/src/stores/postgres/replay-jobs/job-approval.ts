@@ -14,7 +14,7 @@ import type { Sql } from "../sql.ts";
  */
 const LIST_DRY_RUNS = `
   SELECT d.id FROM sagascope.replay_job d JOIN sagascope.letter_selection s ON s.no = d.selection_no
-  WHERE s.id = $1 AND d.dry_run AND d.state = 'done' AND d.force = $2
+  WHERE s.id = $1 AND d.dry_run AND d.state = 'done' AND d.force = $2 AND d.include_old_keys = $3
     AND NOT EXISTS (SELECT FROM sagascope.replay_job j
                     WHERE j.selection_no = s.no AND NOT j.dry_run AND coalesce(j.finished_at, 'infinity') > d.created_at)
   ORDER BY d.created_at DESC`;
@@ -43,12 +43,13 @@ export function claimJobApproval(
     return claimApproval(sql, request, { ...action, permission: "resolve", options: {} });
   return claimApproval(sql, request, {
     ...action,
-    permission: purpose === "replay" ? "replay" : "operate",
+    permission: purpose === "replay" || purpose === "lookup" ? "replay" : "operate",
     options: purpose === "replay" ? { ...pace, force, canaryWaitMs } : { ...pace, force },
     listDryRuns: async () => {
       const rows = await sql.query<{ id: string }>("list dry runs", LIST_DRY_RUNS, [
         targetId,
         force,
+        settings.includeOldKeys === true,
       ]);
       return rows.map(({ id }) => id);
     },

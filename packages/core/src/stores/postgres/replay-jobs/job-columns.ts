@@ -5,7 +5,7 @@ import { fromStoredOutcomes } from "./stored-outcomes.ts";
 export const JOB_COLUMNS = `
   j.no, j.id, j.kind, s.id AS selection_id, j.project, j.state, j.why, j.dry_run, j.force, j.reason, j.actor, j.canary,
   j.canary_passed, j.rate, j.parallel, j.pause_share, j.letters, j.handed_out, j.open, j.succeeded, j.failed, j.held,
-  j.skipped, j.outcomes, j.base_ended, j.base_failed, j.canary_wait_ms, j.sent, j.failed_again,
+  j.skipped, j.outcomes, j.base_ended, j.base_failed, j.canary_wait_ms, j.sent, j.failed_again, j.include_old_keys,
   (SELECT min(greatest(0, extract(epoch FROM o.caught_up_at - j.last_sent_at)))::double precision * 1000
    FROM unnest(j.sent_sources) AS n (name) LEFT JOIN sagascope.letter_source o ON o.project = j.project AND o.name = n.name) AS watched_ms,
   extract(epoch FROM clock_timestamp() - j.rate_at)::double precision * 1000 AS unused_ms`;
@@ -20,6 +20,7 @@ export interface JobRow {
   readonly why: string | null;
   readonly dry_run: boolean;
   readonly force: boolean;
+  readonly include_old_keys: boolean;
   readonly reason: string | null;
   readonly actor: string;
   readonly canary: number;
@@ -56,6 +57,7 @@ export function toJobRecord(row: JobRow): ReplayJobRecord {
     ...(row.why === null ? {} : { why: row.why }),
     dryRun: row.dry_run,
     force: row.force,
+    ...(row.include_old_keys && { includeOldKeys: true }),
     ...(row.reason === null ? {} : { reason: row.reason }),
     actor: row.actor,
     canary: row.canary,

@@ -12,7 +12,7 @@ import { type JobSends, readWithSends, SEND_COLUMNS, type SendRow } from "./job-
 import { type DryRunSummary, summarizeDryRun } from "./summarize-dry-run.ts";
 
 const VIEW_COLUMNS = `
-  j.id, j.project, j.kind, j.state, j.why, j.dry_run AS "dryRun", j.force, j.reason, j.actor, j.approved_by AS "approvedBy", j.canary,
+  j.id, j.project, j.kind, j.state, j.why, j.dry_run AS "dryRun", j.force, j.include_old_keys AS "includeOldKeys", j.reason, j.actor, j.approved_by AS "approvedBy", j.canary,
   j.canary_passed AS "canaryPassed", j.rate AS "ratePerSecond", j.parallel, j.pause_share AS "pauseShare", j.letters,
   j.open, j.succeeded, j.failed, j.held, j.skipped,
   j.letters - j.open - j.succeeded - j.failed - j.held - j.skipped AS waiting, j.outcomes,
@@ -37,6 +37,7 @@ const MACHINE_OF_JOB = `SELECT s.machine_id ${FROM} WHERE j.id = $1`;
 const WHY_OF_INSTANCE = `
   CASE WHEN i.subject IS NULL THEN NULL
        WHEN i.state = 'skipped' AND i.outcome = 'ignored' THEN coalesce(c.result -> 'warnings' ->> 0, 'no attempt was made')
+       WHEN i.outcome = 'old_key' THEN NULL
        WHEN i.state = 'skipped' THEN 'the instance changed or was deleted after it was selected'
        WHEN i.outcome = 'ignored' THEN c.result -> 'warnings' ->> 0
        WHEN i.outcome = 'failed_again' THEN (
@@ -106,6 +107,7 @@ export interface ReplayJobView extends JobSends {
   readonly why: string | null;
   readonly dryRun: boolean;
   readonly force: boolean;
+  readonly includeOldKeys?: boolean;
   readonly reason: string | null;
   readonly actor: string;
   /** The person who approved the job, if approval was required. */

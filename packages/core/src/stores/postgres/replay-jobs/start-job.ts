@@ -38,10 +38,10 @@ const FIND_RUNNING = `
 const START = `
   WITH job AS (
     INSERT INTO sagascope.replay_job (id, selection_no, project, kind, state, dry_run, force, reason, actor, canary,
-      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at, approved_by)
+      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at, approved_by, include_old_keys)
     SELECT $1, no, project, purpose, 'running', $3, $4, $5, $6, $7, $7::int = 0, $8::double precision, $9, $10, letters,
       CASE WHEN purpose = 'replay' AND NOT $3 THEN $12::int ELSE 0 END,
-      clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second', $13
+      clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second', $13, $14
     FROM sagascope.letter_selection WHERE id = $2 AND hash = $11
     RETURNING no, selection_no
   ), items AS (
@@ -103,6 +103,7 @@ export async function startReplayJob(
         selection.hash,
         settings.canaryWaitMs ?? DEFAULT_RETURN_WAIT_MS,
         approval.approvedBy ?? null,
+        settings.includeOldKeys === true,
       ]);
       if (started.length === 0) throw new ReplayRefusedError(ANOTHER_HASH);
       const { dryRun, actor, reason, ...how } = settings;

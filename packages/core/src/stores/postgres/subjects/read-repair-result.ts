@@ -1,3 +1,4 @@
+import { isLookupOutcome } from "../../../dead-letters/lookups.ts";
 import type { Position } from "../../../operations/diagnosis/place.ts";
 import {
   judgeReply,
@@ -28,8 +29,8 @@ interface LetterRow {
 }
 
 /**
- * How the work of an operator's command has ended, in the whole family. Undefined for a dry run, and for an imported
- * message that was sent, because only its consumer knows whether that worked.
+ * How the work of an operator's command has ended, in the whole family. Undefined for a dry run, for a lookup, whose
+ * report says what it found, and for an imported message that was sent, because only its consumer knows whether that worked.
  */
 export async function readRepairResult(
   sql: Sql,
@@ -39,6 +40,7 @@ export async function readRepairResult(
   if (dryRun) return undefined;
   if (status === "waiting" || status === "running") return { status: "running" };
   if (report === null) return { status: "failed" };
+  if (isLookupOutcome(report.outcome)) return undefined;
   const instance = scopeOf(target, report)?.target;
   if (!isSuccess(command, { status, outcome: report.outcome })) {
     const error = report.error?.message ?? (await readLetter(sql, command))?.error;

@@ -132,9 +132,11 @@ export async function readSubjectFacts(
     events: row.events,
     observers: row.observers,
     routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
-    machines: row.machines.flatMap(({ chartId, topic, ...machine }) => {
+    machines: row.machines.flatMap(({ chartId, topic, keys, ...machine }) => {
       const chart = versions.get(chartId)?.chart;
-      return chart === undefined ? [] : { ...machine, chart, topic: topic ?? undefined };
+      return chart === undefined
+        ? []
+        : { ...machine, chart, topic: topic ?? undefined, ...(keys && { keys }) };
     }),
     deliveries: row.deliveries.map(({ errors, type, ...delivery }) => ({
       ...delivery,

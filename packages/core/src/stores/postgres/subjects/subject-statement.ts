@@ -95,7 +95,7 @@ const EVENTS = `
     WHERE subject = s.subject ORDER BY event.seq DESC LIMIT ${EVENTS_MAX}) e`;
 
 const MACHINES = `
-  SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic,
+  SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic, m.keys,
          m.project IN (SELECT project FROM sagascope.worker w WHERE ${workerIsAlive("now()")}) AS "hasWorker"
   FROM sagascope.machine m ORDER BY m.machine_id`;
 

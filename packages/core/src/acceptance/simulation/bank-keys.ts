@@ -1,0 +1,47 @@
+// The bank's memory of idempotency keys, and its answers to lookups.
+import type { LookupResult } from "../../charts/logic.ts";
+import { BEHAVIOURS } from "./behaviours.ts";
+import type { Request } from "./providers.ts";
+import { KEY_LIFETIME_TICKS } from "./scenario.ts";
+
+/** For how long a lookup may miss a request that has taken effect. */
+const LAG_TICKS = 1;
+
+/** What the bank has received. */
+export interface BankKeys {
+  /**
+   * Note that a request has left its queue, if any, and has reached the bank.
+   *
+   * @returns whether the bank has forgotten that an earlier request with this key took effect
+   */
+  receive(request: Request): boolean;
+  /** @param isLagging - whether the answer comes from an index that lags */
+  find(key: string, isLagging: boolean): LookupResult<{ readonly id: string }>;
+}
+
+export function createBankKeys(
+  tickNow: () => number,
+  isUnapplied: (request: Request) => boolean,
+): BankKeys {
+  const accepted = new Map<string, { readonly request: Request; readonly tick: number }>();
+  const latest = new Map<string, Request>();
+  return {
+    receive(request) {
+      const { key, behaviour } = request;
+      latest.set(key, request);
+      const first = accepted.get(key);
+      if (first === undefined && BEHAVIOURS[behaviour].takesEffect)
+        accepted.set(key, { request, tick: tickNow() });
+      return first !== undefined && tickNow() - first.tick >= KEY_LIFETIME_TICKS;
+    },
+    find(key, isLagging) {
+      const first = accepted.get(key);
+      if (first === undefined)
+        return { found: latest.get(key)?.behaviour === "declines" ? "refused" : "nothing" };
+      if (isLagging && tickNow() - first.tick <= LAG_TICKS) return { found: "nothing" };
+      return isUnapplied(first.request)
+        ? { found: "pending" }
+        : { found: "applied", result: { id: key } };
+    },
+  };
+}

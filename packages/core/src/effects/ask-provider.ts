@@ -1,0 +1,65 @@
+import { systemTimers } from "../kernel/clock.ts";
+import { retryAfterMsOf } from "../kernel/retry-errors.ts";
+import { inSpan } from "../kernel/tracing.ts";
+import { LookupRefusedError } from "../planner/errors.ts";
+import type { EffectOutcome } from "../planner/work/work.ts";
+import type { EffectRecord, Found } from "../ports/records.ts";
+import type { CallControl } from "./call-control.ts";
+import { callService, spanOf } from "./call-service.ts";
+import { LookupUnsettledError } from "./errors.ts";
+import type { CallRunDependencies } from "./runner-dependencies.ts";
+
+/** A lookup to run for a call. */
+export interface Question {
+  readonly effect: EffectRecord;
+  readonly lookup: (call: never) => Promise<unknown>;
+  readonly firstSentAtMs: number;
+  readonly timeoutMs: number;
+}
+
+/** What a lookup has found, and the outcome that this gives the attempt. `found` is undefined if the lookup failed. */
+export type Reply =
+  | { readonly found: "nothing" }
+  | { readonly found: Exclude<Found, "nothing"> | undefined; readonly outcome: EffectOutcome };
+
+const FINDINGS: readonly unknown[] = ["applied", "refused", "pending", "nothing"] satisfies Found[];
+
+/** Run a lookup, with a timeout of its own. An answer that comes later is dropped. */
+export async function askProvider(
+  { env, log, timers = systemTimers }: CallRunDependencies,
+  { effect, lookup, firstSentAtMs, timeoutMs }: Question,
+  control: CallControl,
+): Promise<Reply> {
+  let found: Found | undefined;
+  const request = control.forRequest();
+  const code = async (call: never): Promise<unknown> => {
+    const answer: { readonly found?: unknown; readonly result?: unknown } = Object(
+      await lookup(call),
+    );
+    if (!FINDINGS.includes(answer.found))
+      throw new TypeError(`it must return { found } with one of '${FINDINGS.join("', '")}'`);
+    found = answer.found as Found;
+    return answer.result;
+  };
+  const calling = { machines: env.machines, timers, log, firstSentAtMs, code, onLate: () => {} };
+  const outcome = await inSpan(
+    () => ({ ...spanOf(effect), name: `lookup ${effect.src}` }),
+    () => callService(calling, effect, timeoutMs, request),
+  );
+  // `found` may have been set after the timeout.
+  const isAnswered = found !== undefined && (outcome.kind === "answered" || !request.reason);
+  if (!isAnswered) {
+    const error = outcome.kind === "failed" ? outcome.error : undefined;
+    const retryAfterMs = retryAfterMsOf(error, env.clock.now());
+    return failed(undefined, new LookupUnsettledError(effect.src, { error, retryAfterMs }));
+  }
+  if (found === "applied") return { found, outcome };
+  if (found === "refused") return failed(found, new LookupRefusedError(effect.src));
+  return found === "pending"
+    ? failed(found, new LookupUnsettledError(effect.src))
+    : { found: "nothing" };
+}
+
+function failed(found: "refused" | "pending" | undefined, error: Error): Reply {
+  return { found, outcome: { kind: "failed", error } };
+}

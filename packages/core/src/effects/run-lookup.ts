@@ -1,0 +1,50 @@
+import { hasReturned } from "../planner/errors.ts";
+import { effectError } from "../planner/plan-effect-result.ts";
+import type { EffectOutcome } from "../planner/work/work.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { askProvider, type Question } from "./ask-provider.ts";
+import type { CallControl } from "./call-control.ts";
+import { UnknownServiceError } from "./errors.ts";
+import { recordLateAnswer } from "./record-late.ts";
+import type { CallRunDependencies } from "./runner-dependencies.ts";
+import { whenAvailable } from "./when-available.ts";
+
+/** Run an operator's lookup, and store its finding as evidence of the call that it asks about. Nothing is ever sent. */
+export async function runLookup(
+  deps: CallRunDependencies,
+  {
+    lookup,
+    ...question
+  }: Omit<Question, "lookup"> & { readonly lookup?: Question["lookup"] | undefined },
+  control: CallControl,
+): Promise<EffectOutcome> {
+  const { store, env } = deps;
+  const { effect } = question;
+  const { asks } = effect.call;
+  if (lookup === undefined || asks === undefined)
+    return {
+      kind: "failed",
+      error: new UnknownServiceError(effect.machineId, `lookup of ${effect.src}`),
+    };
+  const { effectId: id, ref, revision, attempts, isPaused } = asks;
+  const asked: EffectRecord = { ...effect, id, token: "", ref, revision, attempts, kind: "invoke" };
+  const reply = await askProvider(deps, { ...question, lookup, effect: asked }, control);
+  if (reply.found === undefined) return reply.outcome;
+  const { found } = reply;
+  const persist = <Result>(write: () => Promise<Result>) => whenAvailable(control.signal, write);
+  const outcome =
+    reply.found === "nothing" || reply.found === "pending" ? undefined : reply.outcome;
+  const isRefusal = outcome?.kind === "failed" && reply.found === "refused" && !isPaused;
+  const refusal = isRefusal ? effectError(env, asked, outcome.error) : undefined;
+  await persist(async () => store.recordLookup?.(id, found, refusal));
+  const { commandId = "", replay = { actor: "" } } = effect;
+  const paused =
+    outcome && isPaused
+      ? await persist(async () => store.leaseDeadCall?.(id, commandId, replay))
+      : undefined;
+  // Both results enter one lane, so the saga has taken its step when the operator's command ends.
+  if (outcome && paused)
+    deps.onResult({ ...paused, call: { ...paused.call, context: effect.call.context } }, outcome);
+  else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome);
+  return { kind: "answered", output: { found } };
+}

@@ -1,0 +1,139 @@
+// How a step's key lifetime and lookup change the advice. The conditions are those of the dry run.
+
+import { keyHistoryOf } from "../../planner/saga/key-history.ts";
+import { callIdOf } from "../../planner/saga/key-policy.ts";
+import type { PastCall } from "../../ports/records.ts";
+import type { KeyFacts } from "../../projects/declared-keys.ts";
+import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
+import { type Repairing, targetsOf } from "../commands/seen-facts.ts";
+import { stoppedIn } from "../instances/deepest-cause.ts";
+import { failedCallOf } from "../instances/family-commands.ts";
+import { needsAnswer } from "../keys/key-findings.ts";
+import { keysOfCall } from "../keys/repeated-keys.ts";
+import { findAskable } from "../letters/plan-lookup.ts";
+import { onLetter, type SuggestedAction } from "./advice.ts";
+import type { Explanation } from "./explanation.ts";
+import { isAt } from "./place.ts";
+import { childrenOf } from "./situation.ts";
+import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** A problem's actions, with a lookup if one can settle it, and with the answer that an expired key needs. */
+export function withKeyAdvice(
+  facts: SubjectFacts,
+  { at, problem }: Explanation,
+  actions: readonly SuggestedAction[],
+): readonly SuggestedAction[] {
+  const instance = facts.instances.find(isAt(at));
+  const policyOf = instance && policiesOf(facts, instance);
+  if (!instance?.reading || !policyOf) return actions;
+  const isExpired = hasExpired(
+    facts,
+    instance,
+    repeatedCallOf(instance.reading.records.calls, problem),
+  );
+  const advised = isExpired ? withExpiredKey(actions, problem, at) : actions;
+  const asked = problem.letterId ? findAskable(instance.reading, problem.letterId) : "";
+  if (typeof asked === "string" || !policyOf(asked.call.ref).hasLookup) return advised;
+  if (problem.kind === "stopped" && !problem.isInDoubt) return advised;
+  const lookup = onLetter("lookup", problem.letterId ?? "");
+  if (asked.call.found === "nothing") return [...advised, lookup];
+  // A resume asks the provider too, and also goes on if it finds nothing.
+  const place = asked.isPaused && !isExpired && advised[0]?.kind === "resume" ? 1 : 0;
+  return advised.toSpliced(place, 0, lookup);
+}
+
+/** Whether a resume or replay would be passed on to a descendant that needs an answer of its own. */
+export function reachesExpiredKey(
+  facts: SubjectFacts,
+  instance: InstanceFacts,
+  repair: Repairing,
+): boolean {
+  if (facts.machines.every(({ keys }) => keys === undefined)) return false;
+  const stopped = instance.reading
+    ? targetsOf(instance.reading, repair).flatMap(({ child, isPending }) =>
+        child ? stoppedIn(child, isPending === true) : [],
+      )
+    : childrenOf(facts, instance).flatMap(({ instance: { reading } }) =>
+        reading ? stoppedIn({ ...reading.instance, ledger: reading.ledger }, true) : [],
+      );
+  return stopped.some((key) => {
+    const below = facts.instances.find(isAt(key));
+    const calls = below?.reading?.records.calls ?? [];
+    const ref = failedCallOf(below?.reading?.instance);
+    const failed = calls.findLast((call) => call.ref === ref);
+    const dead = calls.filter(({ status }) => status === "dead");
+    return below && [failed, ...dead].some((call) => hasExpired(facts, below, call));
+  });
+}
+
+/** Whether making the call again needs an answer. */
+function hasExpired(
+  facts: SubjectFacts,
+  instance: InstanceFacts,
+  call: PastCall | undefined,
+): boolean {
+  const calls = instance.reading?.records.calls ?? [];
+  const policy = call && policiesOf(facts, instance)?.(call.ref);
+  if (call === undefined || policy === undefined) return false;
+  return keysOfCall(calls, call).some((key) => {
+    const history = keyHistoryOf(calls.filter(({ idempotencyKey }) => idempotencyKey === key));
+    return history && needsAnswer({ history, policy });
+  });
+}
+
+function policiesOf(
+  { machines }: SubjectFacts,
+  { machineId, chart, version }: InstanceFacts,
+): ((ref: string) => KeyFacts) | undefined {
+  const machine = machines.find((one) => one.machineId === machineId);
+  if (machine?.keys === undefined) return undefined;
+  const { current, previous } = machine.keys;
+  const isKept = machine.chart !== chart && Object.hasOwn(previous, version);
+  const byCall = new Map(Object.entries((isKept && previous[version]) || current));
+  return (ref) => byCall.get(callIdOf(ref)) ?? {};
+}
+
+/** The call that a resume or replay of the problem would make again. */
+function repeatedCallOf(
+  calls: readonly PastCall[],
+  problem: Explanation["problem"],
+): PastCall | undefined {
+  switch (problem.kind) {
+    case "stopped":
+      return calls.findLast(({ ref, status }) => ref === problem.call?.ref && status === "dead");
+    case "compensation-failed":
+      return calls.findLast(({ ref }) => ref === COMPENSATION_PREFIX + problem.step);
+    case "unknown-outcome":
+      return calls.findLast(
+        (call) => call.stepIdempotencyKey === problem.key && call.ref.includes("#"),
+      );
+    default:
+      return undefined;
+  }
+}
+
+/** Repeating the call needs an answer, and a step that turns out to have taken effect needs its result. */
+function withExpiredKey(
+  actions: readonly SuggestedAction[],
+  problem: Explanation["problem"],
+  { machineId, subject }: Explanation["at"],
+): readonly SuggestedAction[] {
+  const answered = actions.map((action): SuggestedAction => {
+    const { request } = action;
+    const answer = "no-effect";
+    if (request.kind === "replay")
+      return { ...action, request: { ...request, answer }, isKeyExpired: true };
+    if (request.kind !== "instance" || request.action.kind !== "resume") return action;
+    const resume = { ...request, action: { ...request.action, answer } } as const;
+    return { ...action, request: resume, isKeyExpired: true };
+  });
+  if (problem.kind !== "stopped" || actions.some(({ needsResult }) => needsResult)) return answered;
+  const action = { kind: "skip", call: problem.call?.ref } as const;
+  const request = { kind: "instance", target: { machineId, subject }, action } as const;
+  return answered.toSpliced(1, 0, {
+    kind: "skip",
+    request,
+    onlyIf: "took-effect",
+    needsResult: true,
+  });
+}

@@ -1,0 +1,39 @@
+import type { KeyPolicy } from "../../charts/logic.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
+import type { EffectCall } from "../../ports/step-commit.ts";
+import type { MachineRuntime } from "../machines/machine-runtime.ts";
+
+/** The id under which a step, or its compensation, declares the policy of a call. A replay's ref ends in `#<command>`. */
+export function callIdOf(ref: string): string {
+  return groupRefOf(ref.replace(/#.*/s, ""));
+}
+
+/** The lifetime and lookup that the code declares for a call, if any. */
+export function keyPolicyOf({ definition }: MachineRuntime, ref: string): KeyPolicy | undefined {
+  const { keys } = definition.logic;
+  if (keys === undefined) return undefined;
+  const id = callIdOf(ref);
+  return Object.hasOwn(keys, id) ? keys[id] : undefined;
+}
+
+/** The field of a new call that records that its code has a lookup. */
+export function lookupMarkOf(
+  runtime: MachineRuntime,
+  ref: string,
+): Pick<EffectCall, "hasLookup"> | undefined {
+  return keyPolicyOf(runtime, ref)?.lookup && { hasLookup: true };
+}
+
+/**
+ * A step's timers, without the timeouts of steps that have a lookup. Such a timer would abandon the call unasked, so the
+ * worker applies that timeout to the call instead.
+ */
+export function timersToSet(runtime: MachineRuntime, { timers }: StepResult): StepResult["timers"] {
+  if (runtime.definition.logic.keys === undefined) return timers;
+  const steps = [...(runtime.saga?.calls.values() ?? [])];
+  return timers.filter(
+    ({ ref }) =>
+      !steps.some(({ name, timer }) => timer?.ref === ref && lookupMarkOf(runtime, name)),
+  );
+}

@@ -1,0 +1,66 @@
+import { describe, expect, it } from "vitest";
+import { commitOf, effectWrite } from "../../testing/fixtures/commit-makers.ts";
+import {
+  CONTRACT_EFFECT_LEASE_MS,
+  contractBench,
+  type EngineContractOptions,
+} from "../../testing/fixtures/contract-stores.ts";
+import type { EffectRecord } from "../records.ts";
+
+const failure = { name: "Error", message: "504", at: "2026-01-01T00:00:00.000Z", attempt: 1 };
+const ORDER = { machineId: "order", subject: "o-1" };
+
+/** The contract for the age of an idempotency key, and for what a lookup finds. */
+export function keyCallsContract(options: EngineContractOptions): void {
+  describe("the calls of an idempotency key", () => {
+    const bench = contractBench(options);
+    async function create(ref: string): Promise<EffectRecord> {
+      const effects = [effectWrite(ref, { idempotencyKey: ref })];
+      const result = await bench().stores.lanes.commit([commitOf("o-1", [], { effects })]);
+      return result.effects[0] as EffectRecord;
+    }
+    const find = async (key: string) =>
+      (await bench().stores.lanes.findKeyCalls?.(ORDER, [key])) ?? [];
+
+    it("are as old as their first attempt, however often they are claimed", async () => {
+      const { id, startedAtMs } = await create("charge");
+      await create("ship");
+      await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
+      await bench().stores.effects.claimEffects(bench().shards, 10);
+
+      const calls = await find("charge");
+
+      expect(calls).toMatchObject([{ id, deaths: 1, startedAtMs, ageMs: expect.any(Number) }]);
+    });
+
+    it("keep one refusal if a lookup's write is repeated", async () => {
+      const { id } = await create("charge");
+      for (const _ of [1, 2])
+        await bench().stores.effects.recordLookup?.(id, "refused", {
+          ...failure,
+          found: "refused",
+        });
+      expect(await find("charge")).toMatchObject([
+        { found: "refused", errors: [{ message: "504" }] },
+      ]);
+    });
+
+    it("are leased while dead-lettered by one lookup, which may repeat its write", async () => {
+      const { lanes, effects } = bench().stores;
+      const { id: effectId, token } = await create("charge");
+      const lease = (commandId: string) =>
+        effects.leaseDeadCall?.(effectId, commandId, { actor: "on call" });
+      expect(await lease("c-1")).toBeUndefined();
+      const dead = { kind: "effect-dead", effectId, token, errors: [failure] } as const;
+      await lanes.commit([commitOf("o-1", [dead])]);
+
+      expect(await lease("c-1")).toMatchObject({ id: effectId, attempts: 1, commandId: "c-1" });
+      const again = await lease("c-1");
+
+      expect(await lease("c-2")).toBeUndefined();
+      const done = { kind: "effect-done", effectId, token: again?.token ?? "", output: 1 } as const;
+      await lanes.commit([commitOf("o-1", [done])]);
+      expect(await find("charge")).toMatchObject([{ status: "done", output: 1 }]);
+    });
+  });
+}
