@@ -90,7 +90,10 @@ describe("a saga that pauses on programming errors", () => {
     expect(JSON.stringify(await resume())).toContain("pauses again");
     await bench.client.cancel("order", "o-1");
     await bench.runUntilQuiet();
-    const cancelling = { branches: [], warnings: [expect.stringContaining("being cancelled")] };
+    const warnings = ["more than 24 hours old", "being cancelled"].map((text) =>
+      expect.stringContaining(text),
+    );
+    const cancelling = { branches: [], warnings };
     expect([await bench.replay({ dryRun: true }), await resume()]).toMatchObject([
       cancelling,
       cancelling,

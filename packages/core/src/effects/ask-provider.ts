@@ -6,7 +6,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectRecord, Found } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";
 import { callService, spanOf } from "./call-service.ts";
-import { LookupUnsettledError } from "./errors.ts";
+import { LookupFailedError, LookupPendingError } from "./errors.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 
 /** A lookup to run for a call. */
@@ -51,12 +51,12 @@ export async function askProvider(
   if (!isAnswered) {
     const error = outcome.kind === "failed" ? outcome.error : undefined;
     const retryAfterMs = retryAfterMsOf(error, env.clock.now());
-    return failed(undefined, new LookupUnsettledError(effect.src, { error, retryAfterMs }));
+    return failed(undefined, new LookupFailedError(effect.src, error, retryAfterMs));
   }
   if (found === "applied") return { found, outcome };
   if (found === "refused") return failed(found, new LookupRefusedError(effect.src));
   return found === "pending"
-    ? failed(found, new LookupUnsettledError(effect.src))
+    ? failed(found, new LookupPendingError(effect.src))
     : { found: "nothing" };
 }
 

@@ -108,23 +108,28 @@ export class ChildSagaError extends SagascopeError {
   }
 }
 
-/** A lookup failed, or found the call pending. Nothing was sent, and an earlier attempt may still have taken effect. */
-export class LookupUnsettledError extends SagascopeError {
-  readonly code: "LOOKUP_PENDING" | "LOOKUP_FAILED";
+/** A lookup found the call pending. Nothing was sent, and an earlier attempt may still take effect. */
+export class LookupPendingError extends SagascopeError {
+  readonly code = "LOOKUP_PENDING";
+  readonly fault = "message";
+  readonly outcomeUnknown = true;
+
+  constructor(service: string) {
+    super(
+      `the lookup of '${callLabel(service)}' found that its provider is still working on the call`,
+    );
+  }
+}
+
+/** A lookup failed. Nothing was sent, and an earlier attempt may have taken effect. */
+export class LookupFailedError extends SagascopeError {
+  readonly code = "LOOKUP_FAILED";
   readonly fault = "message";
   readonly outcomeUnknown = true;
   readonly retryAfterMs: number | undefined;
 
-  /** @param failure - undefined if the lookup found the call pending */
-  constructor(
-    service: string,
-    failure?: { readonly error: unknown; readonly retryAfterMs?: number | undefined },
-  ) {
-    const what = failure
-      ? `failed: ${describeThrown(failure.error).message}`
-      : "found that its provider is still working on the call";
-    super(`the lookup of '${callLabel(service)}' ${what}`);
-    this.code = failure ? "LOOKUP_FAILED" : "LOOKUP_PENDING";
-    this.retryAfterMs = failure?.retryAfterMs;
+  constructor(service: string, error: unknown, retryAfterMs: number | undefined) {
+    super(`the lookup of '${callLabel(service)}' failed: ${describeThrown(error).message}`);
+    this.retryAfterMs = retryAfterMs;
   }
 }

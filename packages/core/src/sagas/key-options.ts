@@ -7,11 +7,11 @@ import { COMPENSATION_PREFIX } from "./saga-names.ts";
 export interface KeyLifetimes {
   /**
    * How long the provider keeps an idempotency key, in milliseconds, or `Infinity`. After that time, a key that may have
-   * taken effect is sent again only if `lookup` or an operator finds that it has not. Default: not known, so keys are
+   * taken effect is sent again only if `lookup` or an operator finds that it has not. Without this option, keys are
    * always sent again, and a dry run warns after 24 hours.
    */
   readonly keyLifetimeMs?: number;
-  /** The same for the compensation. Default: `keyLifetimeMs`. */
+  /** How long the compensation's provider keeps an idempotency key. Default: `keyLifetimeMs`. */
   readonly compensateKeyLifetimeMs?: number;
 }
 
@@ -22,7 +22,7 @@ export interface Lookups<Call, Result, CompensationCall> {
    * attempt that may have taken effect, and before it sends such a key again. It has the step's timeout.
    */
   readonly lookup?: (call: Call) => Promise<LookupResult<Result>>;
-  /** The same for the compensation. It receives the arguments of `compensate`. */
+  /** Ask the provider what became of the compensation's idempotency key. It receives the arguments of `compensate`. */
   readonly compensateLookup?: (call: CompensationCall) => Promise<LookupResult<unknown>>;
 }
 

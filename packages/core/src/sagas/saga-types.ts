@@ -52,8 +52,13 @@ export interface SagaCall<Input, Results> extends Omit<ServiceCall, "context"> {
   readonly context: SagaContext<Input, Results>;
 }
 
-/** What every call receives. These fields are optional in {@link SagaCall}, so that tests can build one without them. */
-export type SentKey = Required<Pick<ServiceCall, "idempotencyUuid" | "firstSentAt">>;
+/** What every call receives. These fields are optional in `SagaCall`, so that tests can build one without them. */
+export interface SentKey {
+  /** `idempotencyKey` as a UUID, for providers that accept only that or 36 characters. */
+  readonly idempotencyUuid: string;
+  /** When the first attempt with `idempotencyKey` began, in this or an earlier run. */
+  readonly firstSentAt: Date;
+}
 
 /** A value after it has been stored as JSON. */
 export type Stored<Value> = unknown extends Value
