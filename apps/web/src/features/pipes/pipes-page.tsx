@@ -93,6 +93,15 @@ export function PipesPage() {
               </div>
             )}
 
+            <div className="grid min-h-0 flex-none gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">
+              <div id="dispatchers" className="grid">
+                <DispatchersCard pipes={pipes} range={range} />
+              </div>
+              <div id="timers" className="grid">
+                <TimersCard pipes={pipes} />
+              </div>
+            </div>
+
             <div id="outbox">
               <OutboxCard pipes={pipes} range={range} />
             </div>
@@ -105,15 +114,6 @@ export function PipesPage() {
                 />
               </div>
             )}
-            <div className="grid min-h-0 flex-none gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">
-              <div id="dispatchers" className="grid">
-                <DispatchersCard pipes={pipes} range={range} />
-              </div>
-              <div id="timers" className="grid">
-                <TimersCard pipes={pipes} />
-              </div>
-            </div>
-
             <TrendCards pipes={pipes} range={range} />
             <div id="database">
               <DatabaseCard size={pipes.database} />

@@ -67,7 +67,7 @@ function page(title: string, parsed: string): Response {
 <style nonce="${nonce}">body { margin: 0; background: #fff; font-family: system-ui, sans-serif; }${READABLE}</style>
 </head>
 <body>
-<div id="viewer"></div>
+<div id="viewer">Loading the document…</div>
 <script id="document" type="application/json" nonce="${nonce}">${parsed.replaceAll("<", "\\u003c")}</script>
 <script src="${FILES}/without-parser.js" nonce="${nonce}"></script>
 <script nonce="${nonce}">

@@ -111,10 +111,10 @@ function Group(props: {
               onClick={() => at !== undefined && onSelect(`machine:${at}`)}
               className="-mx-1.5 block w-[calc(100%+12px)] rounded-1! px-1.5 py-1 text-left text-12 hover:bg-surface-2"
             >
-              <span className="mono block truncate" title={what}>
+              <span className="mono block wrap-anywhere" title={what}>
                 {what}
               </span>
-              <span className="block truncate text-ink-3">{detail}</span>
+              <span className="block text-ink-3 wrap-anywhere">{detail}</span>
             </button>
           </li>
         ))}

@@ -30,7 +30,7 @@ export function LetterPreview({ row }: { readonly row: LetterRow }) {
     <Card label="Selected dead letter" className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader
         title={
-          <span className="mono block max-w-48 truncate" title={row.subject}>
+          <span className="mono block max-w-36 truncate" title={row.subject}>
             {row.subject || "(no subject)"}
           </span>
         }

@@ -1,5 +1,7 @@
 import { SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { useState } from "react";
 import { FAMILY_STATUSES, selectsChildren } from "@/lib/child-filter.ts";
+import { cx } from "@/lib/cx.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -39,6 +41,9 @@ export function FilterBar(props: {
   const { filter, facets, choices, url, onClear } = props;
   const change = (to: Readonly<Record<string, string | undefined>>) =>
     url.set({ ...to, after: undefined }, "push");
+  // On a phone, the filters would fill the screen.
+  const [isUnfolded, setIsUnfolded] = useState(false);
+  const showsAll = isUnfolded || isNarrowed({ ...filter, q: undefined, children: undefined });
   const isOfFamily = FAMILY_STATUSES.some((status) => status === filter.is);
   return (
     <div className="flex flex-none flex-wrap items-center gap-2 border-b border-line px-3.5 py-2">
@@ -49,108 +54,117 @@ export function FilterBar(props: {
         value={filter.q ?? ""}
         onChange={(q) => url.set({ q, after: undefined })}
       />
-      <FieldFilter filter={filter} onChange={(to) => url.set({ ...to, after: undefined })} />
-      <FacetSelect
-        label="Machine"
-        any="Any machine"
-        value={filter.machine}
-        facets={facets?.machines}
-        choices={choices?.machines}
-        onChange={(machine) => change({ machine, version: undefined, state: undefined })}
-      />
-      {filter.machine && (
-        <>
-          <FacetSelect
-            label="Version"
-            any="Any version"
-            value={filter.version}
-            facets={facets?.versions}
-            choices={choices?.versions}
-            onChange={(version) => change({ version })}
-          />
-          <FacetSelect
-            label="State"
-            any="Any state"
-            value={filter.state}
-            facets={facets?.states}
-            choices={choices?.states}
-            labels={choices?.stateLabels}
-            onChange={(state) => change({ state })}
-          />
-        </>
+      {!showsAll && (
+        <Button className="narrow:hidden" glyph="filter" onClick={() => setIsUnfolded(true)}>
+          Filters
+        </Button>
       )}
-      <FacetSelect
-        label="Status"
-        any="Any status"
-        value={filter.is}
-        facets={facets?.displayStatuses}
-        choices={choices?.displayStatuses}
-        words={STATUS_CHOICES}
-        onChange={(is) => change({ is })}
-      />
-      {filter.status && (
+      <div className={cx("contents", !showsAll && "max-narrow:hidden")}>
+        <FieldFilter filter={filter} onChange={(to) => url.set({ ...to, after: undefined })} />
         <FacetSelect
-          label="In flight or ended"
-          any="In flight or ended"
-          value={filter.status}
-          facets={facets?.statuses}
-          choices={choices?.statuses}
-          words={STATUSES}
-          onChange={(status) => change({ status })}
+          label="Machine"
+          any="Any machine"
+          value={filter.machine}
+          facets={facets?.machines}
+          choices={choices?.machines}
+          onChange={(machine) => change({ machine, version: undefined, state: undefined })}
         />
-      )}
-      {filter.phase && (
+        {filter.machine && (
+          <>
+            <FacetSelect
+              label="Version"
+              any="Any version"
+              value={filter.version}
+              facets={facets?.versions}
+              choices={choices?.versions}
+              onChange={(version) => change({ version })}
+            />
+            <FacetSelect
+              label="State"
+              any="Any state"
+              value={filter.state}
+              facets={facets?.states}
+              choices={choices?.states}
+              labels={choices?.stateLabels}
+              onChange={(state) => change({ state })}
+            />
+          </>
+        )}
         <FacetSelect
-          label="Phase"
-          any="Any phase"
-          value={filter.phase}
-          facets={facets?.phases}
-          choices={choices?.phases}
-          words={PHASES}
-          onChange={(phase) => change({ phase })}
+          label="Status"
+          any="Any status"
+          value={filter.is}
+          facets={facets?.displayStatuses}
+          choices={choices?.displayStatuses}
+          words={STATUS_CHOICES}
+          onChange={(is) => change({ is })}
         />
-      )}
-      <FacetSelect
-        label="Dead letters"
-        any="With or without dead letters"
-        value={filter.attention}
-        facets={facets?.attention}
-        choices={undefined}
-        words={ATTENTIONS.filter(({ value }) => value === "letters" || value === filter.attention)}
-        onChange={(attention) => change({ attention })}
-      />
-      <TimeFilter
-        label="Age"
-        any="Any age"
-        presets={AGES}
-        value={{ preset: filter.age, from: filter.from, before: filter.before }}
-        onChange={({ preset, from, before }) => change({ age: preset, from, before })}
-      />
-      <FilterSelect
-        label="End"
-        any="Any end time"
-        value={filter.ended}
-        options={ENDED.map(({ value }) => value)}
-        labelOf={(ended) => ENDED.find(({ value }) => value === ended)?.label}
-        onChange={(ended) => change({ ended })}
-      />
-      <Select
-        label="Order"
-        value={orderOf(url)}
-        onChange={(event) =>
-          change({ order: event.target.value === "oldest" ? "oldest" : undefined })
-        }
-      >
-        <option value="newest">Newest first</option>
-        <option value="oldest">Oldest first</option>
-      </Select>
-      {!selectsChildren(isOfFamily ? { ...filter, is: undefined } : filter) && (
-        <Checkbox
-          label="Child sagas"
-          checked={url.get("children") === "show"}
-          onChange={(event) => change({ children: event.target.checked ? "show" : undefined })}
+        {filter.status && (
+          <FacetSelect
+            label="In flight or ended"
+            any="In flight or ended"
+            value={filter.status}
+            facets={facets?.statuses}
+            choices={choices?.statuses}
+            words={STATUSES}
+            onChange={(status) => change({ status })}
+          />
+        )}
+        {filter.phase && (
+          <FacetSelect
+            label="Phase"
+            any="Any phase"
+            value={filter.phase}
+            facets={facets?.phases}
+            choices={choices?.phases}
+            words={PHASES}
+            onChange={(phase) => change({ phase })}
+          />
+        )}
+        <FacetSelect
+          label="Dead letters"
+          any="With or without dead letters"
+          value={filter.attention}
+          facets={facets?.attention}
+          choices={undefined}
+          words={ATTENTIONS.filter(
+            ({ value }) => value === "letters" || value === filter.attention,
+          )}
+          onChange={(attention) => change({ attention })}
         />
-      )}
+        <TimeFilter
+          label="Age"
+          any="Any age"
+          presets={AGES}
+          value={{ preset: filter.age, from: filter.from, before: filter.before }}
+          onChange={({ preset, from, before }) => change({ age: preset, from, before })}
+        />
+        <FilterSelect
+          label="End"
+          any="Any end time"
+          value={filter.ended}
+          options={ENDED.map(({ value }) => value)}
+          labelOf={(ended) => ENDED.find(({ value }) => value === ended)?.label}
+          onChange={(ended) => change({ ended })}
+        />
+        <Select
+          label="Order"
+          value={orderOf(url)}
+          onChange={(event) =>
+            change({ order: event.target.value === "oldest" ? "oldest" : undefined })
+          }
+        >
+          <option value="newest">Newest first</option>
+          <option value="oldest">Oldest first</option>
+        </Select>
+        {!selectsChildren(isOfFamily ? { ...filter, is: undefined } : filter) && (
+          <Checkbox
+            label="Child sagas"
+            checked={url.get("children") === "show"}
+            onChange={(event) => change({ children: event.target.checked ? "show" : undefined })}
+          />
+        )}
+      </div>
       <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
       {(filter.failure || filter.retrying) && (
         <Button

@@ -73,9 +73,10 @@ export function InstanceTable(props: {
               <Td>
                 <Link
                   href={paths.instance(row.machineId, row.subject)}
+                  title={row.subject}
                   className="mono font-strong after:absolute after:inset-0"
                 >
-                  {row.subject}
+                  <span className="block max-w-80 truncate max-narrow:max-w-40">{row.subject}</span>
                 </Link>
               </Td>
               {shown.map(({ id }) => (

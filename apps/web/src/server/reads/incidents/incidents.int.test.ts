@@ -1,4 +1,10 @@
-import { defineProject, type Engine, NonRetryableError, sagaBuilder } from "@sagascope/core";
+import {
+  defineProject,
+  type Engine,
+  NonRetryableError,
+  RetryPolicy,
+  sagaBuilder,
+} from "@sagascope/core";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
@@ -34,6 +40,7 @@ const customs = sagaBuilder("customs")
 const order = sagaBuilder("order", { startEvent: "START" })
   .step("charge", {
     pauseOn: "retryable-error",
+
     async invoke({ idempotencyKey, subject }) {
       if (subject === "declined") throw new NonRetryableError("card declined");
       if (bank.isDown && /^(out|cancel)/.test(subject))
@@ -44,6 +51,7 @@ const order = sagaBuilder("order", { startEvent: "START" })
   })
   .step("clear", { invoke: customs, input: () => ({}) })
   .step("ship", {
+    retry: new RetryPolicy({ maxAttempts: 2, baseMs: 1 }),
     async invoke({ subject }) {
       if (subject === "locked") throw new NonRetryableError("no pickup slot");
       if (subject.startsWith("lost")) throw failure("socket hang up", { code: "ECONNRESET" });
@@ -247,4 +255,13 @@ it("a cancellation that waits for a paused step is reported as recorded, without
     isDeferred: true,
     detail: expect.stringContaining("is recorded"),
   });
+});
+
+it("the timeline of a step that was called once shows no retry", async () => {
+  const { entries } = await api().subjects.timeline({ subject: "locked" });
+  const steps = entries
+    .filter(({ kind }) => kind === "step")
+    .map(({ title, detail }) => `${title} ${detail}`);
+  expect(steps).toContain("→ undo clear ship failed");
+  expect(steps.join()).not.toMatch(/retry ship|backoff/);
 });

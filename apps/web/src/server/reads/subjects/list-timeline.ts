@@ -9,6 +9,7 @@ import { readEventRefs } from "../envelopes/event-refs.ts";
 import { contextsOf, numberAttempts } from "../instances/list-calls.ts";
 import { type Key, keysQuery } from "../instances/matching-instances.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
+import { getSagaModels } from "../sagas/read-saga.ts";
 import { listAttempts } from "./list-attempts.ts";
 
 const ENTRIES_MAX = 200;
@@ -96,7 +97,7 @@ async function listSteps(
     take,
   });
   const labels = await readLabels(prisma, rows);
-  const labelled = rows.map((row) => {
+  const labelled = (await withoutLastBackoffs(prisma, rows)).map((row) => {
     const { state, event } = labels(row);
     return { ...row, states: row.states.map((path) => state(path)), event: event(row.event) };
   });
@@ -109,6 +110,45 @@ async function listSteps(
     detail: `${event === TERMINATE_EVENT ? "terminated without compensation" : triggerWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
     href: paths.instance(machineId, subject, { rev: revision }),
   }));
+}
+
+interface Transition extends Key {
+  readonly revision: number;
+  readonly chartId: number;
+  readonly event: string;
+  readonly states: readonly string[];
+}
+
+/** A step's last failure passes through its retry state too. That is left out, so that no retry shows which never happened. */
+async function withoutLastBackoffs<Row extends Transition>(
+  prisma: PrismaClient,
+  rows: readonly Row[],
+): Promise<Row[]> {
+  const models = await getSagaModels(prisma, [...new Set(rows.map(({ chartId }) => chartId))]);
+  const beside = (row: Row, by: number): Row | undefined =>
+    rows.find(
+      (one) =>
+        one.machineId === row.machineId &&
+        one.subject === row.subject &&
+        one.revision === row.revision + by,
+    );
+  const isLastBackoff = (row: Row): boolean => {
+    const step = models
+      .get(row.chartId)
+      ?.saga?.steps.find(({ retryState }) => row.states.join() === retryState);
+    const next = beside(row, 1);
+    return (
+      step !== undefined &&
+      next?.event.startsWith("after.") === true &&
+      !next.states.includes(step.state)
+    );
+  };
+  return rows
+    .filter((row) => !isLastBackoff(row))
+    .map((row) => {
+      const before = beside(row, -1);
+      return before && isLastBackoff(before) ? { ...row, event: before.event } : row;
+    });
 }
 
 async function listActions(prisma: PrismaClient, ofSubject: string): Promise<TimelineEntry[]> {

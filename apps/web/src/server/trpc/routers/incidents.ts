@@ -12,6 +12,7 @@ import { countWorkersAlive } from "../../reads/workers/count-workers-alive.ts";
 import { readProcedure, router } from "../init.ts";
 
 const JOBS_MAX = 100;
+const STUCK_REUSE_MS = 15_000; // the query reads every active instance, and most stuck ones are listed by their dead letters
 
 export const incidentsRouter = router({
   /** Everything that may need a person: the incidents, their unfinished jobs, and the state of the engine itself. */
@@ -32,7 +33,11 @@ export const incidentsRouter = router({
         stalled: await listStalledWork(sql, { exceptHeld: true }),
         held: await listHeldInstances(sql),
         inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
-        stuckGroups: await listStuckGroups(prisma),
+        stuckGroups: await ctx.reads.share(
+          `${JSON.stringify(ctx.actor.machines ?? "all")} stuck`,
+          () => listStuckGroups(prisma),
+          { reuseMs: STUCK_REUSE_MS },
+        ),
         overdueByMachine: await countOverdue(prisma),
         lateWork: await shareLateWork(ctx),
         activeAlertCount: isLimitedRole
