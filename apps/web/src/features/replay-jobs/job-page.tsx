@@ -26,7 +26,6 @@ import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ApplyButton } from "./components/apply-button.tsx";
-import { InstanceJobFacts } from "./components/instance-job-facts.tsx";
 import { JobControls } from "./components/job-controls.tsx";
 import { JobFacts } from "./components/job-facts.tsx";
 import { JobItems } from "./components/job-items.tsx";
@@ -118,7 +117,7 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
           <JobProgress job={job} />
           {isJobInProgress(job) && <SpeedLine job={job} speed={speed} />}
           <JobControls job={job} mayChange={mayChange} roleName={me.data?.role} />
-          {isInstanceJob(job) ? <InstanceJobFacts job={job} /> : <JobFacts job={job} />}
+          <JobFacts job={job} />
         </div>
         <JobItems job={job} />
       </div>

@@ -1,3 +1,10 @@
+import type { ReactNode } from "react";
+import {
+  describeInstanceJobFilter,
+  describeJobAction,
+  formatJobParameters,
+  isInstanceJob,
+} from "@/components/jobs/instance-job-format.ts";
 import { describeReplayJobFilter, type Job } from "@/components/jobs/job-format.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -5,58 +12,43 @@ import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { Time } from "@/ui/time.tsx";
 
-/** The job's frozen selection of dead letters, and its settings. */
+const wrapped = (text: string | null | undefined): ReactNode =>
+  text && (
+    <span className="block max-h-40 overflow-y-auto whitespace-normal wrap-anywhere">{text}</span>
+  );
+
+/** The job's frozen selection, and its settings. */
 export function JobFacts({ job }: { readonly job: Job }) {
-  const left = Object.entries(job.leftOut);
+  const excluded = Object.entries(job.leftOut).map(
+    ([source, count]) => `${formatCount(count)} of ${source}s`,
+  );
+  const facts: Record<string, ReactNode> = {
+    ...(isInstanceJob(job)
+      ? {
+          action: wrapped(describeJobAction(job)),
+          parameters: wrapped(formatJobParameters(job)),
+          selected: `${formatPlural(job.letters, "instance")} of ${job.machineId}`,
+          filter: wrapped(describeInstanceJobFilter(job.filter)),
+        }
+      : {
+          selected: `${formatPlural(job.letters, "dead letter")} of ${formatPlural(job.subjects, "subject")}`,
+          filter: wrapped(describeReplayJobFilter(job.filter)),
+          excluded: excluded.join(", "),
+          "canary wait":
+            job.replay && (job.canaryWaitMs ? formatDuration(job.canaryWaitMs) : "off"),
+          project: job.project,
+        }),
+    "frozen at": <Time at={job.cutOffAt} />,
+    reason: wrapped(job.reason),
+    job: <IdText id={job.id} />,
+  };
   return (
     <Card label="Selection" className="flex-none">
       <CardHeader title="Selection" sub="frozen" />
-      <div className="px-3.5 py-2.5">
-        <KeyValues
-          entries={[
-            [
-              "selected",
-              `${formatPlural(job.letters, "dead letter")} of ${formatPlural(job.subjects, "subject")}`,
-            ],
-            [
-              "filter",
-              <span key="f" title={describeReplayJobFilter(job.filter)}>
-                {describeReplayJobFilter(job.filter)}
-              </span>,
-            ],
-            ["cut-off", <Time key="c" at={job.cutOffAt} />],
-
-            ...(left.length > 0
-              ? [
-                  [
-                    "excluded",
-                    left.map(([source, count]) => `${formatCount(count)} of ${source}s`).join(", "),
-                  ] as const,
-                ]
-              : []),
-            ...(job.replay
-              ? [
-                  [
-                    "canary wait",
-                    job.canaryWaitMs ? formatDuration(job.canaryWaitMs) : "off",
-                  ] as const,
-                ]
-              : []),
-            ["project", job.project],
-            ...(job.reason
-              ? [
-                  [
-                    "reason",
-                    <span key="r" className="whitespace-normal">
-                      {job.reason}
-                    </span>,
-                  ] as const,
-                ]
-              : []),
-            ["job", <IdText key="j" id={job.id} />],
-          ]}
-        />
-      </div>
+      <KeyValues
+        className="px-3.5 py-2.5"
+        entries={Object.entries(facts).filter(([, value]) => value)}
+      />
     </Card>
   );
 }
