@@ -46,7 +46,7 @@ export function BulkDryRunPane(props: {
     >
       <header className="mb-2.5 flex items-center gap-2">
         <Glyph name="flask" size="sm" className="text-ink-2" />
-        <h3 className="text-13 font-semibold">Dry run of these {formatCount(selection.letters)}</h3>
+        <h3 className="text-13 font-semibold">Dry run</h3>
         <span className="ml-auto text-12 text-ink-3">
           {dryRunJob && <Time at={dryRunJob.createdAt} />}
         </span>

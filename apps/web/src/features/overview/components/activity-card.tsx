@@ -42,7 +42,7 @@ export function ActivityCard(props: {
   const series: readonly ChartSeries[] = [
     { label: "successful", tone: STATUS_STYLES.completed.tone, values: charts.completed },
     { label: "unsuccessful", tone: STATUS_STYLES.compensated.tone, values: stopped },
-    { label: "unfinished", tone: STATUS_STYLES.failed.tone, values: charts.failed },
+    { label: "needed repair", tone: STATUS_STYLES.failed.tone, values: charts.failed },
   ];
   return (
     <Card label="Activity" className="grid grid-cols-1 gap-3 px-3.5 py-3">

@@ -19,9 +19,6 @@ const wrapped = (text: string | null | undefined): ReactNode =>
 
 /** The job's frozen selection, and its settings. */
 export function JobFacts({ job }: { readonly job: Job }) {
-  const excluded = Object.entries(job.leftOut).map(
-    ([source, count]) => `${formatCount(count)} of ${source}s`,
-  );
   const facts: Record<string, ReactNode> = {
     ...(isInstanceJob(job)
       ? {
@@ -33,7 +30,9 @@ export function JobFacts({ job }: { readonly job: Job }) {
       : {
           selected: `${formatPlural(job.letters, "dead letter")} of ${formatPlural(job.subjects, "subject")}`,
           filter: wrapped(describeReplayJobFilter(job.filter)),
-          excluded: excluded.join(", "),
+          excluded: Object.entries(job.leftOut)
+            .map(([source, count]) => `${formatCount(count)} of ${source}s`)
+            .join(", "),
           "canary wait":
             job.replay && (job.canaryWaitMs ? formatDuration(job.canaryWaitMs) : "off"),
           project: job.project,

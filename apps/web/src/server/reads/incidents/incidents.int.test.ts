@@ -262,6 +262,6 @@ it("the timeline of a step that was called once shows no retry", async () => {
   const steps = entries
     .filter(({ kind }) => kind === "step")
     .map(({ title, detail }) => `${title} ${detail}`);
-  expect(steps).toContain("→ undo clear ship failed");
+  expect(steps).toContain("→ undo clear on ship failed");
   expect(steps.join()).not.toMatch(/retry ship|backoff/);
 });
