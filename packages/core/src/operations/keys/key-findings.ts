@@ -32,7 +32,12 @@ export function keyFindings(keys: readonly RepeatedKey[], repeat: Repeat): reado
     .filter(({ history }) => history.mayHaveTakenEffect)
     .toSorted((one, other) => other.history.ageMs - one.history.ageMs);
   const oldest = open.filter((key) => open.find(({ name }) => name === key.name) === key);
-  const verdicts = open.flatMap((key) => verdictOf(key, repeat) ?? []);
+  // The answer for a `forEach` is about the items that have reported no success.
+  const isForOthers = open.some(({ history }) => !history.hasSucceeded);
+  const verdicts = open.flatMap(
+    (key) =>
+      verdictOf(key, isForOthers && key.history.hasSucceeded ? { by: repeat.by } : repeat) ?? [],
+  );
   return [...oldest.map(ageFinding), ...new Map(verdicts.map((one) => [one.detail, one])).values()];
 }
 
