@@ -1,4 +1,5 @@
 import type { Answer } from "@sagascope/core";
+import { sentence } from "@/lib/sentence.ts";
 import { RadioGroup } from "@/ui/radio-group.tsx";
 
 /** The answers to "Did it take effect?". */
@@ -7,6 +8,11 @@ export const ANSWER_LABELS = {
   undone: "Yes, and it was undone by hand",
   "no-effect": "No, it had no effect",
 } as const satisfies Record<Answer, string>;
+
+/** An answer's label where that question is not asked: `Keep it`. */
+export function withoutYes(label: string): string {
+  return sentence(label.replace(/^Yes, (and )?/, ""));
+}
 
 const OPTIONS = [
   ...(Object.keys(ANSWER_LABELS) as Answer[]).map((value) => ({

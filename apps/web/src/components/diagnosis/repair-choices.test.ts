@@ -103,3 +103,39 @@ it.each([
   expect(asksForFinding(cause)).toBe(isQuestion);
   expect(choices[0]?.mayBeDefault).toBe(false);
 });
+
+const defaultsOf = (cause: DiagnosedCause) =>
+  choicesOf(cause).map(({ label, mayBeDefault }) => `${label}${mayBeDefault ? " (default)" : ""}`);
+
+it("preselects a lookup, unless it has found nothing before", () => {
+  const lookup = onLetter("lookup");
+  const answers = ["Yes, undo it", "Yes, keep it", "Yes, and it was undone by hand"];
+  expect(defaultsOf(causeOf(UNKNOWN, lookup, UNDO, ANSWER))).toEqual([
+    "Ask the provider (default)",
+    ...answers,
+  ]);
+  expect(defaultsOf(causeOf(UNKNOWN, UNDO, ANSWER, lookup))).toEqual([
+    ...answers,
+    "Ask the provider",
+  ]);
+});
+
+it("does not ask whether a step took effect once its service has said so", () => {
+  expect(defaultsOf(causeOf({ ...UNKNOWN, hasSucceeded: true }, UNDO, ANSWER))).toEqual([
+    "Undo it",
+    "Keep it",
+    "It was undone by hand",
+  ]);
+});
+
+it("offers to send an expired key only as the operator's answer", () => {
+  const cause = causeOf(
+    { ...STOPPED, isInDoubt: true },
+    act("resume", { isKeyExpired: true }),
+    SUPPLY,
+  );
+  expect(defaultsOf(cause)).toEqual([
+    "Yes, continue with its result",
+    "No, send its expired key again",
+  ]);
+});

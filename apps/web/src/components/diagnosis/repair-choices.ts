@@ -7,7 +7,7 @@ import type {
   SuggestedAction,
 } from "@sagascope/core/internal";
 import { FINDINGS } from "@/lib/answer-words.ts";
-import { ANSWER_LABELS } from "../command/answer-field.tsx";
+import { ANSWER_LABELS, withoutYes } from "../command/answer-field.tsx";
 import type { Confirmation } from "../command/command-panel.tsx";
 import type { Order } from "../command/order.ts";
 import { stepName } from "./cause-words.ts";
@@ -81,6 +81,7 @@ export function choicesOf(
       const isFinding = Boolean(answer ?? onlyIf ?? action.isKeyExpired);
       return {
         ...words,
+        label: isKnownToHaveSucceeded(cause) ? withoutYes(words.label) : words.label,
         value: `${kind} ${answer}`,
         order: orderOf(action, answer),
         permission: permissionOf(action),
@@ -123,6 +124,11 @@ export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
     (first?.kind === "resolve" && first.answers !== undefined) ||
     actions.some(({ onlyIf }) => onlyIf)
   );
+}
+
+/** Whether the operator need not find out if the step took effect, but only decide if it stays. */
+export function isKnownToHaveSucceeded({ problem }: DiagnosedCause): boolean {
+  return problem.kind === "unknown-outcome" && problem.hasSucceeded === true;
 }
 
 /** What to do before choosing, for a cause that asks for no finding. */

@@ -32,6 +32,7 @@ import {
   type Choice,
   choicesOf,
   instructionOf,
+  isKnownToHaveSucceeded,
   withResult,
 } from "./repair-choices.ts";
 import {
@@ -235,6 +236,7 @@ function Target({ offer: { place, path, key } }: { readonly offer: Offer }) {
 
 function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
   if (!asksForFinding(cause)) return instructionOf(cause);
+  if (isKnownToHaveSucceeded(cause)) return "Its service has reported that it took effect.";
   return (
     <>
       Did it take effect?{" "}

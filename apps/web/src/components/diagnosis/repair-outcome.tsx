@@ -26,7 +26,7 @@ export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Re
     <>
       <CommandResult
         command={{ real: run, verdictOf: outcomeVerdict }}
-        action={intent?.action}
+        action={isLookupOutcome(run.answer?.report?.outcome ?? "") ? undefined : intent?.action}
         resolvedTitle={`Recorded: ${intent?.action}.`}
       />
       {status === "failed" && intent?.isUndo && hasCalled && (

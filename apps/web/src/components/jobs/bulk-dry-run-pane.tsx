@@ -22,6 +22,7 @@ import {
 } from "./bulk-format.ts";
 import { ImportedNote } from "./imported-note.tsx";
 import { itemNoun } from "./instance-job-format.ts";
+import { itemDetails } from "./job-format.ts";
 import { actionOf } from "./job-words.ts";
 import { ReplaySucceeded } from "./replay-succeeded.tsx";
 
@@ -165,8 +166,8 @@ function FailureReasons({ job, count }: { readonly job: Job; readonly count: num
     { intervalMs: REFRESH_MS },
   );
   const reasonCounts = new Map<string, number>();
-  for (const { why, outcome } of query.data ?? []) {
-    const words = why ?? outcome ?? "not specified";
+  for (const item of query.data ?? []) {
+    const words = itemDetails(item) ?? item.outcome ?? "not specified";
     reasonCounts.set(words, (reasonCounts.get(words) ?? 0) + 1);
   }
   const first = [...reasonCounts].sort(([, one], [, other]) => other - one).slice(0, REASONS_SHOWN);

@@ -104,6 +104,7 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
           numbersFit: numbers !== undefined,
           isPending: start.isPending || start.isSuccess,
         });
+  const acted = { ...selection, letters: letters - (dryRunJob?.outcomes.old_key ?? 0) };
   const command = bulkReplayCliCommand(selection, pace, includeOldKeys);
   return (
     <>
@@ -188,7 +189,7 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
             disabled={obstacle !== undefined}
             onClick={() => start.mutate()}
           >
-            {approval.label ?? `${actionTitle(selection)}${force ? ", forced" : ""}`}
+            {approval.label ?? `${actionTitle(acted)}${force ? ", forced" : ""}`}
           </Button>
         )}
       </DialogFoot>

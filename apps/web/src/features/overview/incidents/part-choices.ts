@@ -1,5 +1,5 @@
 import type { Answer } from "@sagascope/core";
-import { ANSWER_LABELS } from "@/components/command/answer-field.tsx";
+import { ANSWER_LABELS, withoutYes } from "@/components/command/answer-field.tsx";
 import { actionTitle, type Worded } from "@/components/jobs/job-words.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -32,6 +32,8 @@ export function describePart(part: Part): { state: StateName; text: string; href
   const href = paths.deadLetters({ ...part.filter });
   const { reason, step } = part.work;
   const sagas = formatPlural(part.count, step?.isItem ? "item" : step ? "saga" : "instance");
+  if (part.hasSucceeded)
+    return { state: "dead", text: `${formatPlural(part.count, "call")} still in effect`, href };
   if (reason === "unknown_outcome")
     return { state: "dead", text: `${formatPlural(part.count, "outcome")} unknown`, href };
   if (reason === "dead_letter_state") return { state: "failed", text: `${sagas} failed`, href };
@@ -41,7 +43,7 @@ export function describePart(part: Part): { state: StateName; text: string; href
 
 /** Whether the choices depend on what the operator finds in the step's service. */
 export function asksForFinding(part: Part): boolean {
-  return part.kind === "letters" && part.work.reason === "unknown_outcome";
+  return part.kind === "letters" && part.work.reason === "unknown_outcome" && !part.hasSucceeded;
 }
 
 /** The jobs that repair a part, best first. Empty if its items have to be repaired one by one. */
@@ -119,11 +121,16 @@ export function choicesOf(part: Part): readonly Choice[] {
     ...one,
     isFinal: true,
   }));
+  if (part.hasSucceeded)
+    return findings
+      .filter(({ value }) => value !== "no-effect")
+      .map((one) => ({ ...one, label: withoutYes(one.label) }));
   return lookup === "open" ? [ask, ...findings] : [...findings, ...asking];
 }
 
 /** The text of the button that opens a part. */
 export function buttonText(part: Part): string | undefined {
   const [first] = choicesOf(part);
-  return first?.isFinal ? `Settle ${formatPlural(part.count, "outcome")}` : first?.label;
+  const noun = asksForFinding(part) ? "outcome" : "call";
+  return first?.isFinal ? `Settle ${formatPlural(part.count, noun)}` : first?.label;
 }

@@ -46,7 +46,7 @@ export function PartRepair(props: Props) {
           <RadioGroup
             label={
               !asksForFinding(part) ? (
-                "Repair"
+                "What to do"
               ) : (
                 <>
                   Did it take effect?{" "}

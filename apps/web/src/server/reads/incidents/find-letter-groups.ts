@@ -43,7 +43,7 @@ export async function findLetterGroups(
   const findings = rows.flatMap((row): Finding[] => {
     const letter = letters.find(({ id }) => id === row.id);
     if (letter === undefined) return [];
-    const { id: _id, error, isInDoubt, lookup, ...work } = letter;
+    const { id: _id, error, isInDoubt, hasSucceeded, lookup, ...work } = letter;
     const { cause, machine, reason, count, project, firstAt, lastAt } = row;
     const filter = { machine, cause, reason, type: row.type ?? undefined };
     const id = Object.values(filter).join(" ");
@@ -53,7 +53,17 @@ export async function findLetterGroups(
       {
         ...{ consumer: machine, name, error, firstAt, lastAt, isUrgent: true },
         isCompensation: work.step?.isCompensation ?? false,
-        part: { kind: "letters", id, count, filter, project, work, isInDoubt, lookup },
+        part: {
+          kind: "letters",
+          id,
+          count,
+          filter,
+          project,
+          work,
+          isInDoubt,
+          hasSucceeded,
+          lookup,
+        },
       },
     ];
   });

@@ -21,6 +21,7 @@ export type Part = {
       readonly project: string;
       readonly work: LetterWork;
       readonly isInDoubt: boolean;
+      readonly hasSucceeded?: true | undefined;
       readonly lookup?: DescribedLetter["lookup"];
     }
   | {

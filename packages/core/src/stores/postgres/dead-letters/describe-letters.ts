@@ -36,6 +36,8 @@ export interface DescribedLetter extends LetterWork {
   readonly error: string;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
+  /** Set for an unknown outcome whose service has since reported the step's success. */
+  readonly hasSucceeded?: true;
   /** Set if its provider can be asked. `found-nothing`: it has been, and had no record of the call. */
   readonly lookup?: "open" | "found-nothing" | undefined;
 }
@@ -115,6 +117,7 @@ export async function describeLetters(
       ...placeOf(row, sagas.get(row.hash ?? "")),
       error: lastErrorText(errors, redactor) ?? redactor.redactText(row.title),
       isInDoubt: reason === "unknown_outcome" || (source === "effect" && isInDoubt(row.errors)),
+      ...(row.errors.at(-1)?.name === "LateSuccess" && { hasSucceeded: true as const }),
       ...(isOpen && row.keys?.[callIdOf(ref)]?.hasLookup && { lookup }),
     };
   });

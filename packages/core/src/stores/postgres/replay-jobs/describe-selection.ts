@@ -36,11 +36,11 @@ export async function describeSelection(sql: Sql, selectionId: string): Promise<
   );
   const [letter] = await describeLetters(sql, common ? [common.id] : []);
   if (common === undefined || letter === undefined) return;
-  const { id: _id, isInDoubt: _isInDoubt, lookup: _lookup, error, name, ...rest } = letter;
+  const { error, name, consumer, source, reason, step } = letter;
   const { fingerprint, isOneType } = common;
   const cause = fingerprint && { fingerprint, error: failurePattern({ reason: "error", error }) };
   const action: LetterAction = {
-    work: { ...rest, name: isOneType ? name : "", ...(cause && { cause }) },
+    work: { consumer, source, reason, step, name: isOneType ? name : "", ...(cause && { cause }) },
   };
   await sql.query("describe selection", WRITE, [selectionId, JSON.stringify(action)]);
 }
