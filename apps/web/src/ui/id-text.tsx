@@ -12,7 +12,7 @@ const HUES = {
   failed: "text-red",
 } as const;
 
-/** An id with its middle elided. The full id is in the tooltip and the accessible name. Clicking copies it. */
+/** An id with its middle elided. The full id is in the tooltip, and available to screen readers. Clicking copies it. */
 export function IdText(props: {
   readonly id: string;
   readonly lengthMax?: number;
@@ -20,11 +20,11 @@ export function IdText(props: {
   readonly className?: string;
 }) {
   const { id, lengthMax, copy = true, className } = props;
-  const text = <span aria-hidden="true">{elideMiddle(id, lengthMax)}</span>;
+  const text = elideMiddle(id, lengthMax);
   if (!copy) {
     return (
       <span title={id} className={cx("mono", className)}>
-        {text}
+        <span aria-hidden="true">{text}</span>
         <span className="sr-only">{id}</span>
       </span>
     );
@@ -35,18 +35,18 @@ export function IdText(props: {
 function CopyableId(props: {
   readonly id: string;
   readonly className?: string;
-  readonly text: React.ReactNode;
+  readonly text: string;
 }) {
   const { state, copy } = useCopy();
   return (
     <button
       type="button"
       title={props.id}
-      aria-label={`Copy ${props.id}`}
+      aria-label={`Copy ${props.text}`} // voice control needs the visible text; the title is the description
       onClick={() => void copy(props.id)}
       className={cx("group/id mono inline-flex items-center gap-1 text-left", props.className)}
     >
-      {props.text}
+      <span aria-hidden="true">{props.text}</span>
       <Glyph
         name={GLYPHS[state]}
         size="xs"

@@ -8,7 +8,7 @@ const DISMISSED_KEY = "sagascope-example-dismissed";
 
 /** The example's traffic always begins with these orders. */
 const LINKS = [
-  { label: "Find order 42", href: paths.search("order 42") },
+  { label: "Find order 42", href: paths.subject("order-42") },
   { label: "Repair an unknown charge", href: paths.instance("purchase", "order-45") },
   { label: "Read a service’s AsyncAPI page", href: paths.asyncapiOf("payment") },
 ];
