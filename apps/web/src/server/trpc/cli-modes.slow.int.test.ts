@@ -51,6 +51,7 @@ const READS: readonly Case[] = [
   ["dlq replay $letter", 0, { outcome: "processed" }],
   ["dlq replay $letter --force --reason why", 0],
   ["dlq replay nothing", 2],
+  ["dlq lookup $letter", 2, { outcome: "refused" }],
   ["dlq resolve $letter", 0, { dryRun: true }],
   ["dlq resolve $letter --answer kept", 2, { outcome: "refused" }],
   ["dlq list --machine till", 0, subjects("both-letter")],

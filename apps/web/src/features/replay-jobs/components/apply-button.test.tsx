@@ -64,6 +64,7 @@ describe("ApplyButton", () => {
       canary: 5,
       ratePerSecond: 7,
       pauseShare: 0.2,
+      includeOldKeys: false,
     });
   });
 
