@@ -150,7 +150,17 @@ function leftOpenFields({
  * A job's outcome counts without its imported messages. The job stores an imported message as `processed`, or as
  * `duplicate` if another dead letter's replay already sent it.
  */
-function outcomesOf({ outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
+/** The outcomes whose stored names would mislead in a job of lookups. */
+const LOOKUP_LABELS: Readonly<Record<string, string>> = {
+  retrying: "asks the provider",
+  refused: "cannot be looked up",
+};
+
+function outcomesOf({ kind, outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
+  if (kind === "lookup")
+    return Object.fromEntries(
+      Object.entries(outcomes).map(([name, count]) => [LOOKUP_LABELS[name] ?? name, count]),
+    );
   if (sent === 0) return outcomes;
   const { processed = 0, duplicate = 0, ...others } = outcomes;
   const left = {
@@ -246,7 +256,7 @@ function itemTableText(items: readonly ReplayItemView[], isLookup: boolean): str
       item.letterId,
       item.subject ?? "-",
       ...resultOf(item, isLookup),
-      item.causeTitle ?? "-",
+      (isLookup ? item.why : null) ?? item.causeTitle ?? "-",
     ]),
     "no failures to list",
   );
@@ -258,8 +268,8 @@ function resultOf(
 ): readonly [state: string, outcome: string] {
   if (replay !== undefined) return ["sent", replay.label.toLowerCase()];
   if (sentAt) return ["passed", "would be sent"];
-  const compensates = !isLookup && reason === "unknown_outcome" && outcome === "retrying";
-  if (isLookup && outcome === "retrying") return [state, "asks the provider"];
+  if (isLookup) return [state, LOOKUP_LABELS[outcome ?? ""] ?? outcome ?? "-"];
+  const compensates = reason === "unknown_outcome" && outcome === "retrying";
   return [state, compensates ? "runs the compensation" : (outcome ?? "-")];
 }
 

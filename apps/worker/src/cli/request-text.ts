@@ -6,7 +6,7 @@ const CONDITIONS = {
   "no-effect": "if it had no effect",
 } as const;
 
-const KEY_EXPIRED = "its key has expired: only if the provider has no record of the failed call";
+const KEY_EXPIRED = "only if the provider has no record of the expired key that this sends again";
 
 /** The command that performs a suggested action, as a dry run. */
 export function suggestionText(suggested: SuggestedAction): string {

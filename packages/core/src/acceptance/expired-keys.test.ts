@@ -168,7 +168,11 @@ describe("a restart after the answer kept, with an expired key", () => {
     );
     await run("resolve", { answer: "kept" });
     expect((await run("restart")).warnings).toContainEqual(expect.stringContaining("has expired"));
-    expect(kinds()).toEqual(["resume", "skip", "compensate"]);
+    expect(kinds()).toEqual(["skip", "compensate"]);
+    const target = { machineId: "order", subject: "o-1" };
+    const action = { kind: "resume", answer: "no-effect" } as const;
+    const resume = await run({ kind: "resume", request: { kind: "instance", target, action } });
+    expect(resume.refusals).toEqual([expect.stringContaining("has answered that it took effect")]);
     await run("skip");
     expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
     expect(provider.log).toEqual(["send"]);

@@ -256,3 +256,26 @@ describe("a lookup", () => {
     expect(() => charging(options)(createForgetfulProvider(simulatedClock()))).toThrow(message);
   });
 });
+
+it("asks again if the key expires while a lookup that lags is running", async () => {
+  const clock = simulatedClock();
+  const provider = createForgetfulProvider(clock, "lose response");
+  const order = sagaBuilder("order")
+    .step("charge", {
+      ...asking(provider),
+      retry: retryEvery(HOUR_MS - 30_000),
+      async lookup(call) {
+        const ageMs = clock.now().getTime() - call.firstSentAt.getTime();
+        const answer =
+          ageMs < HOUR_MS ? { found: "nothing" as const } : await provider.lookup(call);
+        await clock.sleep(20_000);
+        return answer;
+      },
+    })
+    .machine();
+  const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }), { clock });
+  await engine.client.start("order", "o-1", {});
+  await engine.advance(DAY_MS);
+  expect(await engine.client.get("order", "o-1")).toMatchObject({ value: "completed" });
+  expect(provider.books).toHaveLength(1);
+});

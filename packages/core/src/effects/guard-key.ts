@@ -87,16 +87,21 @@ async function beforeSending(
   // The provider would answer a repeat with this result, if it still had the key.
   if (output !== undefined && (isExpired || lookup)) return { kind: "answered", output };
   const startedAtMs = deps.env.clock.now().getTime();
+  const elapsedMs = (): number => deps.env.clock.now().getTime() - startedAtMs;
   const isOld = history.ageMs >= (lifetimeMs ?? OLD_KEY_MS);
   if (lookup !== undefined && (mayHaveTakenEffect || isOld)) {
-    const reply = await ask(deps, { ...attempt, lookup }, control);
-    // A lookup that fails holds back neither a key that was turned away, nor one that an operator has just checked.
-    const isNeeded = mayHaveTakenEffect && !(isChecked && effect.attempts === 1);
+    let reply = await ask(deps, { ...attempt, lookup }, control);
+    // A lookup may lag. Only the key covers that, unless the key had expired before the lookup began.
+    const hasExpiredSince = !isOld && history.ageMs + elapsedMs() >= (lifetimeMs ?? Infinity);
+    if (reply.found === "nothing" && hasExpiredSince)
+      reply = await ask(deps, { ...attempt, lookup }, control);
+    // A lookup that fails holds back no key that an operator has just checked. One that was turned away may hide a
+    // request that the client resent, so it is held back once it has expired.
+    const isNeeded = (mayHaveTakenEffect || isExpired) && !(isChecked && effect.attempts === 1);
     if (reply.found !== "nothing" && (reply.found !== undefined || isNeeded)) return reply.outcome;
     if (reply.found === "nothing" && hasReference && !history.hasSucceeded) return undefined;
   }
-  const elapsedMs = deps.env.clock.now().getTime() - startedAtMs;
-  if (!mayHaveTakenEffect || ageMs + elapsedMs < (lifetimeMs ?? Infinity)) return undefined;
+  if (!mayHaveTakenEffect || ageMs + elapsedMs() < (lifetimeMs ?? Infinity)) return undefined;
   const { attempts, commandId, call, src } = effect;
   const isOfRepair = attempts === 1 && (commandId ?? call.repeatsKey) !== undefined;
   return { kind: "failed", error: new KeyExpiredError(src, isOfRepair) };

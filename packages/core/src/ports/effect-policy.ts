@@ -17,8 +17,8 @@ const UNHANDLED_ATTEMPTS_MAX = 5;
  */
 export const ISOLATED_CRASHES_MIN = 5;
 
-/** An attempt of a step with a lookup may ask, send and ask again. */
-export const REQUESTS_WITH_LOOKUP = 3;
+/** An attempt of a step with a lookup may ask, ask again if its key has expired meanwhile, send, and ask once more. */
+export const REQUESTS_WITH_LOOKUP = 4;
 
 /** A call's timeout and retry settings. */
 export interface EffectPolicy {

@@ -160,7 +160,7 @@ function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
   const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
   return [
     problem.hasSucceeded
-      ? `${step} succeeded after the saga had stopped waiting for it`
+      ? `${step} ${problem.isFound ? "took effect, as its lookup has found" : "succeeded after the saga had stopped waiting for it"}`
       : `${step} may have taken effect${because(error)}${replay}`,
     isDuplicate && "It has also run under another key, so this effect would be a duplicate",
     compensation === "sent" && "Its compensation was sent, and the service has not replied yet",

@@ -193,7 +193,7 @@ function FailureReasons({ job, count }: { readonly job: Job; readonly count: num
         className="mt-1"
         href={paths.replayJob(job.id, { which: "notThrough" })}
       >
-        These {formatPlural(count, itemNoun(job))}
+        {count === 1 ? `This ${itemNoun(job)}` : `These ${formatPlural(count, itemNoun(job))}`}
       </ButtonLink>
     </div>
   );

@@ -124,7 +124,8 @@ export function outcomeLines(
   reasons: Selection["reasons"] = {},
 ): OutcomeLine[] {
   const { outcomes, sent = 0 } = job;
-  const skipped = job.skipped - (outcomes.old_key ?? 0);
+  const unasked = job.kind === "lookup" ? (outcomes.refused ?? 0) : 0;
+  const skipped = job.skipped - (outcomes.old_key ?? 0) - unasked;
   const order = Object.keys(OUTCOMES);
   const isMixed = actionOf(job) === "replay";
   // The stored outcomes count a sent imported message as processed, so separate the two here.
@@ -142,6 +143,7 @@ export function outcomeLines(
         ["processed", "retrying"].includes(outcome) && {
           label: doneLabel({ ...job, dryRun: true }),
         }),
+      ...(unasked > 0 && outcome === "refused" && { label: "cannot be looked up" }),
       ...(isInstanceJob(job) && outcome === "refused" && { label: REPLAY_OUTCOMES.refused.dry }),
     }))
     .sort((one, other) => order.indexOf(one.outcome) - order.indexOf(other.outcome));
@@ -194,7 +196,7 @@ export function bulkDisabledReason(form: {
     }
     if (dryRunJob.succeeded === 0) {
       if (dryRunJob.outcomes?.old_key)
-        return "Nothing to do: their keys are old, so they are left out.";
+        return "Their keys are old, so they are left out. Open each one, and check its provider.";
       return dryRunJob.state === "done"
         ? "Nothing to do: none would succeed."
         : "None would succeed in the dry run so far.";

@@ -221,6 +221,8 @@ export function jobItemBadge(
   if (outcome === null) return appearance;
   if (outcome in LOOKUP_OUTCOMES)
     return { ...appearance, label: LOOKUP_OUTCOMES[outcome] ?? outcome };
+  if (kind === "lookup" && outcome === "refused")
+    return { ...appearance, label: "cannot be looked up" };
   if (outcome === "unknown") return { label: "unknown", tone: "amber" };
   if (replay)
     return { label: replay.label.toLowerCase(), tone: SEND_STATUS_STYLES[replay.state].tone };

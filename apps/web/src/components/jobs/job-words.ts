@@ -87,6 +87,7 @@ export function actionTitle(job: Worded): string {
 
 /** `retried`, or for a dry run `would be retried`. */
 export function doneLabel(job: Omit<Worded, "letters"> & { readonly dryRun: boolean }): string {
+  if (job.kind === "lookup" && !job.dryRun) return "found";
   return `${job.dryRun ? "would be " : ""}${WORDS[actionOf(job)].done}`;
 }
 

@@ -309,9 +309,10 @@ function leftInChild(cause: Explanation): readonly string[] {
   )
     return [`${lead} ${clauseOf(problem)}.`];
   const error = isStated ? "" : because(problem.error);
-  const what = problem.hasSucceeded
-    ? "succeeded after the saga had stopped waiting for it"
-    : `may have taken effect${error}`;
+  const success = problem.isFound
+    ? "took effect, as its lookup has found"
+    : "succeeded after the saga had stopped waiting for it";
+  const what = problem.hasSucceeded ? success : `may have taken effect${error}`;
   return [`${lead} step ${stepText(problem)} ${what}.`, `${unknownOutcomeAdvice(problem)}.`];
 }
 

@@ -106,6 +106,8 @@ interface UnknownOutcome {
   readonly compensation: "available" | "none" | "owed" | "repeats" | "sent" | "confirmed";
   /** Set if the service has reported the step's success, and no compensation has run. */
   readonly hasSucceeded?: true | undefined;
+  /** Set if a lookup has reported that. */
+  readonly isFound?: true | undefined;
   /** Set if the step has run again under another key, so that this key's effect would be a second one. */
   readonly isDuplicate?: true | undefined;
 }

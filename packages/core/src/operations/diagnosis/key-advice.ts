@@ -9,7 +9,7 @@ import { type Repairing, targetsOf } from "../commands/seen-facts.ts";
 import { stoppedIn } from "../instances/deepest-cause.ts";
 import { failedCallOf } from "../instances/family-commands.ts";
 import { needsAnswer } from "../keys/key-findings.ts";
-import { keysOfCall } from "../keys/repeated-keys.ts";
+import { isKeptKey, keysOfCall } from "../keys/repeated-keys.ts";
 import { findAskable } from "../letters/plan-lookup.ts";
 import { onLetter, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";
@@ -26,12 +26,16 @@ export function withKeyAdvice(
   const instance = facts.instances.find(isAt(at));
   const policyOf = instance && policiesOf(facts, instance);
   if (!instance?.reading || !policyOf) return actions;
-  const isExpired = hasExpired(
-    facts,
-    instance,
-    repeatedCallOf(instance.reading.records.calls, problem),
-  );
-  const advised = isExpired ? withExpiredKey(actions, problem, at) : actions;
+  const { calls, letters } = instance.reading.records;
+  const repeated = repeatedCallOf(calls, problem);
+  const isExpired = hasExpired(facts, instance, repeated);
+  const own = calls.filter(({ idempotencyKey }) => idempotencyKey === repeated?.idempotencyKey);
+  // The answer that an expired key needs would contradict an earlier one.
+  const advised = isExpired
+    ? withExpiredKey(actions, problem, at).filter(
+        ({ isKeyExpired }) => !(isKeyExpired && isKeptKey(own, letters)),
+      )
+    : actions;
   const asked = problem.letterId ? findAskable(instance.reading, problem.letterId) : "";
   if (typeof asked === "string" || !policyOf(asked.call.ref).hasLookup) return advised;
   if (problem.kind === "stopped" && !problem.isInDoubt) return advised;

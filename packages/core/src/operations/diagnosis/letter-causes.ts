@@ -68,6 +68,7 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     ...(letter.errorName === "LateSuccess" &&
       entry?.hasSucceeded &&
       !entry.compensation && { hasSucceeded: true }),
+    ...(entry?.hasSucceeded && entry.source === "lookup" && { isFound: true }),
     ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
     compensation: replayOf(letter, found),
   };

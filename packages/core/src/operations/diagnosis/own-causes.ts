@@ -219,7 +219,11 @@ function pausedAtChild(
     pivotOf(parent.chart, cause.problem.step) === "at" &&
     child.phase !== "completed" &&
     child.ledger?.some((entry) => standingOf(entry) !== "cleared");
-  const refused = (isOnlyRead || isRefusedAgain(child)) && { isRetryRefused: true };
+  // A compensation that was skipped without an answer prevents the child's restart for good.
+  const isFinal = effects.some(
+    ({ declared, standing }) => standing === "unanswered" && declared === "undone",
+  );
+  const refused = (isOnlyRead || isFinal || isRefusedAgain(child)) && { isRetryRefused: true };
   const problem = { ...cause.problem, error, thrownAt, ...refused };
   return { ...cause, problem, actions: refused ? answers : actions };
 }

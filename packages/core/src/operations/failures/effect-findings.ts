@@ -108,7 +108,13 @@ function ownFindings(
       ? [finding(name, "warning", `${fact}, and runs again`)]
       : [finding(name, "refusal", `${fact}: if it is safe to run twice, allow it to repeat`)];
   if (entry.answer === "kept" && entry.key !== undefined)
-    return [finding(name, "warning", `${fact}: it keeps its key, so that it is applied once`)];
+    return [
+      finding(
+        name,
+        "warning",
+        `${fact}: it keeps its key, which its provider applies once while it remembers it`,
+      ),
+    ];
   if (entry.isIrreversible && standingOf(entry) === "in-effect")
     return [finding(name, "warning", `${fact}: its child saga does not run again`)];
   return [finding(name, "refusal", fact + (ADVICE[remainderOf(entry) ?? "unknown"] ?? ""))];

@@ -32,6 +32,8 @@ export function endedStateOf(
   item: EndedLetter,
 ): "succeeded" | "failed" | "skipped" {
   if (job.kind === "retry" && item.outcome === "ignored") return "skipped";
+  // A selection cannot tell which dead letters have a lookup.
+  if (job.kind === "lookup" && item.outcome === "refused") return "skipped";
   if (UNCHANGED.includes(item.outcome)) return "skipped";
   return isSuccess(job, item) ? "succeeded" : "failed";
 }

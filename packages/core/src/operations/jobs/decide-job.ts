@@ -30,7 +30,7 @@ function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
   const outcomes = untriedOutcomesOf(job);
   const untried = outcomes.reduce((sum, outcome) => sum + (job.outcomes[outcome] ?? 0), 0);
-  const failed = counts.failed - (outcomes.includes("refused") ? (job.outcomes.refused ?? 0) : 0);
+  const failed = counts.failed - (job.kind === "restart" ? (job.outcomes.refused ?? 0) : 0);
   if (failed > 0 && counts.open === 0) {
     const of = counts.succeeded + failed;
     return { ...unchanged, state: "paused", why: `${failed} of the first ${of} failed` };

@@ -8,7 +8,7 @@ import { callLabel } from "../../sagas/call-labels.ts";
 import type { Finding } from "../findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { keyFindings, type Repeat, type RepeatedKey } from "./key-findings.ts";
-import type { KeysOfInstance } from "./repeated-keys.ts";
+import { isKeptKey, type KeysOfInstance } from "./repeated-keys.ts";
 
 /**
  * Check the age of the keys that a repair sends again.
@@ -33,7 +33,7 @@ async function loadKeys(
   const histories = [...groupBy(calls, (call) => call.idempotencyKey).values()].flatMap((own) => {
     const history = keyHistoryOf(own);
     return history?.mayHaveTakenEffect
-      ? { history, ref: own[0]?.ref ?? "", src: own[0]?.src ?? "" }
+      ? { history, own, ref: own[0]?.ref ?? "", src: own[0]?.src ?? "" }
       : [];
   });
   const instance = histories.length > 0 ? (await lanes.load([at], [])).instance(at) : undefined;
@@ -42,11 +42,13 @@ async function loadKeys(
   const lookup = env.machines.version(at.machineId, instance.chartId);
   if (lookup.kind === "missing") return [];
   const { runtime } = lookup;
+  const letters = (await lanes.findPastLetters?.(at)) ?? [];
   return histories
     .filter(({ ref }) => !runtime.saga?.calls.get(callIdOf(ref))?.isReadOnly)
-    .map(({ history, ref, src }) => ({
+    .map(({ history, own, ref, src }) => ({
       name: callLabel(runtime.saga ? callIdOf(ref) : src),
       history,
+      isKept: isKeptKey(own, letters),
       policy: keyFactsOf(keyPolicyOf(runtime, ref)),
     }));
 }

@@ -10,6 +10,8 @@ export interface RepeatedKey {
   readonly name: string;
   readonly history: KeyHistory;
   readonly policy: KeyFacts;
+  /** Whether an operator has answered that the key took effect. */
+  readonly isKept?: boolean;
 }
 
 /** How a key is repeated. */
@@ -60,13 +62,15 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
   const { name, history, policy } = key;
   const { lifetimeMs, hasLookup } = policy;
   const isOld = history.ageMs >= (lifetimeMs ?? OLD_KEY_MS);
+  if (isChecked && key.isKept && !history.hasSucceeded)
+    return finding("Evidence", "refusal", `'${name}' cannot have had no effect: ${adviceOf(key)}`);
   if (isChecked)
     return history.hasSucceeded
       ? finding("Evidence", "refusal", `its service has reported that '${name}' succeeded`)
       : finding(
           "Answer",
           "fine",
-          `this records that '${name}' has had no effect, so its key is sent again`,
+          `this records that '${name}' has had no effect, so its key is sent again${hasLookup ? " unless its lookup finds the call" : ""}`,
         );
   if (history.output !== undefined && (hasLookup || (isOld && lifetimeMs !== undefined)))
     return finding(
@@ -86,7 +90,7 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
     );
   const expired = `the idempotency key of '${name}' has expired, and may have taken effect`;
   if (by === "call" && (needsAnswer(key) || !hasLookup))
-    return finding("Old key", "refusal", `${expired}: ${adviceOf(history)}`);
+    return finding("Old key", "refusal", `${expired}: ${adviceOf(key)}`);
   const unless = hasLookup
     ? ", before its lookup was declared: unless the lookup finds the call, "
     : ": ";
@@ -97,8 +101,10 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
   return finding("Old key", "warning", expired + unless + end);
 }
 
-function adviceOf({ hasSucceeded }: KeyHistory): string {
-  return hasSucceeded
-    ? "its service has reported a success, so skip the call with its result"
-    : "check its provider, then skip the call if it took effect, or repeat this with the answer no-effect if it did not";
+function adviceOf({ history, isKept }: RepeatedKey): string {
+  if (history.hasSucceeded)
+    return "its service has reported a success, so skip the call with its result";
+  return isKept
+    ? "an operator has answered that it took effect, so skip the call with its result"
+    : "check its provider. If it has no record of the key, repeat this with the answer no-effect. Otherwise the diagnosis shows how to go on without the call";
 }

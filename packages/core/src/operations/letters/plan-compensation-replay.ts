@@ -10,13 +10,15 @@ import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/recor
 import type { EffectWrite } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
+import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
 import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
+import { successorOf } from "../ledger/answer-findings.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
-import { findLetterEntry } from "./letter-entry.ts";
+import { findLetterEntry, type LetterEntry } from "./letter-entry.ts";
 
 /** A call that may have taken effect, and the compensation of its step. */
 interface CompensationTarget {
@@ -57,6 +59,7 @@ export async function planCompensationReplay(
       ...findings,
       ...twice,
       ...ofKeys,
+      ...completionFindings(found),
       keyFinding(undoing.call),
       resultOf(undoing, command.dryRun),
     ],
@@ -114,6 +117,13 @@ export function compensationReplayFindings(
         "the dead letter is resolved already: the compensation may be applied twice",
       ),
   ].filter((found) => found !== false);
+}
+
+/** A completed saga may have tolerated the unknown outcome of an effect that it wanted. */
+function completionFindings(found: LetterEntry | undefined): readonly Finding[] {
+  if (!found?.instance.states.includes(SAGA_STATES.completed)) return [];
+  const detail = "the saga has completed, so this may undo an effect that it wanted";
+  return successorOf(found.ledger, found.entry) ? [] : [finding("Compensation", "warning", detail)];
 }
 
 /** The idempotency key has a finding of its own, so that a bulk job can group the warnings of many dead letters. */

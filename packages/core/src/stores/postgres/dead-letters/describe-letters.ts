@@ -77,6 +77,8 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
   readonly keys: DeclaredKeys["current"] | null;
 }
 
+/** In place of the engine's report, which names one item. */
+const SUCCESS_TEXT = "the service reported a success after the saga had gone on";
 const CACHED_MAX = 500;
 const sagasByHash = new Map<string, SagaModel | undefined>();
 
@@ -112,12 +114,15 @@ export async function describeLetters(
       reason === "paused" && source === "effect" ? isInDoubt(errors) : call !== undefined;
     const ref = stepRefOfLetter(row.workKey) ?? row.ref ?? "";
     const lookup = call?.found === "nothing" ? "found-nothing" : "open";
+    const hasSucceeded = row.errors.at(-1)?.name === "LateSuccess";
     return {
       ...{ id, consumer, source, reason },
       ...placeOf(row, sagas.get(row.hash ?? "")),
-      error: lastErrorText(errors, redactor) ?? redactor.redactText(row.title),
+      error: hasSucceeded
+        ? SUCCESS_TEXT
+        : (lastErrorText(errors, redactor) ?? redactor.redactText(row.title)),
       isInDoubt: reason === "unknown_outcome" || (source === "effect" && isInDoubt(row.errors)),
-      ...(row.errors.at(-1)?.name === "LateSuccess" && { hasSucceeded: true as const }),
+      ...(hasSucceeded && { hasSucceeded }),
       ...(isOpen && row.keys?.[callIdOf(ref)]?.hasLookup && { lookup }),
     };
   });

@@ -12,6 +12,7 @@ import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import type { PastCall } from "../../../ports/records.ts";
 import type { DisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../../sagas/saga-state.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import { findRevision } from "../operations/find-revision.ts";
@@ -23,6 +24,7 @@ const EFFECTS_MAX = 100;
 const READ_RESULTS = `
   SELECT (SELECT e.output FROM sagascope.effect e
           WHERE e.machine_id = k.machine_id AND e.subject = k.subject AND e.idempotency_key = k.key AND e.status = 'done'
+            AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
           ORDER BY e.revision DESC LIMIT 1) AS output,
          CASE WHEN row_number() OVER (PARTITION BY k.machine_id, k.subject ORDER BY k.n) = 1 THEN (
            SELECT i.snapshot FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject) END AS snapshot
