@@ -169,3 +169,8 @@ export function itemSettlementsOf(
 ): readonly ItemSettlement[] {
   return settlements.filter((one): one is ItemSettlement => one.kind.startsWith("item"));
 }
+
+/** The id under which a step, or its compensation, declares the policy of a call. A replay's ref ends in `#<command>`. */
+export function callIdOf(ref: string): string {
+  return groupRefOf(ref.replace(/#.*/s, ""));
+}

@@ -1,8 +1,7 @@
 import { TYPED_ABOVE } from "@/lib/job-start.ts";
 import { TextField } from "@/ui/field.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-
-type Consent = Readonly<Record<"reason" | "typed", string>>;
+import type { Consent } from "./use-consent.tsx";
 
 /**
  * The fields for the reason and, for a large selection, for typing the count as confirmation. Neither is ever

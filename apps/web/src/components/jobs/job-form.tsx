@@ -27,6 +27,7 @@ import { DialogFoot } from "./dialog-foot.tsx";
 import { isInstanceJob } from "./instance-job-format.ts";
 import { actionTitle } from "./job-words.ts";
 import { useBulkDryRun } from "./use-bulk-dry-run.ts";
+import { useConsent } from "./use-consent.tsx";
 
 const SECOND_MS = 1_000;
 
@@ -72,7 +73,7 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
   );
   const [chosenForce, setForce] = useState<boolean>();
   const force = chosenForce ?? origin.data?.force ?? false;
-  const [consent, setConsent] = useState({ reason: "", typed: "" });
+  const [consent, setConsent] = useConsent();
   const [includeOldKeys, setIncludeOldKeys] = useState(false);
   const { dryRunJob, running, error, rehearse } = useBulkDryRun(selection, {
     force,

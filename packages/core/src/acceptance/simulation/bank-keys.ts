@@ -1,14 +1,18 @@
 // The bank's memory of idempotency keys, and its answers to lookups.
 import type { LookupResult } from "../../charts/logic.ts";
-import { BEHAVIOURS } from "./behaviours.ts";
-import type { Request } from "./providers.ts";
+import { BEHAVIOURS, type Behaviour } from "./behaviours.ts";
 import { KEY_LIFETIME_TICKS } from "./scenario.ts";
 
 /** For how long a lookup may miss a request that has taken effect. */
 const LAG_TICKS = 1;
 
+interface Keyed {
+  readonly key: string;
+  readonly behaviour: Behaviour;
+}
+
 /** What the bank has received. */
-export interface BankKeys {
+export interface BankKeys<Request> {
   /**
    * Note that a request has left its queue, if any, and has reached the bank.
    *
@@ -19,10 +23,10 @@ export interface BankKeys {
   find(key: string, isLagging: boolean): LookupResult<{ readonly id: string }>;
 }
 
-export function createBankKeys(
+export function createBankKeys<Request extends Keyed>(
   tickNow: () => number,
   isUnapplied: (request: Request) => boolean,
-): BankKeys {
+): BankKeys<Request> {
   const accepted = new Map<string, { readonly request: Request; readonly tick: number }>();
   const latest = new Map<string, Request>();
   return {

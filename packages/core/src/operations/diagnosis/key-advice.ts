@@ -1,7 +1,7 @@
 // How a step's key lifetime and lookup change the advice. The conditions are those of the dry run.
 
 import { keyHistoryOf } from "../../planner/saga/key-history.ts";
-import { callIdOf } from "../../planner/saga/key-policy.ts";
+import { callIdOf } from "../../ports/item-groups.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";

@@ -1,6 +1,7 @@
 import { groupBy } from "../../kernel/group-by.ts";
 import { keyHistoryOf } from "../../planner/saga/key-history.ts";
-import { callIdOf, keyPolicyOf } from "../../planner/saga/key-policy.ts";
+import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
+import { callIdOf } from "../../ports/item-groups.ts";
 import type { CommandRecord } from "../../ports/records.ts";
 import type { ReplayOrigin } from "../../ports/step-commit.ts";
 import { keyFactsOf } from "../../projects/declared-keys.ts";

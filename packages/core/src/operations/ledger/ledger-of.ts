@@ -1,7 +1,7 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
-import { callIdOf } from "../../planner/saga/key-policy.ts";
+import { callIdOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
 import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";

@@ -1,13 +1,8 @@
 import type { KeyPolicy } from "../../charts/logic.ts";
 import type { StepResult } from "../../instances/step-result.ts";
-import { groupRefOf } from "../../ports/item-groups.ts";
+import { callIdOf } from "../../ports/item-groups.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
-
-/** The id under which a step, or its compensation, declares the policy of a call. A replay's ref ends in `#<command>`. */
-export function callIdOf(ref: string): string {
-  return groupRefOf(ref.replace(/#.*/s, ""));
-}
 
 /** The lifetime and lookup that the code declares for a call, if any. */
 export function keyPolicyOf({ definition }: MachineRuntime, ref: string): KeyPolicy | undefined {

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { JobForm, permissionsOf } from "@/components/jobs/job-form.tsx";
 import type { Job } from "@/components/jobs/job-format.ts";
+import { ReasonScope } from "@/components/jobs/use-consent.tsx";
 import { MissingPermission } from "@/components/missing-permission.tsx";
 import { RepeatSteps } from "@/components/repeat-steps.tsx";
 import { formatCount } from "@/lib/format-number.ts";
@@ -63,7 +64,9 @@ export function PartRepair(props: Props) {
           />
         </div>
       )}
-      {chosen && <Frozen key={chosen.value} {...props} choice={chosen} />}
+      <ReasonScope>
+        {chosen && <Frozen key={chosen.value} {...props} choice={chosen} />}
+      </ReasonScope>
     </>
   );
 }

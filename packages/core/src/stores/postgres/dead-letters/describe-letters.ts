@@ -4,8 +4,7 @@ import { isInDoubt, stepRefOfLetter } from "../../../operations/diagnosis/letter
 import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { failureIn } from "../../../operations/failures/step-failure.ts";
 import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
-import { callIdOf } from "../../../planner/saga/key-policy.ts";
-import { itemIndexOf } from "../../../ports/item-groups.ts";
+import { callIdOf, itemIndexOf } from "../../../ports/item-groups.ts";
 import type { Found } from "../../../ports/records.ts";
 import type { DeclaredKeys } from "../../../projects/declared-keys.ts";
 import { workLabel } from "../../../sagas/call-labels.ts";

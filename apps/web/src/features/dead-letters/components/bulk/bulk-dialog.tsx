@@ -27,7 +27,9 @@ export function BulkDialog(props: {
     trpc.replayJobs.selection.queryOptions({ id }, { staleTime: Number.POSITIVE_INFINITY }),
   );
   const title = query.data ? bulkDialogTitle(query.data) : "Selection";
-  const isWide = query.data?.purpose === "replay" || query.data?.action?.answer !== undefined;
+  const isWide =
+    ["replay", "lookup"].includes(query.data?.purpose ?? "") ||
+    query.data?.action?.answer !== undefined;
   return (
     <Dialog
       open
@@ -55,6 +57,7 @@ function describeOrigin({ createdBy, project }: Selection): string {
 
 function Form({ onDone, ...props }: BulkFormProps & { readonly onDone: () => void }) {
   switch (props.selection.purpose) {
+    case "lookup":
     case "replay":
       return (
         <JobForm selection={ofLetters(props.selection)} onClose={props.onClose}>

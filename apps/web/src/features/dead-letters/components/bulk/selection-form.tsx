@@ -1,4 +1,4 @@
-import { type ComponentProps, type ReactNode, useState } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import {
   bulkButtonLabel,
   bulkDisabledReason,
@@ -6,6 +6,7 @@ import {
 } from "@/components/jobs/bulk-format.ts";
 import { ConsentFields } from "@/components/jobs/consent-fields.tsx";
 import { DialogFoot } from "@/components/jobs/dialog-foot.tsx";
+import { useConsent } from "@/components/jobs/use-consent.tsx";
 import { Button } from "@/ui/button.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 
@@ -27,7 +28,7 @@ interface SelectionFormProps extends BulkFormProps {
 /** The form of a bulk action that needs a reason but no dry run. */
 export function SelectionForm(props: SelectionFormProps) {
   const { selection, isPending, button } = props;
-  const [consent, setConsent] = useState({ reason: "", typed: "" });
+  const [consent, setConsent] = useConsent();
   const obstacle = bulkDisabledReason({
     selection,
     ...consent,
