@@ -120,7 +120,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   const hanging = new Set<Order>();
   const unapplied = new Set<Request>();
   const queue = new Map<Request, () => void>();
-  const keys = createBankKeys(tickNow, (request) => unapplied.has(request));
+  const keys = createBankKeys<Request>(tickNow, (request) => unapplied.has(request));
   const lookups: { readonly order: Order; readonly key: string; readonly found: string }[] = [];
   const received = new Set<Request>();
   let hasRecovered = false;
