@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
+import { keyHistoryOf } from "../planner/saga/key-history.ts";
+import type { KeyCall } from "../ports/records.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
@@ -278,4 +280,10 @@ it("asks again if the key expires while a lookup that lags is running", async ()
   await engine.advance(DAY_MS);
   expect(await engine.client.get("order", "o-1")).toMatchObject({ value: "completed" });
   expect(provider.books).toHaveLength(1);
+});
+
+it("a late success counts for the key of a call that an operator has passed over", () => {
+  const call = { status: "done", isSupplied: true, output: null, startedAtMs: 0, errors: [] };
+  const history = keyHistoryOf([{ ...call, hasSucceededLate: true } as unknown as KeyCall]);
+  expect(history).toMatchObject({ hasSucceeded: true, output: undefined });
 });

@@ -34,8 +34,9 @@ export function keyHistoryOf(calls: readonly KeyCall[]): KeyHistory | undefined 
   const sent = calls.filter(({ startedAtMs }) => startedAtMs !== undefined);
   const [first] = sent;
   if (first === undefined) return undefined;
-  const succeeded = sent.filter(({ status, isSupplied, hasSucceededLate }) =>
-    status === "done" ? !isSupplied : hasSucceededLate,
+  const succeeded = sent.filter(
+    ({ status, isSupplied, hasSucceededLate }) =>
+      hasSucceededLate || (status === "done" && !isSupplied),
   );
   const latest = sent.findLast(({ status, errors }) => status !== "pending" || errors.length > 0);
   const isRefused = latest?.errors.at(-1)?.found === "refused";
@@ -44,7 +45,7 @@ export function keyHistoryOf(calls: readonly KeyCall[]): KeyHistory | undefined 
     ageMs: first.ageMs ?? 0,
     mayHaveTakenEffect: succeeded.length > 0 || (!isRefused && sent.some(leavesDoubt)),
     hasSucceeded: succeeded.length > 0,
-    output: succeeded.find(({ output }) => output !== undefined)?.output,
+    output: succeeded.find(({ output, isSupplied }) => output !== undefined && !isSupplied)?.output,
     hasReference: first.hasLookup === true,
     wasWithheld: latest?.errors.at(-1)?.code === "KEY_EXPIRED",
   };
