@@ -146,16 +146,16 @@ function leftOpenFields({
   ];
 }
 
-/**
- * A job's outcome counts without its imported messages. The job stores an imported message as `processed`, or as
- * `duplicate` if another dead letter's replay already sent it.
- */
 /** The outcomes whose stored names would mislead in a job of lookups. */
 const LOOKUP_LABELS: Readonly<Record<string, string>> = {
   retrying: "asks the provider",
   refused: "cannot be looked up",
 };
 
+/**
+ * A job's outcome counts without its imported messages. The job stores an imported message as `processed`, or as
+ * `duplicate` if another dead letter's replay already sent it.
+ */
 function outcomesOf({ kind, outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
   if (kind === "lookup")
     return Object.fromEntries(

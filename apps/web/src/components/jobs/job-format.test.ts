@@ -107,3 +107,9 @@ describe("a finished job", () => {
     },
   );
 });
+
+it("a job is not done while dead letters that it could not look up are open", () => {
+  const counts = { succeeded: 2, failed: 0, held: 0, skipped: 1, outcomes: { refused: 1 } };
+  const badge = jobStatusBadge({ state: "done", canaryPassed: true, dryRun: false, ...counts });
+  expect(badge.label).toBe("Some left open");
+});

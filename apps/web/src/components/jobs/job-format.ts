@@ -58,8 +58,13 @@ export function jobStatusBadge(
         return { ...SEND_STATUS_STYLES["failed-again"], label: "Failed again" };
       if (job.failed + job.held + failedAgain === 0) {
         if (replay) return { ...SEND_STATUS_STYLES[replay.state], label: replay.label };
-        const { old_key = 0, found_pending = 0, found_nothing = 0 } = job.outcomes ?? {};
-        if (old_key + found_pending + found_nothing > 0)
+        const {
+          old_key = 0,
+          found_pending = 0,
+          found_nothing = 0,
+          refused = 0,
+        } = job.outcomes ?? {};
+        if (old_key + found_pending + found_nothing + refused > 0)
           return {
             label: `${job.succeeded === 0 ? "All" : "Some"} left open`,
             tone: "amber",
