@@ -23,6 +23,8 @@ export interface Case {
   readonly workRatio: 1 | 10;
   /** Whether `size` is the delay added to each database round trip, rather than an amount of work. */
   readonly isDelayed?: true;
+  /** The worker's `--max-old-space-size`. The run fails if it needs more. */
+  readonly heapMb?: number;
   readonly seed?: (engine: BenchEngine, size: number) => Promise<void>;
   readonly runs: readonly Run[];
 }
@@ -128,6 +130,31 @@ export const CASES: readonly Case[] = [
         work: (engine) => Promise.all([engine.start(), setTimeout(IDLE_MS)]),
       },
       transitions,
+    ],
+  },
+  {
+    name: "large-sagas",
+    size: 200,
+    unit: "sagas of 1 MB",
+    workRatio: 10,
+    heapMb: 512,
+    runs: [
+      {
+        name: `start and sleep, ${SAGAS_AT_ONCE} at once`,
+        work: async (engine, size) => {
+          await engine.start();
+          for (let from = 0; from < size; from += SAGAS_AT_ONCE) {
+            const started = publish(engine, "large", SAGAS_AT_ONCE, (n) => `order-${from + n}`);
+            await Promise.all([engine.committed(2 * SAGAS_AT_ONCE), started]);
+          }
+        },
+      },
+      {
+        name: "all wake at once",
+        prepare: async ({ pool }) =>
+          void (await pool.query("UPDATE sagascope.timer SET due_at = now()")),
+        work: (engine, size) => commit(engine, 2 * size),
+      },
     ],
   },
   {

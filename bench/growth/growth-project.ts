@@ -68,6 +68,15 @@ function saga(id: string, service: () => Promise<string>) {
   return { chart: builder.build(), logic: { ...builder.logic(), services: { service } } };
 }
 
+/** A saga that keeps a result of 1 MB while it sleeps, and then makes one more call. */
+const large = sagaBuilder("large", { startEvent: "GO" })
+  .step("fetch", {
+    invoke: async ({ subject }) => ({ text: Buffer.alloc(1e6, `${subject} `).toString() }),
+  })
+  .sleep("term", { durationMs: 86_400_000 })
+  .step("file", { invoke: () => setTimeout(SERVICE_MS, "ok") })
+  .machine();
+
 const actors = { item: fromPromise(async ({ input }) => input) };
 
 const timedCall = (target: string) =>
@@ -120,6 +129,7 @@ export function growthProject(receiptTtlMs?: number): Project {
     { chart: sleeper, logic: {} },
     saga("quick", async () => "ok"),
     saga("slow", () => setTimeout(SERVICE_MS, "ok")),
+    large,
     fromXState(timed),
     fromXState(fanOut),
   ];

@@ -100,9 +100,10 @@ async function runWorker(
   signal: AbortSignal,
 ): Promise<WorkerReadings> {
   const proxy = measured.isDelayed ? await openDelayProxy(databaseUrl, size) : undefined;
+  const heap = measured.heapMb === undefined ? [] : [`--max-old-space-size=${measured.heapMb}`];
   try {
     const child = fork(WORKER, [proxy?.url ?? databaseUrl, measured.name, run.name, String(size)], {
-      execArgv: ["--import", AS_WORKER],
+      execArgv: ["--import", AS_WORKER, ...heap],
       timeout: RUN_MAX_MS,
       killSignal: "SIGKILL",
       signal,

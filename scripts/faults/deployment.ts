@@ -61,6 +61,7 @@ export async function createDeployment(
     SAGASCOPE_HEARTBEAT_MS: String(LEASE_MS / 4),
     SAGASCOPE_SESSION_GRACE_MS: "1000",
     SAGASCOPE_SWEEP_MS: "1000",
+    SAGASCOPE_CACHE_MB: "1", // so that instances are evicted and loaded again
     SAGASCOPE_STOP_MS: "2000",
   };
   const applications = new Map<number, WorkerProcess>();

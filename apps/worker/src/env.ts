@@ -76,6 +76,8 @@ const schema = z.object({
    * Maximum concurrent step transactions. The upper bound is below the size of a worker's connection pool for steps.
    */
   SAGASCOPE_BATCHES_MAX: optionalCount(1, 6),
+  /** The memory for a worker's cached instances, in megabytes. */
+  SAGASCOPE_CACHE_MB: optionalCount(1, 65_536),
   /** Fallback polling interval for work that arrived without a notification. */
   SAGASCOPE_SWEEP_MS: optionalCount(10, 60_000),
   /** How long a stopping worker may take to finish its in-flight work. Unfinished work is released. */
@@ -149,6 +151,7 @@ export interface WorkerPace {
   readonly heldMax?: number;
   readonly batchMax?: number;
   readonly batchesMax?: number;
+  readonly cacheMb?: number;
   readonly sweepMs?: number;
   readonly stopMs?: number;
 }
@@ -202,6 +205,7 @@ export function parseEnv(
       heldMax: data.SAGASCOPE_HELD_MAX,
       batchMax: data.SAGASCOPE_BATCH_MAX,
       batchesMax: data.SAGASCOPE_BATCHES_MAX,
+      cacheMb: data.SAGASCOPE_CACHE_MB,
       sweepMs: data.SAGASCOPE_SWEEP_MS,
       stopMs: data.SAGASCOPE_STOP_MS,
     }),

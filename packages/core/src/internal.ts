@@ -48,6 +48,7 @@ export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
+export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
 export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";

@@ -45,3 +45,12 @@ it.each([
   expect(await after()).toMatchObject({ state: "completed", results: { fetch: nested } });
   expect((await endEventOf(engine)).omitted).toBe(omitted);
 });
+
+it("a child saga receives a large number in its input as a number", async () => {
+  const sum = sagaBuilder<{ units: number }>("sum")
+    .step("add", { invoke: async ({ context }) => context.input.units + 1e15 })
+    .machine();
+  const order = sagaBuilder("order").step("send", { invoke: sum, input: () => ({ units: 2e18 }) });
+  const { after } = await startOrder([order.machine(), sum]);
+  expect(await after()).toMatchObject({ results: { send: { add: 2.001e18 } } });
+});

@@ -2,6 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { parseTagged } from "../kernel/json-text.ts";
+import { UnredactableError, unrecordedMarker } from "../kernel/redaction/errors.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
 import type { DeadLetterReason, DeadLetterSource, ErrorRecord, NewDeadLetter } from "./letter.ts";
 
@@ -118,6 +119,9 @@ function redactEnvelope(
     return typeof value === "string" ? [[name, value] as const] : [];
   });
   const named = capture.redact(Object.fromEntries(names), machineId);
-  const value = { ...(named.value as JsonObject), data: whole.value };
+  const value = {
+    ...(named.value as JsonObject),
+    data: unrecordedMarker(new UnredactableError("it is too large or too deep")),
+  };
   return { value, paths: [...named.paths, "/data"] };
 }

@@ -1,5 +1,6 @@
 import type { JsonValue } from "../kernel/json.ts";
 import { unrecordedMarker } from "../kernel/redaction/errors.ts";
+import { redactWhatFits } from "../kernel/redaction/redact-what-fits.ts";
 import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import { seal, sealedKeyId } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
@@ -32,8 +33,7 @@ export function createLetterCapture(
     redact(value: JsonValue, machineId) {
       const redactor = redactorFor(machineId);
       try {
-        const { value: shown, paths } = redactor.redact(value);
-        return { value: shown as JsonValue, paths };
+        return redactWhatFits(redactor, value);
       } catch (error) {
         return { value: unrecordedMarker(error), paths: [""] };
       }

@@ -15,6 +15,8 @@ export interface DispatcherLimits {
   readonly besideMin: number;
   /** Fallback polling interval for work without a notification: late-committing rows, timers and lost notifications. */
   readonly sweepMs: number;
+  /** The memory for cached instances. What a batch loads, and the backlog of service calls, are limited in proportion. */
+  readonly cacheBytesMax: number;
 }
 
 export const DEFAULT_LIMITS: DispatcherLimits = {
@@ -24,6 +26,7 @@ export const DEFAULT_LIMITS: DispatcherLimits = {
   batchesMax: 2,
   besideMin: 16,
   sweepMs: 250,
+  cacheBytesMax: 64 * 2 ** 20,
 };
 
 /**
@@ -42,3 +45,8 @@ export function nextBatchSize(
 
 /** Maximum relay results per transaction. It can be high because one statement usually settles them all. */
 export const RELAY_RESULTS_MAX = 1_000;
+
+/** The JSON size of the instances that one batch may load. Planning and writing make several copies of each. */
+export function loadBytesMaxOf({ cacheBytesMax }: DispatcherLimits): number {
+  return Math.ceil(cacheBytesMax / 8);
+}

@@ -71,7 +71,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const { store, limits, logger } = deps;
   const nowMs = () => performance.now();
   const lanes = createLanes();
-  const cache = createInstanceCache();
+  const cache = createInstanceCache(limits.cacheBytesMax);
   const redeliveries = createRedeliveryWatch(nowMs);
   const claim = createDeliveryClaim(store);
   const conditions = createConditions();

@@ -15,7 +15,7 @@ import {
 } from "./batches/settle-result.ts";
 import { type BatchWork, type CommandWork, sortWork } from "./batches/sort-work.ts";
 import { traceResults } from "./batches/trace-work.ts";
-import type { DispatcherLimits } from "./dispatcher-limits.ts";
+import { type DispatcherLimits, loadBytesMaxOf } from "./dispatcher-limits.ts";
 import type { EffectCalls } from "./effect-calls.ts";
 import type { HandedStarts } from "./handed-starts.ts";
 import type { DeliveryClaim } from "./lanes/delivery-claim.ts";
@@ -72,7 +72,14 @@ export function createWorkRunner(deps: WorkRunnerDependencies): WorkRunner {
   let backgroundTasks = 0;
 
   const logHeld = createHeldWorkLog(logger, nowMs);
-  const batchDeps = { env, store, prepareCharts, cache, redeliveries };
+  const batchDeps = {
+    env,
+    store,
+    prepareCharts,
+    cache,
+    redeliveries,
+    loadBytesMax: loadBytesMaxOf(limits),
+  };
   const runs = createLaneRuns({ ...batchDeps, following: lanes.following, nowMs });
 
   const run = async (works: readonly Work[]): Promise<void> => {
@@ -86,21 +93,24 @@ export function createWorkRunner(deps: WorkRunnerDependencies): WorkRunner {
       .filter((work) => work.kind === "delivery")
       .filter(({ delivery }) => delivery.unstored === undefined)
       .map(({ delivery }) => delivery.id);
+    let left = batch;
     try {
-      await commitBatch(batch, () => claim.begin(ids), followers);
+      left = await commitBatch(batch, () => claim.begin(ids), followers);
+      while (left.length > 0) left = await commitBatch(left, async () => undefined);
     } catch (error) {
       deps.onOutage("a batch could not be committed", error);
-      for (const work of batch) if (!starts.fail(work, error)) retryLater(work);
+      for (const work of left) if (!starts.fail(work, error)) retryLater(work);
     } finally {
       claim.end(ids);
     }
   };
 
+  /** @returns the work that did not fit into this commit */
   const commitBatch = async (
     batch: readonly BatchWork[],
     hold: () => Promise<void>,
     followers?: Followers,
-  ) => {
+  ): Promise<readonly BatchWork[]> => {
     const outcome = await runBatch(batchDeps, batch, hold, followers);
     traceResults(outcome.results);
     const settling = { lanes, effects: effects(), nowMs: nowMs(), holdMs: HOLD_MS };
@@ -109,6 +119,7 @@ export function createWorkRunner(deps: WorkRunnerDependencies): WorkRunner {
       settle(settling, isBufferCrowded ? shedRelayBacklog(result) : result);
     effects()?.start(outcome.effects);
     if (outcome.hasDeliveries) deps.onNewDeliveries();
+    return outcome.leftOver ?? [];
   };
 
   /** An uncommitted relay result is requeued unchanged. Other work returns to its lane. */
@@ -166,7 +177,7 @@ export function createWorkRunner(deps: WorkRunnerDependencies): WorkRunner {
 
   return {
     run,
-    commitAlone: (work) => commitBatch([work], async () => undefined),
+    commitAlone: async (work) => void (await commitBatch([work], async () => undefined)),
     putBack,
     backgroundTasks: () => backgroundTasks,
     settledCount: () => settledCount,

@@ -17,8 +17,9 @@ export interface CallBacklog {
    * Whether to release this call to the store instead of holding it in memory.
    *
    * @param waiting - the number of calls already waiting in memory
+   * @param fitting - how many may wait before they take too much memory
    */
-  overflows(effect: EffectRecord, waiting: number): boolean;
+  overflows(effect: EffectRecord, waiting: number, fitting: number): boolean;
   /**
    * Record that calls were released or a claim finished. `hasMore` is false if the claim found fewer than it asked for.
    */
@@ -31,8 +32,8 @@ export function createCallBacklog(): CallBacklog {
   let isOverflowing = false;
   let hasMore = false;
   return {
-    overflows(effect, waiting) {
-      if (!isOverflowing && waiting < WAITING_MAX) return false;
+    overflows(effect, waiting, fitting) {
+      if (!isOverflowing && waiting < Math.min(WAITING_MAX, fitting)) return false;
       isOverflowing = true;
       return canWaitInStore(effect);
     },

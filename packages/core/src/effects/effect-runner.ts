@@ -8,6 +8,7 @@ import { createCallAdmission } from "./call-admission.ts";
 import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { createCallLog } from "./call-log.ts";
+import { createCallMemory } from "./call-memory.ts";
 import { createCallbackMailboxes } from "./callback-mailboxes.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { createHeldDelay } from "./held-delay.ts";
@@ -64,7 +65,16 @@ interface Running {
   readonly ended: Promise<void>;
 }
 
-export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner {
+export function createEffectRunner(given: EffectRunnerDependencies): EffectRunner {
+  const { bytesMax = Number.POSITIVE_INFINITY, heldEffectIds = () => [] } = given;
+  const memory = createCallMemory(bytesMax, heldEffectIds);
+  const deps: EffectRunnerDependencies = {
+    ...given,
+    onResult(effect, outcome) {
+      memory.noteResult(effect, outcome);
+      given.onResult(effect, outcome);
+    },
+  };
   const running = new Map<string, Running>();
   const waiting: EffectRecord[] = [];
   const released = new Set<Promise<void>>();
@@ -97,10 +107,14 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   };
   let stopping = false;
 
-  const room = () => Math.max(0, deps.concurrency - running.size - waiting.length);
+  /** One call may always run, so that results that cannot be committed do not stop all others. */
+  const freeSlots = (): number =>
+    Math.max(0, (memory.isFull() ? 1 : deps.concurrency) - running.size);
+
+  const room = (): number => Math.max(0, Math.min(freeSlots(), memory.callsMax()) - waiting.length);
 
   const askForBacklog = (): void => {
-    if (backlog.hasMore() && !stopping && room() > 0) deps.onBacklog?.();
+    if (backlog.hasMore() && !stopping && room() > 0 && !memory.isFull()) deps.onBacklog?.();
   };
 
   const release = (
@@ -125,8 +139,11 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
 
   const enqueue = (effects: readonly EffectRecord[]): void => {
     const excess: EffectRecord[] = [];
+    memory.noteCalls(effects);
+    const fitting = freeSlots() + memory.callsMax();
     for (const effect of effects) {
-      const isExcess = deps.onBacklog !== undefined && backlog.overflows(effect, waiting.length);
+      const isExcess =
+        deps.onBacklog !== undefined && backlog.overflows(effect, waiting.length, fitting);
       (isExcess ? excess : waiting).push(effect);
     }
     for (const { id } of excess) overflowing.add(id);
@@ -156,10 +173,8 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
   };
 
   const pump = (): void => {
-    while (!stopping && !suspects.isAlone() && running.size < deps.concurrency) {
-      const next = waiting.shift();
-      if (next === undefined) return;
-      void launch(next);
+    while (!stopping && !suspects.isAlone() && waiting.length > 0 && freeSlots() > 0) {
+      void launch(waiting.shift() as EffectRecord);
     }
   };
 
@@ -226,6 +241,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       const effects = leased.filter(admission.admits);
       if (stopping) release(effects);
       else schedule(effects.filter((effect) => !mailboxes.keeps(effect)));
+      askForBacklog(); // the commit may have freed memory, or the claim was limited by it
     },
 
     noteStep: mailboxes.noteStep,

@@ -23,6 +23,10 @@ export interface EffectRunnerDependencies {
   readonly findOpenCalls: MailboxDependencies["findOpenCalls"];
   readonly logger: Logger;
   readonly concurrency: number;
+  /** The memory for calls that wait for a slot or a commit; see `CallMemory`. Unlimited if absent. */
+  readonly bytesMax?: number;
+  /** The calls whose results are not committed yet. */
+  readonly heldEffectIds?: () => readonly string[];
   /** Receives a call's final result, to be added to the instance's lane. */
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
   /** Called when a call is rescheduled, with its delay, and with 0 when a message waits for its callback. */

@@ -2,6 +2,7 @@ import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../envelope/envelope.ts";
 import { contextText } from "../kernel/context-texts.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { utf8Bytes } from "../kernel/parse-json.ts";
+import { WITHHELD } from "../kernel/redaction/redact-what-fits.ts";
 import { shareJson } from "../kernel/to-json-value.ts";
 
 /** Leaves room for the event's attributes. */
@@ -18,7 +19,7 @@ export interface FittedContext {
 interface Part {
   readonly path: readonly [field: string, step?: string];
   readonly bytes: number;
-  readonly isTooDeep: boolean;
+  readonly isUnfit: boolean;
 }
 
 /**
@@ -28,10 +29,10 @@ interface Part {
 export function fitContext(context: JsonObject): FittedContext {
   const data = freezeContext(context);
   let excess = utf8Bytes(contextText(data)) - DATA_BYTES_MAX;
-  if (excess <= 0 && !isTooDeep(data, 0)) return { data };
+  if (excess <= 0 && !isUnfit(data, 0)) return { data };
   const omitted: Part["path"][] = [];
-  for (const { path, bytes, isTooDeep } of partsOf(data)) {
-    if (excess <= 0 && !isTooDeep) continue;
+  for (const { path, bytes, isUnfit } of partsOf(data)) {
+    if (excess <= 0 && !isUnfit) continue;
     omitted.push(path);
     excess -= bytes;
   }
@@ -47,11 +48,11 @@ function freezeContext(context: JsonObject): JsonObject {
   return shareJson(context, { results: {} });
 }
 
-/** Those that are too deep come first, and then the largest. */
+/** Those that are unfit come first, and then the largest. */
 function partsOf(context: JsonObject): readonly Part[] {
   const partOf = (path: Part["path"], value: JsonValue | undefined): Part => {
     const bytes = utf8Bytes(JSON.stringify(value)) + utf8Bytes(path.at(-1) ?? "");
-    return { path, bytes, isTooDeep: isTooDeep(value, path.length) };
+    return { path, bytes, isUnfit: isUnfit(value, path.length) };
   };
   return Object.entries(context)
     .flatMap(([field, value]) =>
@@ -59,15 +60,14 @@ function partsOf(context: JsonObject): readonly Part[] {
         ? Object.entries(value).map(([step, result]) => partOf([field, step], result))
         : partOf([field], value),
     )
-    .sort(
-      (one, other) => Number(other.isTooDeep) - Number(one.isTooDeep) || other.bytes - one.bytes,
-    );
+    .sort((one, other) => Number(other.isUnfit) - Number(one.isUnfit) || other.bytes - one.bytes);
 }
 
-function isTooDeep(value: JsonValue | undefined, level: number): boolean {
-  if (level > MAX_DATA_DEPTH) return true;
+/** Whether a value is too deep for an event, or incomplete because a part of it could not be masked. */
+function isUnfit(value: JsonValue | undefined, level: number): boolean {
+  if (level > MAX_DATA_DEPTH || value === WITHHELD) return true;
   if (typeof value !== "object" || value === null) return false;
-  return Object.values(value).some((part) => isTooDeep(part, level + 1));
+  return Object.values(value).some((part) => isUnfit(part, level + 1));
 }
 
 function without(context: JsonObject, [field, step]: Part["path"]): JsonObject {

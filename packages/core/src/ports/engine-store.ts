@@ -41,6 +41,8 @@ export interface ReceiptKey {
 export interface LoadedWork {
   instance(key: InstanceKey): InstanceRecord | undefined;
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
+  /** Whether an instance exists but was not loaded, because of the size limit that the caller gave. */
+  isLeftOut?(key: InstanceKey): boolean;
   /** Loaded only for a saga that has received a reply which it does not wait for. */
   ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
   /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
@@ -93,7 +95,15 @@ export interface LaneStore {
   /** Record which deliveries this worker may be handling, replacing its previous claim. */
   holdDeliveries(ids: readonly string[], alone: boolean): Promise<void>;
 
-  load(instances: readonly InstanceKey[], receipts: readonly ReceiptKey[]): Promise<LoadedWork>;
+  /**
+   * @param bytesMax - once the loaded snapshots reach this size, the store may leave out further instances; see
+   *   {@link LoadedWork.isLeftOut}. It loads at least one.
+   */
+  load(
+    instances: readonly InstanceKey[],
+    receipts: readonly ReceiptKey[],
+    bytesMax?: number,
+  ): Promise<LoadedWork>;
 
   /**
    * Write commits in one transaction and lease the effects they create to this worker. If several commits belong to one

@@ -17,7 +17,10 @@ const LOST_CALL_SEARCH_DELAY_MS = 500;
 
 /** What differs between the worker's loop and a single run. */
 interface Scheduler
-  extends Pick<EffectRunnerDependencies, "concurrency" | "onSuspect" | "onBacklog" | "onEnded"> {
+  extends Pick<
+    EffectRunnerDependencies,
+    "concurrency" | "bytesMax" | "onSuspect" | "onBacklog" | "onEnded"
+  > {
   /** Whether a clock from the options is corrected to the store's. The system clock always is. */
   readonly followsStoreClock: boolean;
   /** Add a call's result to its lane. */
@@ -60,6 +63,7 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
   const effects = lost.startThrough(
     createEffectRunner({
       ...calls,
+      heldEffectIds,
       env: parts.env,
       prepareCharts: parts.prepareCharts,
       store: stores.effects,

@@ -123,6 +123,7 @@ export function createEngineWith(
 ): MonitoredEngine {
   const { logger, stallMs = DEFAULT_STALL_MS } = options;
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
+  const dispatcherLimits = { ...DEFAULT_LIMITS, ...options.limits };
   const feeds = createEngineFeeds(options);
   const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
   const registration = createRegistration(options.stores.workers, options);
@@ -135,6 +136,7 @@ export function createEngineWith(
     {
       followsStoreClock: true,
       concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,
+      bytesMax: dispatcherLimits.cacheBytesMax,
       add: (work) => dispatcher.add(work),
       heldEffectIds: () => dispatcher.heldEffectIds(),
       claimIn: (delayMs) => claims.runIn(delayMs),
@@ -156,7 +158,7 @@ export function createEngineWith(
     prepareCharts,
     relays,
     logger,
-    limits: { ...DEFAULT_LIMITS, ...options.limits },
+    limits: dispatcherLimits,
     predictShard: options.stores.predictShard,
     async runCommand({ command }) {
       const outcome = await runCommand(operations, command);

@@ -76,7 +76,7 @@ export function watchStore(
     lanes: {
       readDeliveries: (request) => track("read", lanes.readDeliveries(request)),
       holdDeliveries: (ids, alone) => track("claim", lanes.holdDeliveries(ids, alone)),
-      load: (instances, receipts) => track("load", lanes.load(instances, receipts)),
+      load: (...request) => track("load", lanes.load(...request)),
       commit: (commits) => track("commit", lanes.commit(commits)),
       dueTimers: (shards, limit, after) => track("timers", lanes.dueTimers(shards, limit, after)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),

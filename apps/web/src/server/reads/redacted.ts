@@ -4,6 +4,7 @@ import {
   type DisplayRedaction,
   maskKeptErrors,
   readDeclaredNames,
+  redactWhatFits,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -31,10 +32,10 @@ export function readRedaction(prisma: PrismaClient): Promise<DisplayRedaction> {
   return reading;
 }
 
-/** Mask the secrets in a stored value. If masking fails, the whole value is withheld. */
+/** Mask the secrets in a stored value. What cannot be masked is withheld. */
 export function shown(value: unknown, redactor: Redactor): Shown {
   try {
-    const { value: copy, paths } = redactor.redact(value);
+    const { value: copy, paths } = redactWhatFits(redactor, value);
     return { value: copy, masked: paths.length };
   } catch {
     return { value: "[cannot be shown]", masked: 1 };

@@ -7,6 +7,7 @@ export function engineLimitsFromEnv({
   heldMax,
   batchMax,
   batchesMax,
+  cacheMb,
   sweepMs,
 }: WorkerPace): Pick<EngineOptions, "limits" | "effectConcurrency"> {
   return {
@@ -14,6 +15,7 @@ export function engineLimitsFromEnv({
       ...(heldMax === undefined ? {} : { heldMax }),
       ...(batchMax === undefined ? {} : { batchMax }),
       ...(batchesMax === undefined ? {} : { batchesMax }),
+      ...(cacheMb === undefined ? {} : { cacheBytesMax: cacheMb * 2 ** 20 }),
       ...(sweepMs === undefined ? {} : { sweepMs }),
     },
     ...(callsMax === undefined ? {} : { effectConcurrency: callsMax }),

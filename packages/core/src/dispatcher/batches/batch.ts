@@ -19,6 +19,8 @@ export interface BatchOutcome {
   readonly effects: readonly EffectRecord[];
   /** Whether the commit created deliveries to read. */
   readonly hasDeliveries: boolean;
+  /** Work that was not started, because of `loadBytesMax`. The caller must run it as another batch. */
+  readonly leftOver?: readonly LaneWork[];
 }
 
 export interface BatchDependencies extends LoadDependencies {
@@ -51,6 +53,19 @@ export async function runBatch(
 ): Promise<BatchOutcome> {
   const prepared = await prepareAll(deps, works);
   const [loaded] = await Promise.all([loadUnknown(deps, prepared), hold()]);
+  const { leftOut } = loaded;
+  if (leftOut.length === 0) return runLoaded(deps, prepared, loaded, followers);
+  const fitting = prepared.filter((item) => !leftOut.includes(item));
+  const outcome = await runLoaded(deps, fitting, loaded, followers);
+  return { ...outcome, leftOver: leftOut.map(({ work }) => work) };
+}
+
+async function runLoaded(
+  deps: BatchDependencies,
+  prepared: readonly PreparedWork[],
+  loaded: Loaded,
+  followers: Followers | undefined,
+): Promise<BatchOutcome> {
   const known = prepared.map((item) => ({ item, plan: planSafely(deps, item, loaded.work) }));
   try {
     const planned = await replanUnverified(deps, known, loaded);
@@ -59,10 +74,10 @@ export async function runBatch(
     if (isOutage(error)) throw error;
     deps.redeliveries.seen();
     for (const { work } of prepared) deps.cache.drop(laneOf(work));
-    const isDoubtful = error instanceof CommitConflictError && works.length > 1;
+    const isDoubtful = error instanceof CommitConflictError && prepared.length > 1;
     return isDoubtful
       ? rerunOnFreshData(deps, prepared)
-      : runEachSeparately(deps, prepared, error, works.length === 1);
+      : runEachSeparately(deps, prepared, error, prepared.length === 1);
   }
 }
 

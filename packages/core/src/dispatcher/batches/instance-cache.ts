@@ -1,7 +1,9 @@
+import { estimateBytes } from "../../kernel/estimate-bytes.ts";
 import { laneKey } from "../../planner/work/work.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import type { StepCommit } from "../../ports/step-commit.ts";
+import { isNextStep, type StepCommit } from "../../ports/step-commit.ts";
+import { DEFAULT_LIMITS } from "../dispatcher-limits.ts";
 
 const INSTANCES_MAX = 2_000;
 
@@ -22,40 +24,62 @@ export interface InstanceCache {
   clear(): void;
 }
 
-export function createInstanceCache(max = INSTANCES_MAX): InstanceCache {
-  const instances = new Map<string, KnownInstance>();
+interface Entry {
+  readonly instance: KnownInstance;
+  readonly bytes: number;
+}
 
-  /** The map is ordered by use: the first entry is the least recently used. */
-  const put = (key: string, instance: KnownInstance): void => {
-    instances.delete(key);
-    instances.set(key, instance);
-    if (instances.size <= max) return;
-    const [oldest] = instances.keys();
-    if (oldest !== undefined) instances.delete(oldest);
+/** @param bytesMax - the memory that the instances may take together. An instance above it is never cached. */
+export function createInstanceCache(bytesMax = DEFAULT_LIMITS.cacheBytesMax): InstanceCache {
+  /** Ordered by use: the first entry is the least recently used. */
+  const entries = new Map<string, Entry>();
+  let totalBytes = 0;
+
+  const remove = (name: string): void => {
+    totalBytes -= entries.get(name)?.bytes ?? 0;
+    entries.delete(name);
+  };
+
+  const put = (name: string, instance: KnownInstance): void => {
+    remove(name);
+    const bytes = estimateBytes(instance === "none" ? null : instance.snapshot);
+    if (bytes > bytesMax) return;
+    entries.set(name, { instance, bytes });
+    totalBytes += bytes;
+    while (entries.size > INSTANCES_MAX || totalBytes > bytesMax) {
+      const [oldest] = entries.keys();
+      remove(oldest as string);
+    }
   };
 
   return {
     find(key) {
       const name = laneKey(key);
-      const found = instances.get(name);
-      if (found !== undefined) put(name, found);
-      return found;
+      const found = entries.get(name);
+      if (found === undefined) return undefined;
+      entries.delete(name);
+      entries.set(name, found);
+      return found.instance;
     },
     learn(key, instance) {
       const name = laneKey(key);
-      if (!instances.has(name)) put(name, instance);
+      if (!entries.has(name)) put(name, instance);
     },
     keep(commits) {
-      for (const { machineId, subject, instance } of commits) {
-        if (instance === undefined) continue;
+      for (const [at, commit] of commits.entries()) {
+        const { machineId, subject, instance } = commit;
+        if (instance === undefined || isNextStep(commit, commits[at + 1])) continue;
         const name = laneKey({ machineId, subject });
         if (instance.status === "active")
           put(name, instanceAfter({ machineId, subject }, instance));
-        else instances.delete(name);
+        else remove(name);
       }
     },
-    drop: (key) => void instances.delete(laneKey(key)),
-    clear: () => instances.clear(),
+    drop: (key) => remove(laneKey(key)),
+    clear() {
+      entries.clear();
+      totalBytes = 0;
+    },
   };
 }
 

@@ -16,6 +16,8 @@ export interface LoadDependencies {
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly cache: Pick<InstanceCache, "find">;
   readonly redeliveries: Pick<RedeliveryWatch, "areExpected">;
+  /** The size of the snapshots from which {@link loadUnknown} leaves further instances out. */
+  readonly loadBytesMax?: number;
 }
 
 /** The data for planning, and how fresh it is. */
@@ -24,6 +26,8 @@ export interface Loaded {
   /** Lanes whose instance came from the cache. */
   readonly fromCache: Pick<ReadonlySet<string>, "has">;
   readonly askedInbox: boolean;
+  /** The items that cannot be planned, because their instances were left out. */
+  readonly leftOut: readonly PreparedWork[];
 }
 
 /** Read only uncached instances, and receipts only while redeliveries are expected. */
@@ -42,7 +46,9 @@ export async function loadUnknown(
   const askedInbox = deps.redeliveries.areExpected();
   const receipts = askedInbox ? prepared.flatMap(receiptKeyOf) : [];
   const isKnown = unknown.length + receipts.length === 0;
-  const stored = isKnown ? NOTHING : await deps.store.load(uniqueKeys(unknown), receipts);
+  const stored = isKnown
+    ? NOTHING
+    : await deps.store.load(uniqueKeys(unknown), receipts, deps.loadBytesMax);
   const instanceOf = (key: InstanceKey) => {
     const instance = known.get(laneKey(key)) ?? stored.instance(key);
     return instance === "none" ? undefined : instance;
@@ -51,7 +57,10 @@ export async function loadUnknown(
   await prepareChartsOf(deps, lanes, work);
   const late = lanesWithLateReplies(prepared, work);
   const whole = late.length === 0 ? work : await withLedgers(deps, late, work);
-  return { work: whole, fromCache: known, askedInbox };
+  const leftOut = isKnown
+    ? []
+    : prepared.filter((item) => lanesOf([item]).some((lane) => stored.isLeftOut?.(lane)));
+  return { work: whole, fromCache: known, askedInbox, leftOut };
 }
 
 const NOTHING: LoadedWork = { instance: () => undefined, receipt: () => undefined };

@@ -9,7 +9,10 @@ import { wordsOf } from "./secret-keys.ts";
  * and numbers.
  */
 const SECRET_LENGTH_MIN = 4;
-const PARTS_MAX = 200_000;
+/** The search takes about a second per million objects, during which the process does nothing else. */
+const OBJECTS_MAX = 2_000_000;
+const UNSEARCHED =
+  "[not shown: the data is too large to search for secrets that this text may quote]";
 const ERROR_WORD = /^(err|error|exception|failure|fault|stack|stacktrace|traceback)s?$/;
 
 /** Whether a key names an error, as `lastError` and `failure_reason` do. */
@@ -17,37 +20,56 @@ export const isErrorKey: (key: string) => boolean = memoizeByName((key) =>
   wordsOf(key).some((word) => ERROR_WORD.test(word)),
 );
 
+/** An object that is still to be searched, with the key that holds it. */
+interface Pending {
+  readonly part: object;
+  readonly isSecret: boolean;
+  readonly key: string | undefined;
+}
+
 /**
  * Collect the strings and numbers under secret keys anywhere in a context, so that they can be masked in error
  * messages. Never throws: unreadable objects are skipped.
+ *
+ * @returns undefined if the context has too many objects to search
  */
 export function collectSecrets(
   context: unknown,
   isSecretKey: (key: string, value?: unknown, holder?: Holder) => boolean,
-): ReadonlySet<string> {
+): ReadonlySet<string> | undefined {
   const secrets = new Set<string>();
-  const seen = new Set<object>();
-  const queue: { readonly part: unknown; readonly secret: boolean; readonly key?: string }[] = [
-    { part: context, secret: false },
-  ];
-  for (let at = 0; at < queue.length && at < PARTS_MAX; at += 1) {
-    const { part, secret, key: heldAt } = queue[at] ?? {};
+  /** Whether each object was met under a secret key. A shared one is searched again once it is. */
+  const seen = new Map<object, boolean>();
+  const pending: Pending[] = [];
+  const visit = (part: unknown, isSecret: boolean, key: string | undefined): void => {
     if (typeof part === "object" && part !== null) {
-      if (seen.has(part)) continue;
-      seen.add(part);
-      const entries = entriesOf(part);
-      for (const [key, child] of entries) {
-        const isSecret =
-          secret === true ||
-          isSecretKey(key, child, { key: heldAt, entries }) ||
-          namesOfProperty(key, entries).some((name) => isSecretKey(name, child));
-        queue.push({ part: child, secret: isSecret, key });
-      }
-    } else if (secret && (typeof part === "string" || typeof part === "number")) {
+      const wasSecret = seen.get(part);
+      if (wasSecret === true || wasSecret === isSecret) return;
+      seen.set(part, isSecret);
+      pending.push({ part, isSecret, key });
+    } else if (isSecret && (typeof part === "string" || typeof part === "number")) {
       if (String(part).length >= SECRET_LENGTH_MIN) secrets.add(String(part));
     } else if (typeof part === "string") {
-      const inner = documentIn(part);
-      if (inner !== undefined) queue.push({ part: inner, secret: false, key: heldAt });
+      visit(documentIn(part), false, key);
+    }
+  };
+  visit(context, false, undefined);
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    if (seen.size > OBJECTS_MAX) return undefined;
+    const { part, isSecret, key: heldAt } = next;
+    if (Array.isArray(part)) {
+      for (const item of itemsOf(part)) visit(item, isSecret, "0");
+      continue;
+    }
+    const entries = entriesOf(part);
+    const holder = { key: heldAt, entries };
+    for (const [key, child] of entries) {
+      const isNamed = (name: string): boolean => isSecretKey(name, child);
+      visit(
+        child,
+        isSecret || isSecretKey(key, child, holder) || namesOfProperty(key, entries).some(isNamed),
+        key,
+      );
     }
   }
   secrets.delete(MASK);
@@ -56,9 +78,10 @@ export function collectSecrets(
 
 /**
  * Mask every occurrence of the given secrets in a text, including JSON-escaped and URL-encoded forms. Longer secrets
- * are masked first, since one secret may contain another.
+ * are masked first, since one secret may contain another. If the secrets are unknown, the whole text is withheld.
  */
-export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): string {
+export function maskKnownSecrets(text: string, secrets: ReadonlySet<string> | undefined): string {
+  if (secrets === undefined) return UNSEARCHED;
   const quoted = [...secrets].flatMap(spellingsOf).filter((secret) => text.includes(secret));
   const longestFirst = quoted.sort((a, b) => b.length - a.length);
   return longestFirst.reduce((masked, secret) => masked.replaceAll(secret, () => MASK), text);
@@ -78,6 +101,14 @@ function spellingsOf(secret: string): readonly string[] {
   // Replace lone surrogates first, because `encodeURIComponent` throws on them.
   const inUrl = encodeURIComponent(secret.replace(/\p{Cs}/gu, "\uFFFD"));
   return [secret, JSON.stringify(secret).slice(1, -1), inUrl];
+}
+
+function itemsOf(list: readonly unknown[]): readonly unknown[] {
+  try {
+    return Object.values(list);
+  } catch {
+    return [];
+  }
 }
 
 function entriesOf(part: object): [string, unknown][] {

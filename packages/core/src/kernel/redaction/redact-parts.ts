@@ -14,12 +14,12 @@ import type { PartRules } from "./part-rules.ts";
 import { errorProperties, mapEntries, ownProperties, read, resultOf } from "./read-parts.ts";
 
 /** Maximum traversal depth; real snapshots are far shallower. */
-const DEPTH_MAX = 200;
+export const DEPTH_MAX = 200;
 /**
  * Maximum number of values to visit; a 1 MiB envelope has at most half as many. Stops the exponential blow-up caused by
  * shared references.
  */
-const PARTS_MAX = 1_000_000;
+export const PARTS_MAX = 1_000_000;
 
 const CIRCULAR = "[circular]";
 

@@ -62,11 +62,11 @@ export function createMachineRedactor(rules: RedactionRules, names: NameSource):
 
   return {
     redact(value) {
-      let secrets: ReadonlySet<string> | undefined;
+      let search: { readonly secrets: ReadonlySet<string> | undefined } | undefined;
       return redactParts(value, {
         maskQuoted(text) {
-          secrets ??= collectSecrets(value, isSecretKey);
-          return maskKnownSecrets(text, secrets);
+          search ??= { secrets: collectSecrets(value, isSecretKey) };
+          return maskKnownSecrets(text, search.secrets);
         },
         isSecretKey,
         readsNamedValues: true,

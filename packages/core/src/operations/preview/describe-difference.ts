@@ -1,6 +1,7 @@
 import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import { unrecordedMarker } from "../../kernel/redaction/errors.ts";
+import { redactWhatFits } from "../../kernel/redaction/redact-what-fits.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { outlineJson, type StepOutline } from "./step-outline.ts";
 
@@ -85,7 +86,7 @@ export function describeDifference(
 
 function redacted(value: JsonValue, redactor: Redactor): JsonValue {
   try {
-    return redactor.redact(value).value as JsonValue;
+    return redactWhatFits(redactor, value).value;
   } catch (error) {
     return unrecordedMarker(error);
   }

@@ -1,4 +1,5 @@
 import { createEnvelope } from "../../envelope/create-envelope.ts";
+import { keepingNumbers } from "../../envelope/data-text.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
@@ -50,7 +51,7 @@ export function childCommand(
       ...(traceparent && { traceparent }),
     },
   });
-  return { topic: directTopicOf(child.machineId), envelope };
+  return { topic: directTopicOf(child.machineId), envelope: keepingNumbers(envelope) };
 }
 
 /** Whether an envelope has the form of a {@link childCommand}. */

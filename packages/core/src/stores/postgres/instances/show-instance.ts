@@ -1,5 +1,6 @@
 import { isSaga } from "../../../client/instance-outcome.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
+import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
 import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { withLettersOfCauses } from "../../../ports/ledger-standing.ts";
@@ -27,7 +28,7 @@ export async function findShownInstance(
   const saga = isSaga(snapshot) ? await readLedger(sql, found) : undefined;
   return {
     ...instance,
-    context: redactor.redact(maskKeptErrors(context, snapshot)).value,
+    context: redactWhatFits(redactor, maskKeptErrors(context, snapshot)).value,
     ...(saga && {
       ledger: maskLedger(withLettersOfCauses(saga.ledger), redactor, saga.instance.snapshot),
     }),

@@ -15,9 +15,13 @@ export const DELIVERY_COLUMNS = `
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
   ${waitsForTimer("d")}, d.event_seq`;
 
-/** Columns of a delivery's instance `i`, which follow {@link DELIVERY_COLUMNS}. */
-export const INSTANCE_COLUMNS =
-  "i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), i.snapshot, i.correlation_id";
+/**
+ * Columns of a delivery's instance `i`, which follow {@link DELIVERY_COLUMNS}. A large snapshot is left to the batch, which
+ * limits what it loads.
+ */
+export const INSTANCE_COLUMNS = `
+  i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states),
+  CASE WHEN octet_length(i.snapshot::text) <= 65536 THEN i.snapshot END, i.correlation_id`;
 
 /** Column positions. Column 0 holds the read's metadata. */
 const AT = {

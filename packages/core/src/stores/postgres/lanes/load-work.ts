@@ -4,11 +4,18 @@ import type { InstanceRecord } from "../../../ports/records.ts";
 import type { SqlSession } from "../sql.ts";
 import type { Statement, TextRow } from "../statement.ts";
 
-const LOAD_INSTANCES = `
-  SELECT i.machine_id, i.subject, i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), i.snapshot,
+const selectInstances = (snapshot: string): string => `
+  SELECT i.machine_id, i.subject, i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), ${snapshot},
          i.correlation_id
   FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
   JOIN sagascope.instance i ON i.machine_id = k.machine_id AND i.subject = k.subject`;
+
+const LOAD_INSTANCES = selectInstances("i.snapshot");
+/** The snapshot is NULL if those of the earlier rows have reached $3 bytes. */
+const LOAD_SOME_INSTANCES = selectInstances(`
+  CASE WHEN coalesce(sum(octet_length(i.snapshot::text)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) < $3::bigint
+  THEN i.snapshot END`);
+const SNAPSHOT_COLUMN = 7;
 
 /** Loads receipts, except expired ones, which no longer deduplicate. */
 const LOAD_RECEIPTS = `
@@ -25,9 +32,10 @@ export async function loadWork(
   sql: SqlSession,
   instances: readonly InstanceKey[],
   receipts: readonly ReceiptKey[],
+  bytesMax?: number,
 ): Promise<LoadedWork> {
   const [instanceRows = [], receiptRows = []] = await sql
-    .batch("load work", [...loadInstances(instances), ...loadReceipts(receipts)])
+    .batch("load work", [...loadInstances(instances, bytesMax), ...loadReceipts(receipts)])
     .then((answers) => (instances.length === 0 ? [[], answers[0]] : answers));
   const byInstance = new Map(
     instanceRows.map((row) => [joinKey(row[0] ?? "", row[1] ?? ""), toInstanceRecord(row)]),
@@ -37,14 +45,21 @@ export async function loadWork(
   );
   return {
     instance: ({ machineId, subject }) => byInstance.get(joinKey(machineId, subject)),
+    isLeftOut({ machineId, subject }) {
+      const key = joinKey(machineId, subject);
+      return byInstance.has(key) && byInstance.get(key) === undefined;
+    },
     receipt: ({ scope, key }) => byReceipt.get(joinKey(scope, key)),
   };
 }
 
-function loadInstances(keys: readonly InstanceKey[]): readonly Statement[] {
+function loadInstances(keys: readonly InstanceKey[], bytesMax?: number): readonly Statement[] {
   if (keys.length === 0) return [];
   const values = [keys.map((key) => key.machineId), keys.map((key) => key.subject)];
-  return [{ operation: "load instances", text: LOAD_INSTANCES, values }];
+  const operation = "load instances";
+  return bytesMax === undefined || keys.length === 1
+    ? [{ operation, text: LOAD_INSTANCES, values }]
+    : [{ operation, text: LOAD_SOME_INSTANCES, values: [...values, bytesMax] }];
 }
 
 function loadReceipts(keys: readonly ReceiptKey[]): readonly Statement[] {
@@ -60,9 +75,10 @@ function joinKey(first: string, second: string): string {
 
 /**
  * Convert a row to an instance record. The columns are machine, subject, chart, revision, status, phase, states (JSON),
- * snapshot (JSON) and correlation id.
+ * snapshot (JSON) and correlation id. Undefined if the statement left the snapshot out.
  */
-export function toInstanceRecord(row: TextRow): InstanceRecord {
+export function toInstanceRecord(row: TextRow): InstanceRecord | undefined {
+  if (row[SNAPSHOT_COLUMN] === null) return undefined;
   const text = (at: number) => row[at] ?? "";
   return {
     machineId: text(0),
@@ -72,7 +88,7 @@ export function toInstanceRecord(row: TextRow): InstanceRecord {
     status: text(4) as InstanceRecord["status"],
     phase: text(5) as InstanceRecord["phase"],
     states: JSON.parse(text(6)),
-    snapshot: JSON.parse(text(7)),
+    snapshot: JSON.parse(text(SNAPSHOT_COLUMN)),
     correlationId: text(8),
   };
 }

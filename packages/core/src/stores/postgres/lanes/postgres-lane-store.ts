@@ -31,7 +31,7 @@ export function postgresLaneStore(
   return {
     readDeliveries: (request) => readDeliveries(reader, request),
     holdDeliveries: (ids, alone) => holdDeliveries(relaxed, committer, ids, alone),
-    load: (instances, receipts) => loadWork(sql, instances, receipts),
+    load: (instances, receipts, bytesMax) => loadWork(sql, instances, receipts, bytesMax),
     commit: async (commits) => {
       const { effects, projects, topics } = await commitSteps(sql, committer, commits);
       onCommit?.();

@@ -1,6 +1,5 @@
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
-import { SagascopeError } from "../../../kernel/errors.ts";
-import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
 import { createDisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { fieldEntriesOf } from "../../../projects/searchable-fields.ts";
 import { readDeclaredNames } from "../projects/read-declared-names.ts";
@@ -55,7 +54,7 @@ export async function writeFieldValues(
     [machineId, distinct],
   );
   const rows = instances.flatMap(({ subject, snapshot }) => {
-    const masked = maskedOrNothing(maskKeptErrors(snapshot)?.context, redactor);
+    const masked = redactWhatFits(redactor, maskKeptErrors(snapshot)?.context).value;
     return fields.flatMap(({ id, field }) =>
       fieldEntriesOf(field, snapshot?.context, masked).map((entry) => ({ id, subject, ...entry })),
     );
@@ -65,16 +64,4 @@ export async function writeFieldValues(
   );
   const ids = fields.map(({ id }) => id);
   await sql.query("write field values", WRITE_VALUES, [machineId, ids, distinct, ...columns]);
-}
-
-/**
- * The redacted context, or undefined if redaction fails. Such a context is never displayed, so none of it is indexed.
- */
-function maskedOrNothing(context: unknown, redactor: Redactor): unknown {
-  try {
-    return redactor.redact(context).value;
-  } catch (error) {
-    if (error instanceof SagascopeError) return undefined;
-    throw error;
-  }
 }

@@ -1,4 +1,5 @@
 import type { JsonValue } from "../../../kernel/json.ts";
+import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
 import {
   type RemainingEffect,
   remainingEffectsOf,
@@ -112,7 +113,7 @@ async function readEffects(
     const result =
       rows[at]?.output ?? (isSuperseded ? undefined : item === undefined ? ofStep : ofItem);
     if (result === undefined || result === null) return effect;
-    return { ...effect, result: redaction.of(machineId).redact(result).value as JsonValue };
+    return { ...effect, result: redactWhatFits(redaction.of(machineId), result).value };
   });
   return { listed, count: all.length };
 }
