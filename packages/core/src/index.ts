@@ -28,6 +28,7 @@ export type {
   DecodeMessage,
   EncodeMessage,
   NackOptions,
+  PublishOptions,
   OnUndecodable,
   SubscribeOptions as BrokerSubscribeOptions,
   UndecodableMessage,

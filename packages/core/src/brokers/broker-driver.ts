@@ -1,6 +1,6 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
-import type { BrokerCapabilities, BrokerInput, Endpoint } from "./broker.ts";
+import type { BrokerCapabilities, BrokerInput, Endpoint, PublishOptions } from "./broker.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
@@ -36,7 +36,7 @@ export interface BrokerDriver {
 }
 
 /** An envelope as bytes. */
-export interface OutgoingMessage {
+export interface OutgoingMessage extends PublishOptions {
   readonly topic: string;
   readonly id: string;
   readonly subject: string;
@@ -124,6 +124,8 @@ export interface BrokerSource {
    * time. Undefined if the broker has no leases.
    */
   readonly leaseMs: number | undefined;
+  /** Whether a released message counts as a failed delivery, for which the broker may dead-letter it. */
+  readonly isReleaseFailure?: boolean;
   /** Renew the leases of these messages. Absent if the broker has no leases. */
   renew?(arrivals: readonly Arrival[]): Promise<void>;
   /**
@@ -161,7 +163,7 @@ export interface ExistingDriver {
 }
 
 /** A message for an existing address. */
-export interface AddressedMessage {
+export interface AddressedMessage extends PublishOptions {
   readonly id: string;
   readonly type: string;
   readonly subject: string;

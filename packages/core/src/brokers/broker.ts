@@ -29,7 +29,7 @@ export interface Broker {
    * @throws {BrokerRefusedError} if the broker rejects this message
    * @throws {EnvelopeTooLargeError | EnvelopeCorruptError} if the message is too large or not an envelope
    */
-  publish(topic: string, envelope: Envelope | string): Promise<void>;
+  publish(topic: string, envelope: Envelope | string, options?: PublishOptions): Promise<void>;
   /**
    * Start consuming a topic. Its envelopes are divided among all its subscriptions, across broker instances and
    * processes.
@@ -97,6 +97,14 @@ export interface Broker {
    * the broker is open.
    */
   reopen?(): Promise<void>;
+}
+
+export interface PublishOptions {
+  /**
+   * The same for each repeat of one publish. An SQS FIFO queue then drops the repeats for five minutes; other brokers
+   * ignore it. Default: a new id.
+   */
+  readonly deduplicationId?: string | undefined;
 }
 
 /** One envelope dispatched to a consumer, until it is settled. */
@@ -242,5 +250,9 @@ export interface BrokerInput extends Endpoint {
 /** An existing address to publish to. */
 export interface BrokerOutput extends Endpoint {
   /** As `Broker.publish`. Without `encode`, the message is the CloudEvents JSON. */
-  publish(envelope: Envelope | string, encode?: EncodeMessage): Promise<void>;
+  publish(
+    envelope: Envelope | string,
+    encode?: EncodeMessage,
+    options?: PublishOptions,
+  ): Promise<void>;
 }

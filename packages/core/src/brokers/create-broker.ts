@@ -117,9 +117,9 @@ export function createBroker(
       return {
         ...output(),
         check: () => output().check(),
-        async publish(envelope, encode) {
+        async publish(envelope, encode, { deduplicationId } = {}) {
           const message = addressedMessage(envelope, encode, maxBytes);
-          await watchPublish(() => output().publish(message));
+          await watchPublish(() => output().publish({ ...message, deduplicationId }));
         },
       };
     },
@@ -144,9 +144,9 @@ export function createBroker(
     capabilities: driver.capabilities,
     server: serverOf(driver.name, options),
     maxBytes,
-    async publish(topic, envelope) {
+    async publish(topic, envelope, { deduplicationId } = {}) {
       const message = toMessage(topic, envelope, maxBytes);
-      await watchPublish(() => driver.publish(message));
+      await watchPublish(() => driver.publish({ ...message, deduplicationId }));
     },
     subscribe: (topic, settings) => subscribe(driver, topic, settings),
     ...(existing === undefined ? {} : endpointsOf(() => driver.existing ?? existing)),

@@ -1,9 +1,11 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
 import { isError } from "../kernel/realm.ts";
-import type { OnUndecodable } from "./broker.ts";
+import type { UndecodableMessage } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
+import type { MessageIdentities, MessageIdentity } from "./message-identity.ts";
 import { type ReadSettings, rawMessageOf, readArrival } from "./read-arrival.ts";
 
 /** A received message that is buffered or in flight. */
@@ -48,23 +50,33 @@ export async function releaseAll(all: readonly Held[]): Promise<void> {
   }
 }
 
+/** An `OnUndecodable` that also receives the message's identity from a broker made by `createBroker`. */
+export type StoreUndecodable = (
+  message: UndecodableMessage,
+  raw?: RawMessage,
+  identity?: MessageIdentity,
+) => Promise<void> | void;
+
 /**
  * Pass an undecodable message to the hook that stores it.
  *
  * @throws if the message was not stored
  */
 export async function reportUndecodable(
-  { arrival, problem }: Held,
+  held: Held,
+  identities: MessageIdentities,
   to: {
     readonly topic: string;
-    readonly onUndecodable?: OnUndecodable;
+    readonly onUndecodable?: StoreUndecodable;
   },
 ): Promise<void> {
+  const { arrival, problem } = held;
   const { topic, onUndecodable } = to;
   const { name, message } = isError(problem) ? problem : new Error(String(problem));
   const summary = { topic, bytes: arrival.body.byteLength, error: { name, message } };
   if (onUndecodable === undefined) throw new InvalidConfigError("onUndecodable", "is not set");
-  await onUndecodable(summary, rawMessageOf(arrival));
+  const raw = rawMessageOf(arrival);
+  await onUndecodable(summary, raw, identities.of(held, raw));
 }
 
 /** Ignore errors during cleanup, where a broken connection is not actionable. */

@@ -4,6 +4,7 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError, InvalidJsonError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
 import { isError } from "../kernel/realm.ts";
+import { findWrapped } from "./aws-envelope.ts";
 import type { DecodeMessage, EncodeMessage } from "./broker.ts";
 import {
   bodyJson,
@@ -82,7 +83,8 @@ function fieldWords(field: MessageField): string {
 
 /**
  * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. For a Redis
- * entry without a body, the entry's fields become the data. A Kafka tombstone is left undecodable.
+ * entry without a body, the entry's fields become the data. A Kafka tombstone is left undecodable. If the subject
+ * is only inside an SNS or EventBridge envelope, its content becomes the data.
  *
  * @throws {InvalidConfigError} if the mapping cannot be used
  */
@@ -90,15 +92,15 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
   checkMapping(mapping);
   const { subjectPrefix = "", source = "/external" } = mapping;
   const findSubject: FindSubject = (message) => {
-    const subject = readField(mapping.subjectFrom, message, bodyJson(dataOf(message)));
+    const subject = contentOf(message, mapping).read(mapping.subjectFrom);
     return subject && `${subjectPrefix}${subject}`;
   };
   const read: DecodeMessage = (message) => {
     if (message.properties.isTombstone === true) return undefined;
-    const body = dataOf(message);
-    const json = bodyJson(body);
+    const content = contentOf(message, mapping);
+    const { body, json } = content;
     if (json === undefined) throw new InvalidJsonError("syntax", "the body is not JSON");
-    const find = (name: (typeof FIELDS)[number]) => readField(mapping[name], message, json);
+    const find = (name: (typeof FIELDS)[number]) => content.read(mapping[name]);
     const get = (name: (typeof FIELDS)[number]) => find(name) ?? missing(name, mapping[name]);
     const attributes = JSON.stringify({
       specversion: "1.0",
@@ -124,6 +126,28 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
   const { typeFrom: type, subjectFrom: subject, idFrom: id, correlationIdFrom } = mapping;
   const fields = { type, subject, id, correlationid: correlationIdFrom };
   return withForm(decode, fields, type === undefined ? mapping.type : undefined);
+}
+
+/** A message's data, and a reader for its fields. */
+interface Content {
+  readonly body: Uint8Array;
+  readonly json: unknown;
+  read(field: MessageField | undefined): string | undefined;
+}
+
+function contentOf(message: RawMessage, { subjectFrom }: JsonMapping): Content {
+  const body = dataOf(message);
+  const json = bodyJson(body);
+  const readOuter: Content["read"] = (field) => readField(field, message, json);
+  const inner = findWrapped(message, json);
+  if (inner === undefined) return { body, json, read: readOuter };
+  // A function is written for one form of the body, and may throw on the other.
+  const readInner: Content["read"] = (field) =>
+    typeof field === "function" ? undefined : readField(field, inner.message, inner.json);
+  if (readOuter(subjectFrom) !== undefined) return { body, json, read: readOuter };
+  const read: Content["read"] = (field) =>
+    readInner(field) ?? readOuter(field) ?? (field === "/detail-type" ? inner.type : undefined);
+  return { body: inner.message.body, json: inner.json, read };
 }
 
 function dataOf({ body, headers }: RawMessage): Uint8Array {

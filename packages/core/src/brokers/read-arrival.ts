@@ -5,8 +5,10 @@ import { EnvelopeCorruptError } from "../envelope/errors.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { type ReadMessage, readMessage } from "../envelope/messages/read-message.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
+import { findWrapped } from "./aws-envelope.ts";
 import type { DecodeMessage } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
+import { bodyJson } from "./message-field.ts";
 
 /** CloudEvents JSON: the content type that Sagascope publishes, and the default for a message without one. */
 export const STRUCTURED_CONTENT_TYPE = "application/cloudevents+json; charset=utf-8";
@@ -33,8 +35,23 @@ export function readArrival(content: Content, { maxBytes, decode }: ReadSettings
     return { kind: "envelope", envelope, isStructured };
   } catch (error) {
     const mapped =
-      decode && error instanceof EnvelopeCorruptError ? mapMessage(content, decode) : undefined;
+      error instanceof EnvelopeCorruptError ? readOther(content, { maxBytes, decode }) : undefined;
     return mapped ?? { kind: "undecodable", error: missingBody(content) ?? error };
+  }
+}
+
+/** `decode` goes first, so that one that unwraps or skips SNS or EventBridge messages itself still receives them. */
+function readOther(content: Content, { maxBytes, decode }: ReadSettings): ReadArrival | undefined {
+  const mapped = decode && mapMessage(content, decode);
+  if (mapped !== undefined && mapped.kind !== "undecodable") return mapped;
+  try {
+    const { message } = findWrapped(rawMessageOf(content), bodyJson(content.body)) ?? {};
+    if (message === undefined) return mapped;
+    const inner = { headers: message.headers, payload: message.body };
+    const { envelope } = readMessage(inner, { maxBytes });
+    return { kind: "envelope", envelope, isStructured: false };
+  } catch {
+    return mapped; // the content is no CloudEvent either
   }
 }
 

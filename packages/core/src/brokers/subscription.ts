@@ -6,8 +6,16 @@ import type { BrokerDriver, BrokerSource, Inflow } from "./broker-driver.ts";
 import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
 import type { ConnectionWatch, WatchedPart } from "./connection-watch.ts";
 import { BrokerUnavailableError, MessageNotStoredError } from "./errors.ts";
-import { type Held, ignoring, releaseAll, reportUndecodable, toHeld } from "./held-message.ts";
+import {
+  type Held,
+  ignoring,
+  releaseAll,
+  reportUndecodable,
+  type StoreUndecodable,
+  toHeld,
+} from "./held-message.ts";
 import { createLanes } from "./lanes.ts";
+import { createMessageIdentities } from "./message-identity.ts";
 import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
 
 const DEFAULT_WINDOW = 256;
@@ -17,6 +25,8 @@ const STORE_RETRY_MS = 1_000;
 const EMPTY_POLL_INTERVAL_MS = 20;
 /** Renewals per lease period, so that two renewals may fail without losing the lease. */
 const RENEWALS_PER_LEASE = 3;
+/** How long `finish` waits for the buffer to be stored, which may be impossible during an outage. */
+const FINISH_MS = 5_000;
 
 /** The options that only an intake passes. A `Broker` that was not made by `createBroker` ignores them. */
 export interface IntakeSubscribeOptions extends SubscribeOptions {
@@ -28,10 +38,19 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
   readonly isPipelined?: boolean;
   /** Called with the number of messages that the broker deleted before they were read. */
   readonly onExpired?: (messages: number) => void;
+  readonly onUndecodable?: StoreUndecodable;
 }
 
 /** A subscription with what an intake reports about its source. */
-export type IntakeSubscription = BrokerSubscription & Pick<BrokerSource, "isStandby" | "depth">;
+export interface IntakeSubscription
+  extends BrokerSubscription,
+    Pick<BrokerSource, "isStandby" | "depth"> {
+  /**
+   * Prepare an orderly `close`. If the broker counts a release as a failure, stop fetching and wait until the consumer
+   * has settled the buffered messages.
+   */
+  finish?(): Promise<void>;
+}
 
 export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> {
   readonly driver: BrokerDriver;
@@ -67,6 +86,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const lanes = createLanes<Held>();
   const inFlight = new Map<BrokerDelivery, Held>();
   const changes = createBroadcast();
+  const identities = createMessageIdentities();
   /** Pending releases of messages that arrived after the subscription was closed. */
   const late: Promise<unknown>[] = [];
   /** Undecodable messages that are being stored. */
@@ -178,8 +198,12 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const record = async (held: Held): Promise<void> => {
     recording.add(held);
     try {
-      if (!held.isSkipped) await reportUndecodable(held, parts).then(storing.worked);
-      await held.arrival.ack().then(settling.worked, settling.failed);
+      if (!held.isSkipped) await reportUndecodable(held, identities, parts).then(storing.worked);
+      await held.arrival.ack().then(settling.worked, (error: unknown) => {
+        held.isLost = true;
+        settling.failed(error);
+      });
+      if (!held.isLost) identities.acked(held);
       lanes.free(held.lane);
     } catch (error) {
       storing.failed(new MessageNotStoredError(error));
@@ -288,6 +312,15 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     return isEmpty && !isBusy();
   };
 
+  const settled = async (): Promise<void> => {
+    while (!isClosed && lanes.size() + inFlight.size + recording.size > 0) await changes.next();
+  };
+  const finish = async (): Promise<void> => {
+    if (!source.isReleaseFailure) return;
+    await ignoring(source.pause());
+    await waitAtMost(FINISH_MS, settled(), clock.timers);
+  };
+
   const close = async (): Promise<void> => {
     if (isClosed) return;
     isClosed = true;
@@ -352,6 +385,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   return {
     topic,
     take,
+    finish,
     close,
     problem: () => watch.problemOf(topic),
     isStandby: source.isStandby?.bind(source),

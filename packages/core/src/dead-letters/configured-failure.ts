@@ -1,3 +1,4 @@
+import { findWrapped, type Wrapped } from "../brokers/aws-envelope.ts";
 import { type FailedMessage, type Failure, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import { bodyJson, type MessageField, readField } from "../brokers/message-field.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
@@ -16,6 +17,8 @@ const NAMED_ERROR = /^([\w.$:]{0,200}(?:Error|Exception|Fault|Failure|Timeout)):
  */
 export interface MessageFields {
   readonly json: unknown;
+  /** The content of an SNS or EventBridge envelope. A field that the envelope lacks is read from it. */
+  readonly wrapped?: Wrapped | undefined;
   /**
    * Read a field. Returns undefined if the field is absent or its extractor function throws, so that the message is
    * still imported.
@@ -26,16 +29,15 @@ export interface MessageFields {
 /** See {@link MessageFields}. A compressed or prefixed body is unwrapped first. */
 export function fieldsOf(message: RawMessage): MessageFields {
   const json = bodyJson(unwrapBody(message.body).content);
-  return {
-    json,
-    read(field) {
-      try {
-        return readField(field, message, json);
-      } catch {
-        return undefined;
-      }
-    },
+  const wrapped = findWrapped(message, json);
+  const read = (field: MessageField | undefined, from: Wrapped | undefined) => {
+    try {
+      return from && readField(field, from.message, from.json);
+    } catch {
+      return undefined;
+    }
   };
+  return { json, wrapped, read: (field) => read(field, { message, json }) ?? read(field, wrapped) };
 }
 
 /** Override the broker's error, id and origin with those that the source's settings extract. */

@@ -1,5 +1,6 @@
 import { type FailedMessage, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import { propertyText } from "../brokers/message-field.ts";
+import { textOf } from "../brokers/raw-headers.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
 import type { JsonObject } from "../kernel/json.ts";
@@ -41,7 +42,8 @@ export function importedLetter(read: FailedMessage, context: ImportContext): New
   const sealed = capture.seal(packMessage({ ...queue, failedIn: origin }, message), id);
   if (sealed === undefined) throw missingSealKey();
   const attempts = Math.min(failed.attempts ?? 1, ATTEMPTS_MAX);
-  const error = errorOf(failed, { json: fields.json, attempts }, context);
+  const json = fields.wrapped ? [fields.json, fields.wrapped.json] : fields.json;
+  const error = errorOf(failed, { json, attempts }, context);
   const letter = buildLetter(
     {
       project,
@@ -99,20 +101,21 @@ export function missingSealKey(): InvalidConfigError {
 
 function namesOf(
   failed: FailedMessage,
-  { json, read }: MessageFields,
+  { json, wrapped, read }: MessageFields,
   source: DeadLetterSourceDefinition,
 ) {
-  const { headers, properties } = failed.message;
-  const isCloudEvent = valueAt(json, "/specversion") !== undefined;
+  const { headers, properties } = wrapped?.message ?? failed.message;
+  const event = [json, wrapped?.json].find((one) => valueAt(one, "/specversion") !== undefined);
   const attribute = (name: string) =>
-    (isCloudEvent ? read(`/${name}`) : undefined) ?? headers[`ce_${name}`] ?? headers[`ce-${name}`];
+    textOf(valueAt(event, `/${name}`)) ?? headers[`ce_${name}`] ?? headers[`ce-${name}`];
   const subject =
     source.subjectFrom === undefined
       ? (attribute("subject") ?? propertyText(properties.key ?? properties.MessageGroupId))
       : read(source.subjectFrom);
   return {
     subject: cut(subject && `${source.subjectPrefix ?? ""}${subject}`) ?? "",
-    eventType: cut(read(source.typeFrom) ?? attribute("type") ?? failed.type) ?? "",
+    eventType:
+      cut(read(source.typeFrom) ?? attribute("type") ?? failed.type ?? wrapped?.type) ?? "",
     envelopeId: cut(read(source.idFrom) ?? attribute("id") ?? failed.messageId),
     correlationId: cut(
       read(source.correlationIdFrom) ?? attribute("correlationid") ?? failed.correlationId,

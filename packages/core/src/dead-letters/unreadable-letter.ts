@@ -1,9 +1,11 @@
+import type { MessageIdentity } from "../brokers/message-identity.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { newId } from "../kernel/ids.ts";
 import { buildLetter } from "./build-letter.ts";
 import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
 import type { NewDeadLetter } from "./letter.ts";
 import { maskedProperties, NAME_CHARACTERS_MAX, storable } from "./message-view.ts";
+import { digest } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
 /** Received input that cannot be stored as an envelope. */
@@ -16,6 +18,8 @@ export interface UnreadableFacts {
   readonly subject?: string;
   /** Related data, whose secrets are masked if the error quotes them. */
   readonly known?: unknown;
+  /** Makes all deliveries of a broker's message one dead letter. */
+  readonly identity?: MessageIdentity | undefined;
   readonly bytes: number;
   readonly at: Date;
 }
@@ -25,9 +29,10 @@ export interface UnreadableFacts {
  * content.
  */
 export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture): NewDeadLetter {
-  const { project, topic, source, error, bytes, at } = facts;
+  const { project, topic, source, error, bytes, at, identity } = facts;
   const { name = "Error", message = String(error) } = (error ?? {}) as Partial<Error>;
   const id = newId();
+  const key = identity === undefined ? id : digest(JSON.stringify([topic, source, identity.id]));
   const record = {
     name,
     message: `${capture.scrub(message, undefined, facts.known).slice(0, MESSAGE_CHARACTERS_MAX)} (${bytes} bytes)`,
@@ -35,11 +40,11 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
     attempt: 1,
     source,
   };
-  return buildLetter(
+  const letter = buildLetter(
     {
       project,
       consumer: project,
-      workKey: `message:${id}`,
+      workKey: `message:${key}`,
       source: "envelope",
       reason: "corrupt",
       subject: storable(facts.subject?.slice(0, NAME_CHARACTERS_MAX) ?? ""),
@@ -51,6 +56,9 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
     id,
     capture,
   );
+  return identity === undefined
+    ? letter
+    : { ...letter, delivery: { id: key, isFirst: identity.isFirst } };
 }
 
 /**

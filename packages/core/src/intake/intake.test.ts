@@ -238,6 +238,55 @@ describe("a broker intake", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
+  it.each([
+    ["SQS", (n: number) => ({ MessageId: `m-${n}`, ApproximateReceiveCount: `${Math.random()}` })],
+    ["RabbitMQ", (n: number) => ({ messageId: `m-${n}` })],
+    ["RabbitMQ without message ids", () => ({})],
+    ["NATS", (n: number) => ({ stream: "s", sequence: n })],
+    ["Kafka", (n: number) => ({ topic: "t", partition: n, offset: 0 })],
+    ["Redis", (n: number) => ({ stream: "s", id: `1-${n}` })],
+  ])(
+    "gives a redelivered undecodable message its first dead letter's keys, and an equal message others: %s",
+    async (_, propertiesOf) => {
+      let given: Inflow | undefined;
+      const { letters, intake } = begin(undefined, {
+        driverOf: (server) => ({
+          ...memoryDriver(server),
+          open(_, inflow) {
+            given = inflow;
+            return memoryDriver(server).open("other", IDLE_INFLOW);
+          },
+        }),
+      });
+      intake.start();
+      const deliver = (n: number, redeliveries: number, isAcked: boolean) =>
+        new Promise<void>((resolve) => {
+          const arrival: Arrival = {
+            body: Buffer.from("<order/>"),
+            headers: { "x-delivery-count": String(redeliveries) },
+            details: () => ({ rawHeaders: [], properties: propertiesOf(n) }),
+            redeliveries,
+            async ack() {
+              setImmediate(resolve);
+              if (!isAcked) throw new BrokerUnavailableError("memory", "cut");
+            },
+            requeue: async () => ({ kind: "kept" }),
+            release: async () => undefined,
+          };
+          given?.push([arrival]);
+        });
+      await deliver(1, 0, false);
+      await deliver(1, 1, true);
+      await deliver(2, 1, true);
+      const [first, again, other] = letters;
+      expect(again).toMatchObject({
+        workKey: first?.workKey,
+        delivery: { id: first?.delivery?.id, isFirst: false },
+      });
+      expect(other?.workKey).not.toBe(first?.workKey);
+    },
+  );
+
   it("leaves a rejected message on the broker when no encryption keys are configured for its dead letter, and names the missing setting [BRK-29]", async () => {
     const reject = (events: readonly ReceivedEvent[]) => {
       if (events.some(({ envelope }) => envelope.subject === "bad")) throw new RangeError("no");

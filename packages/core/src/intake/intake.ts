@@ -1,5 +1,6 @@
 import type { Broker, BrokerDelivery, BrokerSubscription } from "../brokers/broker.ts";
 import { findUndecodableSubject } from "../brokers/json-mapping.ts";
+import { findMessageId, type MessageIdentity, messageDigest } from "../brokers/message-identity.ts";
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { IntakeSubscribeOptions, IntakeSubscription } from "../brokers/subscription.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
@@ -37,7 +38,7 @@ const DEPTH_TIMEOUT_MS = PROBE_TIMEOUT_MS / 2;
  */
 export interface Intake {
   start(): void;
-  /** Release buffered messages, and wait until those being stored are acknowledged. Idempotent. */
+  /** Release buffered messages, or on SQS store them, and wait until those being stored are acknowledged. Idempotent. */
   stop(): Promise<void>;
   /** The number of events stored so far. */
   received(): number;
@@ -106,13 +107,14 @@ export function createIntake(options: IntakeOptions): Intake {
   };
 
   /**
-   * Store a message as a dead letter.
+   * Store a message as a dead letter, unless an earlier delivery of it already is one.
    *
    * @throws if a dead letter with the whole message could not be committed; the message is then not acknowledged
    */
   const deadLetter = async (
     error: unknown,
     raw: RawMessage | undefined,
+    identity: MessageIdentity | undefined,
     subject?: string,
   ): Promise<void> => {
     const { project, capture, clock } = options;
@@ -127,6 +129,7 @@ export function createIntake(options: IntakeOptions): Intake {
       at: clock.now(),
       bytes: raw.body.byteLength,
       known: messageView(raw),
+      identity: identity ?? identityOf(raw),
     };
     const letter = withSealedMessage(
       unreadableLetter(facts, capture),
@@ -157,7 +160,11 @@ export function createIntake(options: IntakeOptions): Intake {
       if (isInfrastructureError(error) || only === undefined) throw error;
       if (batch.length > 1) return false;
       const raw = only.raw?.() ?? rawMessageOf({ body: only.body, headers: {} });
-      await deadLetter(error, raw, only.envelope.subject ?? "");
+      const identity = {
+        id: `${messageDigest(raw)} ${only.envelope.id}`,
+        isFirst: only.attempt === 0,
+      };
+      await deadLetter(error, raw, identity, only.envelope.subject ?? "");
     }
     return true;
   };
@@ -222,11 +229,12 @@ export function createIntake(options: IntakeOptions): Intake {
         onExpired: watch.expired,
         logger,
         decode: intake.decode,
-        onUndecodable: ({ error }, raw) => deadLetter(error, raw),
+        onUndecodable: ({ error }, raw, identity) => deadLetter(error, raw, identity),
       });
       running ??= loop(subscription);
     },
     async stop() {
+      await subscription?.finish?.();
       await subscription?.close();
       await running;
     },
@@ -238,6 +246,12 @@ export function createIntake(options: IntakeOptions): Intake {
 /** An intake's display name: its broker and the address that it subscribes to. */
 export function intakeName({ broker, from }: Pick<IntakeDefinition, "from"> & { broker: Broker }) {
   return `${broker.name} ${fromName({ from })}`;
+}
+
+/** The identity of a message from a `Broker` that was not made by `createBroker`. */
+function identityOf(raw: RawMessage): MessageIdentity | undefined {
+  const id = findMessageId(raw);
+  return id === undefined ? undefined : { id, isFirst: false };
 }
 
 async function settleAll(

@@ -1,13 +1,15 @@
+import { createHash } from "node:crypto";
 import type {
   Broker,
   BrokerInput,
   BrokerOutput,
   DecodeMessage,
   EncodeMessage,
+  PublishOptions,
 } from "../brokers/broker.ts";
 import { addressName, type BrokerAddress } from "../brokers/broker-address.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import type { RelayPublish } from "./relay-publish.ts";
+import type { RelayDelivery, RelayPublish } from "./relay-publish.ts";
 
 /** Consumes a broker topic into a project topic, as if its events had been sent to the HTTP endpoint. */
 export interface IntakeDefinition {
@@ -50,7 +52,8 @@ export function toBroker(
 ): BrokerPublish {
   if (typeof to === "object") {
     const output = broker.output?.(to) ?? noAddresses(broker);
-    const publish: RelayPublish = ({ envelope }) => output.publish(envelope, encode);
+    const publish: RelayPublish = (delivery) =>
+      output.publish(delivery.envelope, encode, optionsOf(delivery));
     return Object.assign(publish, {
       broker,
       to: undefined,
@@ -59,8 +62,16 @@ export function toBroker(
   }
   if (encode !== undefined)
     throw new InvalidConfigError("encode", "needs an existing address, such as { queue }");
-  const publish: RelayPublish = ({ topic, envelope }) => broker.publish(to ?? topic, envelope);
+  const publish: RelayPublish = (delivery) =>
+    broker.publish(to ?? delivery.topic, delivery.envelope, optionsOf(delivery));
   return Object.assign(publish, { broker, to });
+}
+
+/** The deduplication id includes the envelope, because deliveries of two databases can have the same id. */
+function optionsOf({ deliveryId, envelope }: RelayDelivery): PublishOptions {
+  if (deliveryId === undefined) return {};
+  const hash = createHash("sha256").update(`${deliveryId} `).update(envelope);
+  return { deduplicationId: hash.digest("hex") };
 }
 
 /** The display name of an intake's source. */

@@ -4,6 +4,8 @@ export interface RelayDelivery {
   /** The envelope as it was sent; `messageOf` converts it to a broker message. */
   readonly envelope: string;
   readonly subject: string;
+  /** The same for every attempt of this delivery, and unique in its database. Absent for the replay of a dead letter. */
+  readonly deliveryId?: string | undefined;
   /** The attempt number, starting at 1. */
   readonly attempt: number;
   /** Aborted when the publish times out. */

@@ -54,7 +54,7 @@ export function createRelayRunner(
       if (delivery === undefined) return;
       queue.running += 1;
       const isProbe = queue.watch.isDown();
-      void offerToRelay(relay, delivery).then((outcome) => {
+      void offerToRelay(relay, delivery, delivery.id).then((outcome) => {
         queue.running -= 1;
         // Ignore the outcome of a call that began during an outage that has since ended, so that its failure does not
         // start a new outage.
@@ -122,6 +122,7 @@ function refusalOf(
 export async function offerToRelay(
   relay: RelayDefinition,
   delivery: Pick<DeliveryRecord, "topic" | "envelope" | "subject" | "attempts">,
+  deliveryId?: string,
 ): Promise<EffectOutcome> {
   const { timeoutMs = DEFAULT_RELAY_TIMEOUT_MS } = relay;
   try {
@@ -130,7 +131,9 @@ export async function offerToRelay(
       () => spanOfDelivery("relay", relay.name, delivery),
       () =>
         withinTime({ timeoutMs }, (call) =>
-          relay.publish(withSignal(call, { topic, envelope, subject, attempt: attempts + 1 })),
+          relay.publish(
+            withSignal(call, { topic, envelope, subject, deliveryId, attempt: attempts + 1 }),
+          ),
         ),
     );
     return { kind: "answered", output: null };
