@@ -17,7 +17,7 @@ const GUIDANCE = {
   unknown_event:
     'Add a [route](project.md), deploy, then replay. To drop such events instead, set `onUnknown: "ignore"` on the topic.',
   corrupt:
-    "If the schema is too strict, change it and replay. If the data is wrong, [edit and replay](../how-to/replay-dead-letters.md#edit-and-replay). If the message is not an event at all, fix its producer and resolve the dead letter.",
+    "If the schema is too strict, change it and replay. If the data is wrong, [edit and replay](../how-to/handle-an-incident.md#edit-and-replay). If the message is not an event at all, fix its producer and resolve the dead letter.",
   no_instance:
     "Check the event's subject. If the event only came too early, start the instance, then replay.",
   idempotency_mismatch:
@@ -27,7 +27,7 @@ const GUIDANCE = {
   missing_machine:
     "This release creates no dead letters with this reason. If you have one, deploy a project that has the machine, then replay.",
   imported:
-    "Fix that service, then [replay the message](../how-to/replay-dead-letters.md#imported-messages) to its broker.",
+    "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:
     "If the instance should not have ended, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
   too_late:
