@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { RetentionPolicy } from "@sagascope/core";
+import { readShare, type Share, shareProblem } from "@sagascope/core/internal/share";
 import { z } from "zod";
 import { UsageError } from "./cli/errors.ts";
 import { isPostgresUrl } from "./postgres-url.ts";
@@ -60,6 +61,13 @@ const schema = z.object({
   SAGASCOPE_TOKEN: optionalText,
   /** The keys that encrypt the original payloads of dead letters. */
   SAGASCOPE_SEAL_KEYS: optionalText,
+  /** The database's share of the subjects, such as `1/4`. */
+  SAGASCOPE_SHARE: optionalText.transform((text, context) => {
+    const share = readShare(text);
+    if (text === undefined || share !== undefined) return share;
+    context.addIssue({ code: "custom", message: shareProblem(text) });
+    return z.NEVER;
+  }),
   /** How long a worker may go without a heartbeat before other workers take over its work. */
   SAGASCOPE_LEASE_MS: optionalCount(1_000, 30_000),
   /** How often a worker renews its leases and checks for dead workers. */
@@ -126,6 +134,7 @@ export interface Env {
   readonly askedConsole: string | undefined;
   readonly token: string | undefined;
   readonly sealKeys: string | undefined;
+  readonly share?: Share;
   readonly sessionGraceMs: number | undefined;
   readonly leases: WorkerLeases;
   readonly pace: WorkerPace;
@@ -198,6 +207,7 @@ export function parseEnv(
     askedConsole: data.SAGASCOPE_CONSOLE,
     token: data.SAGASCOPE_TOKEN,
     sealKeys: data.SAGASCOPE_SEAL_KEYS,
+    share: data.SAGASCOPE_SHARE,
     sessionGraceMs: data.SAGASCOPE_SESSION_GRACE_MS,
     leases: planLeases(data.SAGASCOPE_LEASE_MS ?? DEFAULT_LEASE_MS, data.SAGASCOPE_HEARTBEAT_MS),
     pace: withoutAbsent({

@@ -134,6 +134,7 @@ export { versionsOf } from "./projects/machine-versions.ts";
 export { directTopicOf, machineOfTopic } from "./projects/names.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
+export { projectOfShare } from "./projects/project-of-share.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
 export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
@@ -408,6 +409,8 @@ export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
+export { claimShare } from "./stores/postgres/shares/claim-share.ts";
+export { findShare } from "./stores/postgres/shares/find-share.ts";
 export {
   diagnoseSubject,
   type SubjectReport,

@@ -11,6 +11,7 @@ export {
   SagascopeError,
   type SendOptions,
   type StartResult,
+  shareOf,
   UnknownMachineError,
   type WriteOptions,
 } from "./client.ts";

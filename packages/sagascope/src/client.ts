@@ -14,5 +14,6 @@ export {
   type NoResultReason,
   UnknownMachineError,
 } from "../../core/src/client/errors.ts";
-export { createHttpClient as createClient } from "../../core/src/client/http-client.ts";
+export { createConsoleClient as createClient } from "../../core/src/client/shares-client.ts";
 export { SagascopeError } from "../../core/src/kernel/errors.ts";
+export { shareOf } from "../../core/src/kernel/share.ts";

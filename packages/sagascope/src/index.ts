@@ -43,6 +43,7 @@ export { engineNow } from "../../core/src/kernel/engine-time.ts";
 export { SagascopeError } from "../../core/src/kernel/errors.ts";
 export { NonRetryableError, RetryAfterError } from "../../core/src/kernel/retry-errors.ts";
 export { saveProgress } from "../../core/src/kernel/save-progress.ts";
+export { shareOf } from "../../core/src/kernel/share.ts";
 export { defineMachine } from "../../core/src/projects/define-machine.ts";
 export { defineProject } from "../../core/src/projects/define-project.ts";
 export { InvalidProjectError } from "../../core/src/projects/errors.ts";

@@ -15,6 +15,7 @@ const PAGES = [
       "fromXState",
       "defineMachine",
       "createClient",
+      "shareOf",
     ],
     introduction: `This page covers sagas, machines, projects and the client. Other [entry points](package.md#entry-points) have their own pages:
 [worker](api/worker.md), [testing](api/testing.md), [brokers](api/brokers.md), [outbox](api/outbox.md) and [postgres](api/postgres.md).

@@ -1,4 +1,5 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import type { Share } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
@@ -57,8 +58,11 @@ export interface PendingCall {
 
 /** The database operations that a client needs. */
 export interface ClientStore {
-  /** @throws {UnknownMachineError} if the machine is not registered */
-  requireMachine(machineId: string): Promise<void>;
+  /**
+   * @returns the database's share, if it has one
+   * @throws {UnknownMachineError} if the machine is not registered
+   */
+  requireMachine(machineId: string): Promise<Share | undefined>;
   /** Whether the instance exists or a start is pending. */
   isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
   /** Store an envelope on the machine's direct topic. */

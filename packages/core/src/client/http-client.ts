@@ -1,6 +1,7 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { stringifyDoubles } from "../kernel/scan-json.ts";
+import { ForeignSubjectError, readShare } from "../kernel/share.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import {
@@ -104,7 +105,7 @@ export function createHttpClient(options: HttpClientOptions): Client {
     const { response, text } = await exchange(`/api/v1/machines/${instance}${call.path}`, call);
     const answer = parseAnswer(text);
     if (answer !== undefined && (response.ok || answer.code === "UNKNOWN_INSTANCE")) return answer;
-    throw errorOf(machineId, response.status, answer ?? {});
+    throw errorOf(machineId, call.subject, response.status, answer ?? {});
   };
 
   const waitOnce = (machine: MachineRef, subject: string, waitMs: number, signal?: AbortSignal) =>
@@ -231,9 +232,12 @@ function bodyOptions({ transaction, correlationId }: WriteOptions = {}): object 
 
 function errorOf(
   machineId: string,
+  subject: string,
   status: number,
-  { code, message, causeCode }: JsonObject,
+  { code, message, causeCode, share }: JsonObject,
 ): Error {
+  const held = code === "FOREIGN_SUBJECT" ? readShare(share) : undefined;
+  if (held !== undefined) return new ForeignSubjectError(subject, held);
   if (code === "START_ERASED") return new ErasedStartError(machineId);
   if (code === "UNKNOWN_MACHINE") return new UnknownMachineError(machineId);
   return new ClientRequestError(

@@ -3,6 +3,7 @@ import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { requireOwnSubject } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { withLettersOfCauses } from "../ports/ledger-standing.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
@@ -38,7 +39,7 @@ export function createStoreClient(
   const keyOf = async (machine: MachineRef, subject: string): Promise<InstanceKey> => {
     const machineId = idOfMachine(machine);
     requireSubject(subject);
-    await store.requireMachine(machineId);
+    requireOwnSubject(await store.requireMachine(machineId), subject);
     return { machineId, subject };
   };
 

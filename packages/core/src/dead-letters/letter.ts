@@ -9,6 +9,7 @@ export type DeadLetterReason =
   | "corrupt"
   | "instance_done"
   | "no_instance"
+  | "foreign_subject"
   | "idempotency_mismatch"
   | "dead_letter_state"
   | "causation_depth"

@@ -26,6 +26,14 @@ export const REASON_TEXTS = {
   unknown_event: { ...RETRIED, label: "no route for this event type" },
   corrupt: { ...RETRIED, label: "the message is malformed or does not fit its schema" },
   no_instance: { ...RETRIED, label: "its instance was never started" },
+  foreign_subject: {
+    ...RETRIED,
+    label: "the subject belongs to another database",
+    advice: {
+      situation: "a replay cannot move the event to the share that owns its subject",
+      action: "send the event to the share that the error names, then resolve this dead letter",
+    },
+  },
   idempotency_mismatch: { ...RETRIED, label: "the id was already used for different content" },
   causation_depth: { ...RETRIED, label: "the causation chain is too long" },
   missing_machine: { ...RETRIED, label: "the machine is not registered" },

@@ -5,6 +5,7 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
+import { ownSubject } from "../kernel/share.ts";
 import { ChildStartError, withChildReport } from "../planner/errors.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -80,11 +81,12 @@ export async function runChildCall(
 
 /** Undefined for the compensation of a step that recorded no idempotency key. */
 function childKeyOf(
+  { share }: PlanEnvironment,
   { machineId, isUndo }: ChildCall,
   effect: EffectRecord,
 ): InstanceKey | undefined {
-  const subject = isUndo ? effect.call.stepIdempotencyKey : effect.idempotencyKey;
-  return subject === undefined ? undefined : { machineId, subject };
+  const key = isUndo ? effect.call.stepIdempotencyKey : effect.idempotencyKey;
+  return key === undefined ? undefined : { machineId, subject: ownSubject(share, key) };
 }
 
 function missingChild(machineId: string): EffectOutcome {
@@ -115,7 +117,7 @@ async function advance(
   const { env, lanes } = deps;
   const { call } = effect;
   const awaited = awaitedChildOf(call.progress);
-  const key = awaited ?? childKeyOf(declared, effect);
+  const key = awaited ?? childKeyOf(env, declared, effect);
   if (key === undefined) return missingChild(declared.machineId);
   const child = (await lanes.load([key], [])).instance(key);
   const isStopped = await isCallStopped(env, lanes, effect);

@@ -3,6 +3,7 @@ import { type Clock, systemClock } from "../kernel/clock.ts";
 import { newId } from "../kernel/ids.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { Share } from "../kernel/share.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import type { RetentionPolicy } from "../ports/retention.ts";
@@ -22,6 +23,7 @@ interface EnvironmentOptions {
   readonly charts: readonly ChartRecord[];
   readonly keys: SealKeyRing | undefined;
   readonly retention?: { readonly policy: RetentionPolicy };
+  readonly share?: Share | undefined;
   readonly logger?: Logger;
   readonly clock?: Clock;
   readonly newId?: () => string;
@@ -44,6 +46,7 @@ export function createPlanEnvironment(
   const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));
   return {
     project: project.name,
+    share: options.share,
     machines: createMachineCatalog(
       project.machines,
       options.charts,

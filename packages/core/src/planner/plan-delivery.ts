@@ -14,6 +14,7 @@ import type { MachineEvent } from "../instances/machine-events.ts";
 import type { StepResult } from "../instances/step-result.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import { parseExact } from "../kernel/json-text.ts";
+import { ForeignSubjectError, ownsSubject } from "../kernel/share.ts";
 import { wakeParent } from "../ports/child-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
@@ -53,7 +54,7 @@ type ResolvedHandling = Handling & {
 /**
  * Plan the outcome of one envelope. Pure, so a dry run is this function without the commit.
  *
- * The checks run in this order: shape, route, known duplicate, unawaited reply, finished instance, data, attempts used
+ * The checks run in this order: shape, route, share, known duplicate, unawaited reply, finished instance, data, attempts used
  * up by worker crashes, then the step itself.
  */
 export function planDelivery(
@@ -77,6 +78,14 @@ export function planDelivery(
       `no route matches type '${envelope.type}' on topic '${delivery.topic}'`,
     );
     return refusedPlan({ ...handling, envelope }, { reason: "unknown_event", error });
+  }
+  if (
+    env.share !== undefined &&
+    instance === undefined &&
+    !ownsSubject(env.share, delivery.subject)
+  ) {
+    const error = new ForeignSubjectError(delivery.subject, env.share);
+    return refusedPlan({ ...handling, envelope }, { reason: "foreign_subject", error });
   }
   const lookup =
     instance === undefined

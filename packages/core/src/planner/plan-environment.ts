@@ -1,5 +1,6 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { Clock } from "../kernel/clock.ts";
+import type { Share } from "../kernel/share.ts";
 import type { DataCheckOf, DataParserOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
 import type { MayStart } from "../projects/subscriptions.ts";
 import type { MachineCatalog } from "./machines/machine-runtime.ts";
@@ -8,6 +9,8 @@ import type { MarkNewerRoutes } from "./newer-routes.ts";
 /** The dependencies of planning. None of them writes to the store. */
 export interface PlanEnvironment {
   readonly project: string;
+  /** The database's share of the subjects; undefined if it owns all of them. */
+  readonly share?: Share | undefined;
   readonly machines: MachineCatalog;
   /**
    * Marks deliveries that only a newer revision of the project can handle. If absent, this worker plans every delivery.

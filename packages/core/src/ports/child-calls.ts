@@ -1,7 +1,8 @@
 /*
- * A child saga is run by an ordinary stored call of its parent, whose idempotency key is the child's subject. The call
- * sends the child a command, and is parked in the same commit. The child makes the call due again when it has ended, or
- * at once if the command changes nothing. The call then reads the child's outcome. No worker is occupied in between.
+ * A child saga is run by an ordinary stored call of its parent, whose idempotency key is the child's subject (in a
+ * share, through `ownSubject`). The call sends the child a command, and is parked in the same commit. The child makes
+ * the call due again when it has ended, or at once if the command changes nothing. The call then reads the child's
+ * outcome. No worker is occupied in between.
  */
 
 import { isJsonObject } from "../kernel/json.ts";

@@ -357,6 +357,8 @@ export interface WorkerRegistration {
   readonly version: string;
   readonly machines: readonly { readonly machineId: string; readonly version: string }[];
   readonly backendPid?: number;
+  /** The worker's share, such as `1/4`. A database refuses a worker whose share differs from its own. */
+  readonly share?: string | undefined;
   /** For each chart version that has work but that this worker cannot run, the reason, keyed by chart id. */
   readonly missingVersions?: Readonly<Record<number, string>>;
 }

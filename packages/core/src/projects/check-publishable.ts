@@ -3,12 +3,15 @@ import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { EnvelopeCorruptError } from "../envelope/errors.ts";
 import { isImpossibleTime } from "../envelope/rfc3339.ts";
+import { readShare, requireOwnSubject } from "../kernel/share.ts";
 import { instanceKeyOf } from "./instance-key.ts";
 import { ANY_TYPE, type Subscription } from "./subscriptions.ts";
 
 /** Where the events of a topic get their instance keys, and who consumes them. */
 export interface TopicRouting {
   readonly keyFrom: string | null;
+  /** The database's share, such as `1/4`. */
+  readonly share?: string | null;
   readonly subscriptions: readonly Pick<Subscription, "type" | "kind" | "keyFrom">[];
 }
 
@@ -17,6 +20,7 @@ export interface TopicRouting {
  *
  * @throws {EnvelopeCorruptError} if an attribute is too long, the time is not a real date, or a required instance key
  *   is missing
+ * @throws {ForeignSubjectError} if another database has the instance that the event is for
  */
 export function checkPublishable(envelope: Envelope, routing?: TopicRouting): void {
   checkIndexable(envelope);
@@ -29,6 +33,18 @@ export function checkPublishable(envelope: Envelope, routing?: TopicRouting): vo
   if (routing === undefined) return;
   for (const { keyFrom } of keyedConsumers(envelope.type, routing)) {
     if (keyFrom !== undefined || !envelope.subject) checkKey(envelope, keyFrom ?? routing.keyFrom);
+  }
+  checkShare(envelope, routing);
+}
+
+/** An event that only relays and feeds consume may be published in any database. */
+function checkShare(envelope: Envelope, routing: TopicRouting): void {
+  const share = readShare(routing.share);
+  if (share === undefined) return;
+  const text = encodeEnvelope(envelope);
+  for (const { keyFrom } of keyedConsumers(envelope.type, routing)) {
+    const key = instanceKeyOf(text, keyFrom ?? routing.keyFrom) ?? envelope.subject ?? "";
+    requireOwnSubject(share, key);
   }
 }
 

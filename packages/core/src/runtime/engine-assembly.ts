@@ -3,6 +3,7 @@ import { createLostCalls } from "../effects/lost-calls.ts";
 import type { EffectRunnerDependencies } from "../effects/runner-dependencies.ts";
 import type { Work } from "../planner/work/work.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
+import { divideLimit, findIndivisible } from "../projects/divide-limits.ts";
 import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";
 import { announceLetters } from "./announce-letters.ts";
 import { createEngineParts, type EngineParts, type EnginePartsOptions } from "./engine-parts.ts";
@@ -50,7 +51,7 @@ export interface EngineAssembly {
  * @throws {InvalidChartError} if a chart does not match its logic
  */
 export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler): EngineAssembly {
-  const { project, logger, timers, random } = options;
+  const { project, share, logger, timers, random } = options;
   const { followsStoreClock, add, heldEffectIds, claimIn, ...calls } = scheduler;
   const lost = createLostCalls(options.stores, () => claimIn(LOST_CALL_SEARCH_DELAY_MS));
   const timed =
@@ -59,7 +60,10 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
       : { stores: lost.stores, clock: options.clock };
   const stores = announceLetters(project, timed.stores, timed.clock);
   const parts = createEngineParts({ ...options, stores, clock: timed.clock });
-  const limits = serviceLimitsOf(project.machines);
+  const declared = serviceLimitsOf(project.machines);
+  const limits = declared.map((limit) => divideLimit(limit, share));
+  for (const problem of declared.flatMap((limit) => (share && findIndivisible(limit, share)) ?? []))
+    logger.warn("a limit is smaller than the number of shares", { problem });
   const effects = lost.startThrough(
     createEffectRunner({
       ...calls,

@@ -3,6 +3,7 @@ import type { FeedStores } from "../feeds/feed-stores.ts";
 import { type Clock, systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { Share } from "../kernel/share.ts";
 import type { OperationDependencies } from "../operations/operation-dependencies.ts";
 import { createPlanEnvironment } from "../planner/create-plan-environment.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -22,6 +23,8 @@ export interface EnginePartsOptions {
   /** The registered current versions of the project's charts. */
   readonly charts: readonly ChartRecord[];
   readonly stores: EngineStores;
+  /** The database's share of the subjects; undefined if it owns all of them. */
+  readonly share?: Share | undefined;
   /** Needed to replay the dead letters of feeds. */
   readonly feeds?: FeedStores;
   /** Used for the timeouts of calls to replay destinations. */

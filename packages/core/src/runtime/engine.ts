@@ -7,6 +7,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { every, type PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import type { Share } from "../kernel/share.ts";
 import { sleep } from "../kernel/wait.ts";
 import { groupCommits } from "../operations/commands/group-commits.ts";
 import { groupLoads } from "../operations/commands/group-loads.ts";
@@ -66,6 +67,8 @@ export interface EngineOptions {
   /** The registered current versions of the project's charts. */
   readonly charts: readonly ChartRecord[];
   readonly stores: EngineStores;
+  /** The database's share of the subjects; undefined if it owns all of them. */
+  readonly share?: Share | undefined;
   /** Required if the project has feeds. */
   readonly feeds?: FeedStores;
   /** How long finished data is kept. If undefined, nothing is deleted. */

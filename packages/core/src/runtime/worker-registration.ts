@@ -1,4 +1,5 @@
 import type { Logger } from "../kernel/logger.ts";
+import { type Share, shareText } from "../kernel/share.ts";
 import type { WorkerRegistration, WorkerStore } from "../ports/engine-store.ts";
 import type { ChartRecord } from "../ports/records.ts";
 
@@ -16,15 +17,22 @@ export interface Registration {
 interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version"> {
   readonly charts: readonly ChartRecord[];
   readonly logger: Logger;
+  readonly share?: Share | undefined;
 }
 
 /** Updates are serialised, so that an older one never overwrites a newer one. */
 export function createRegistration(
   workers: WorkerStore,
-  { host, pid, version, charts, logger }: Identity,
+  { host, pid, version, charts, logger, share }: Identity,
 ): Registration {
   const machines = charts.map((chart) => ({ machineId: chart.machineId, version: chart.version }));
-  let current: WorkerRegistration = { host, pid, version, machines };
+  let current: WorkerRegistration = {
+    host,
+    pid,
+    version,
+    machines,
+    ...(share && { share: shareText(share) }),
+  };
   let writing: Promise<void> = Promise.resolve();
 
   const update = (change: Partial<WorkerRegistration>): void => {

@@ -2,6 +2,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
+import { ownSubject, type Share } from "../kernel/share.ts";
 import { directTopicOf } from "../projects/names.ts";
 import { cronOf } from "../projects/schedule.ts";
 import {
@@ -33,6 +34,7 @@ export interface ScheduleFacts {
   readonly nowMs: number;
   /** Whether the last run's instance is still active, or its start is still pending. */
   readonly isRunning: boolean;
+  readonly share?: Share | undefined;
 }
 
 /**
@@ -113,13 +115,13 @@ function countOccurrences(
 
 function start(
   plan: SchedulePlan,
-  { project, nowMs }: ScheduleFacts,
+  { project, nowMs, share }: ScheduleFacts,
   kind: "scheduled" | "manual",
   atMs: number,
 ): SchedulePlan {
   const { name, timeZone, target, input } = plan.state.schedule;
   const scheduledFor = localTime(atMs, timeZone);
-  const subject = `${name}${kind === "manual" ? "-manual" : ""}-${scheduledFor}`;
+  const subject = ownSubject(share, `${name}${kind === "manual" ? "-manual" : ""}-${scheduledFor}`);
   const { topic, type } =
     "machine" in target ? { topic: directTopicOf(target.machine), type: START_EVENT } : target;
   // The id is the same wherever the occurrence is published, so that consumers can deduplicate it.

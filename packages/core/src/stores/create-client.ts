@@ -1,5 +1,10 @@
 import type { Client } from "../client/client.ts";
 import { createHttpClient, type HttpClientOptions } from "../client/http-client.ts";
+import {
+  createSharesClient,
+  hasDatabases,
+  type SharesClientOptions,
+} from "../client/shares-client.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { HAND_OVER, type HandOver } from "../ports/hand-over.ts";
 import {
@@ -18,12 +23,28 @@ interface WorkerClientOptions {
   readonly worker: { readonly stopped: Promise<void> };
 }
 
+type OneClientOptions = ClientOptions | WorkerClientOptions;
+
 /**
  * A client that starts instances, sends them events and awaits their results. Call `close()` when the application stops.
  *
- * @throws {InvalidConfigError} unless exactly one of `databaseUrl`, `url` and `worker` is set
+ * With `databases`, each call goes to the share that owns its subject. An entry is a database's URL, or the options of one client.
+ *
+ * @throws {InvalidConfigError} unless exactly one of `databaseUrl`, `url`, `worker` and `databases` is set
  */
-export function createClient(options: ClientOptions | WorkerClientOptions): Client {
+export function createClient(
+  options: OneClientOptions | SharesClientOptions<string | OneClientOptions>,
+): Client {
+  if (!hasDatabases(options)) return createOneClient(options);
+  return createSharesClient(options, (database) => {
+    if (typeof database !== "string") return createOneClient(database);
+    if (/^https?:/i.test(database))
+      throw new InvalidConfigError("url", "of a console needs a token: write { url, token }");
+    return createOneClient({ databaseUrl: database });
+  });
+}
+
+function createOneClient(options: OneClientOptions): Client {
   const { databaseUrl, url, worker } = Object(options) as Partial<
     DatabaseClientOptions & HttpClientOptions & WorkerClientOptions
   >;

@@ -1,5 +1,6 @@
 import { EnvelopeCorruptError, EnvelopeTooLargeError, UnknownMachineError } from "@sagascope/core";
 import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
+import { ForeignSubjectError } from "@sagascope/core/internal/share";
 import { z } from "zod";
 import { AccessRefusedError, TooManyRequestsError } from "../access/errors.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
@@ -30,6 +31,10 @@ export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof UnknownMachineError) return refuse(404, error.code, error.message);
   if (error instanceof SagascopeError && error.code === "START_ERASED")
     return refuse(409, error.code, error.message);
+  if (error instanceof ForeignSubjectError) {
+    const { code, message, owner, share } = error;
+    return { status: 409, body: { code, message, owner, share } };
+  }
   if (error instanceof BodyTooLargeError || error instanceof EnvelopeTooLargeError) {
     const body = { code: "TOO_LARGE", message: error.message, causeCode: "ENVELOPE_TOO_LARGE" };
     return { status: 413, body };

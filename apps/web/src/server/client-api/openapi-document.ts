@@ -74,7 +74,7 @@ function write(
       ...refusals({
         ...(operationId === "startInstance"
           ? {
-              409: "`START_ERASED`: a start with this subject and input was recently erased.",
+              409: "`START_ERASED`: a start with this subject and input was recently erased. `FOREIGN_SUBJECT`: another database owns the subject.",
             }
           : ({} as Readonly<Record<number, string>>)),
         413: "The body is larger than 1 MiB.",
@@ -114,6 +114,7 @@ function refusals(more: Readonly<Record<number, string>>): object {
     401: "The token is missing or not valid.",
     403: "The token lacks the scope.",
     404: "`UNKNOWN_MACHINE`, or for a read `UNKNOWN_INSTANCE`.",
+    409: "`FOREIGN_SUBJECT`: another database owns the subject.",
     503: "The database is unavailable; retry.",
     ...more,
   };

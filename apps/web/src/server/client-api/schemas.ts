@@ -152,4 +152,12 @@ export const refusal = z.object({
     .string()
     .optional()
     .describe("ENVELOPE_TOO_LARGE or ENVELOPE_CORRUPT, if the event was refused."),
+  owner: z
+    .string()
+    .optional()
+    .describe("With FOREIGN_SUBJECT: the share that owns the subject, such as 2/4."),
+  share: z
+    .string()
+    .optional()
+    .describe("With FOREIGN_SUBJECT: the share of this console's database."),
 });

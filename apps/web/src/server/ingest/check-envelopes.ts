@@ -6,6 +6,7 @@ import {
   encodeEnvelope,
 } from "@sagascope/core";
 import { checkPublishable, isReservedEventName, type TopicRouting } from "@sagascope/core/internal";
+import { ForeignSubjectError } from "@sagascope/core/internal/share";
 import { IngestRefusedError } from "./errors.ts";
 
 /** The maximum size of an encoded event: 1 MiB. */
@@ -14,8 +15,8 @@ export const EVENT_BYTES_MAX = 1_048_576;
 /**
  * Validate external events beyond their CloudEvents shape.
  *
- * @throws {IngestRefusedError} with the event's index in the batch, if it lacks a required key, is too large, or would
- *   reach a chart as an internal engine event
+ * @throws {IngestRefusedError} with the event's index in the batch, if it lacks a required key, belongs to another
+ *   share, is too large, or would reach a chart as an internal engine event
  */
 export function checkEnvelopes(envelopes: readonly Envelope[], routing: TopicRouting): void {
   for (const [index, envelope] of envelopes.entries()) {
@@ -32,6 +33,8 @@ function checkAttributes(envelope: Envelope, routing: TopicRouting, place: Place
   try {
     checkPublishable(envelope, routing);
   } catch (error) {
+    if (error instanceof ForeignSubjectError)
+      throw new IngestRefusedError(409, error.message, { ...place, field: "subject" });
     if (!(error instanceof EnvelopeCorruptError)) throw error;
     throw new IngestRefusedError(400, error.message, { ...place, field: error.attribute });
   }

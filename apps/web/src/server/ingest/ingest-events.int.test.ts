@@ -1,9 +1,10 @@
 import { defineProject } from "@sagascope/core";
 import { createApiToken, type TokenScope } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
+import { ownSubject } from "@sagascope/core/internal/share";
 import { fromPg, fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { tillProject } from "@sagascope/core/testing";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { responseOf } from "../http/api-exchange.ts";
 import { getEnvelope } from "../reads/envelopes/get-envelope.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
@@ -320,4 +321,22 @@ describe("ingesting events of the kinds that real producers send", () => {
       "webhook-allowed-rate": "120",
     });
   });
+});
+
+it("in a share, refuses a batch with another share's subject, and names the owner", async () => {
+  await database.pool.query("INSERT INTO sagascope.share (name) VALUES ('1/2')");
+  onTestFinished(async () => void (await database.pool.query("DELETE FROM sagascope.share")));
+  const [own, foreign] = [1, 2].map((index) => ({
+    ...EVENT,
+    subject: ownSubject({ index, count: 2 }, "order"),
+  }));
+  expect(await send([own, foreign], { type: BATCH })).toEqual({
+    status: 409,
+    error: "the subject belongs to share 2/2, but this database holds share 1/2",
+    field: "subject",
+    index: 1,
+  });
+  expect(await send(foreign, { query: "?delayMs=1000" })).toMatchObject({ status: 409 });
+  expect(await database.prisma.event.count()).toBe(0);
+  expect(await send(own)).toMatchObject({ status: 202 });
 });

@@ -7,6 +7,7 @@ import {
 } from "@sagascope/core";
 import { checkPublishable, isReservedEventName, type TopicRouting } from "@sagascope/core/internal";
 import { memberTexts } from "@sagascope/core/internal/json-text";
+import { ForeignSubjectError } from "@sagascope/core/internal/share";
 
 const LINE_BREAK = /\r\n?|\n/;
 
@@ -91,6 +92,8 @@ function readOne(
     const refused = refusalOf(envelope, index);
     return refused === undefined ? { envelope } : { refused };
   } catch (error) {
+    if (error instanceof ForeignSubjectError)
+      return { refused: { index, field: "subject", problem: error.message } };
     if (!(error instanceof EnvelopeCorruptError)) throw error;
     return { refused: { index, field: error.attribute, problem: error.message } };
   }

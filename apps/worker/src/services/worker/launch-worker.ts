@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Broker, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
-import { brokersOf, sqlStateOf, waitAtMost } from "@sagascope/core/internal";
+import { brokersOf, projectOfShare, sqlStateOf, waitAtMost } from "@sagascope/core/internal";
+import { shareText } from "@sagascope/core/internal/share";
 import { checkDatabase } from "../up/check-database.ts";
 import type { InputHealth, WorkerStatus } from "./health-server.ts";
 import { runEngine, type WorkerContext } from "./run-engine.ts";
@@ -43,6 +44,7 @@ export interface LaunchedWorker {
  */
 export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
   const { project, logger, signal } = launch;
+  const { share } = launch.env;
   let engine: MonitoredEngine | undefined;
   let hasStarted = false;
   let hasEnded = false;
@@ -52,7 +54,12 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
   });
   const onStarted = (next: MonitoredEngine, machines: readonly string[]): void => {
     if (hasStarted) logger.info("PostgreSQL outage ended", { stateReloaded: true });
-    else logger.info("worker started", { project: project.name, machines });
+    else
+      logger.info("worker started", {
+        project: project.name,
+        machines,
+        ...(share && { share: shareText(share) }),
+      });
     hasStarted = true;
     engine = next;
     reportStart(true);
@@ -121,7 +128,12 @@ export async function withWorkerContext<Result>(
   for (const broker of brokers) countUsers(broker, 1);
   try {
     await Promise.all(brokers.map((broker) => broker.reopen?.()));
-    return await use({ ...launch, keys, workerIds: new Set() });
+    return await use({
+      ...launch,
+      ownProject: projectOfShare(project, env.share),
+      keys,
+      workerIds: new Set(),
+    });
   } finally {
     const closed = brokers
       .filter((broker) => countUsers(broker, -1) === 0)

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { EngineOptions, Logger, MonitoredEngine, Project, SealKeyRing } from "@sagascope/core";
 import {
+  claimShare,
   createAlertSender,
   createEngineWith,
   endAbandonedSessions,
@@ -38,6 +39,7 @@ export type EngineSettings = Pick<
   Env,
   | "directDatabaseUrl"
   | "sealKeys"
+  | "share"
   | "sessionGraceMs"
   | "leases"
   | "pace"
@@ -54,6 +56,8 @@ export type EngineSettings = Pick<
 export interface WorkerContext {
   readonly env: EngineSettings;
   readonly project: Project;
+  /** The part of `project` that this worker's share runs. */
+  readonly ownProject: Project;
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly signal: AbortSignal;
@@ -119,6 +123,7 @@ export async function withSession<Result>(
   let registering: Promise<Registration> | undefined;
   try {
     await unlessAborted(signal, prepare(context, pools));
+    await unlessAborted(signal, claimShare(sql, env.share));
     registering = keepRegistered(sql, project, { logger, isReconnect, rollbackMs: env.rollbackMs });
     const registration = await unlessAborted(signal, registering);
     const retention = { policy: env.retention, letters: project.letterRetention ?? {} };
@@ -176,7 +181,8 @@ function assemble(
     policy: env.retention,
   };
   const options: EngineOptions = {
-    project,
+    project: context.ownProject,
+    share: env.share,
     charts,
     stores,
     feeds,

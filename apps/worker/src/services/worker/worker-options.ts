@@ -2,6 +2,7 @@ import { env as processEnv } from "node:process";
 import { jsonLogger, type Logger, type Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import { describeUnknownOptions, fieldsOf } from "@sagascope/core/internal";
+import { readShare, shareProblem } from "@sagascope/core/internal/share";
 import { parseEnv } from "../../env.ts";
 import { isPostgresUrl } from "../../postgres-url.ts";
 import { compileProject } from "./compile-project.ts";
@@ -22,6 +23,11 @@ export interface WorkerOptions {
   readonly directDatabaseUrl?: string;
   /** The keys that seal the originals of dead letters; default `SAGASCOPE_SEAL_KEYS`. */
   readonly sealKeys?: string;
+  /**
+   * With several databases: this one's number and their total, such as `"1/4"`; default `SAGASCOPE_SHARE`. It is stored at the
+   * first start, and a worker that differs is refused.
+   */
+  readonly share?: string | undefined;
   /** Whether to apply pending migrations; default true. If false, a pending migration is an error. */
   readonly migrate?: boolean;
   /**
@@ -37,6 +43,7 @@ const OPTIONS = fieldsOf<WorkerOptions>({
   databaseUrl: true,
   directDatabaseUrl: true,
   sealKeys: true,
+  share: true,
   migrate: true,
   logger: true,
   env: true,
@@ -63,6 +70,9 @@ export function readWorkerOptions(
     if (url && !isPostgresUrl(url))
       throw new InvalidConfigError(name, "must be a postgresql:// URL");
   }
+  const share = readShare(options?.share);
+  if (share === undefined && options?.share !== undefined && options.share !== "")
+    throw new InvalidConfigError("share", shareProblem(options.share));
   const variables = Object.entries(env ?? processEnv).filter(
     ([name]) => name.startsWith("SAGASCOPE_") && !NOT_FOR_EMBEDDED.test(name),
   );
@@ -81,6 +91,7 @@ export function readWorkerOptions(
       databaseUrl,
       directDatabaseUrl: directDatabaseUrl || undefined,
       sealKeys: sealKeys || settings.sealKeys,
+      share: share ?? settings.share,
       migrate,
     },
   };

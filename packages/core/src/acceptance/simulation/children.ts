@@ -1,4 +1,5 @@
 // A child saga is an order of its own, so every rule applies to it. It joins the orders when it is first seen.
+import { keyOfChild } from "../../kernel/share.ts";
 import { type Order, type Step, stepsUpTo } from "./scenario.ts";
 
 /** What a parent passes to its child. */
@@ -38,7 +39,7 @@ export function keyAt(
 ): string {
   return order === saga
     ? id
-    : keyAt(saga, { id: order.subject, order: order.parent?.order as Order });
+    : keyAt(saga, { id: keyOfChild(order.subject), order: order.parent?.order as Order });
 }
 
 export function rootOf(order: Order): Order {

@@ -1,5 +1,7 @@
 // The rules for pivots, tolerated failures and child sagas.
+
 import { isDeepStrictEqual } from "node:util";
+import { keyOfChild } from "../../kernel/share.ts";
 import { type Case, caseOf, isDismissed, isHiddenByError, itemsOf, nameOfRow } from "./case.ts";
 import type { Entry } from "./providers.ts";
 import { stepsOf } from "./scenario.ts";
@@ -42,7 +44,7 @@ export function* nothingWaitsInVain(one: Case): Iterable<string> {
 
 export function* noChildIsOrphaned(one: Case): Iterable<string> {
   for (const child of one.children) {
-    const row = one.ledger.find(({ key }) => key === child.order.subject);
+    const row = one.ledger.find(({ key }) => key === keyOfChild(child.order.subject));
     if (row === undefined) yield `${child.order.subject} is not in the ledger`;
     else if (isRunning(child) && !row.isPending && row.state !== "declared")
       yield `${row.key} is running, and no call waits for it`;
@@ -57,7 +59,7 @@ export function* ledgerMatchesTheChildren(one: Case): Iterable<string> {
     if (isExpected && !(kept.length === 1 && kept.every((child) => hasResultOf(one, child))))
       yield `completed without the results of exactly one child of ${name}`;
     for (const { key, state } of one.ledger.filter((row) => nameOfRow(row) === name)) {
-      const child = children.find(({ order }) => order.subject === key);
+      const child = children.find(({ order }) => keyOfChild(order.subject) === key);
       // A child whose compensation has failed is still in effect.
       const isInEffect =
         child?.result === "completed" ||

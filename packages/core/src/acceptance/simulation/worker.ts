@@ -1,10 +1,12 @@
 // A simulated worker, and the world in which it runs.
+
 import type { Service } from "../../charts/logic.ts";
 import type { Client } from "../../client/client.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import { jsonLogger } from "../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../kernel/seal/seal-key-ring.ts";
+import type { Share } from "../../kernel/share.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import type { TakeStart } from "../../ports/hand-over.ts";
 import type { ChartRecord } from "../../ports/records.ts";
@@ -38,6 +40,7 @@ const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 /** An empty database that uses `clock` as its time source. */
 export interface Backend extends Access {
   readonly clock: ManualClock;
+  readonly share?: Share;
   publish(topic: string, envelopes: readonly Envelope[]): Promise<unknown>;
   advance(ms: number): Promise<void>;
   register(project: Project): Promise<readonly ChartRecord[]>;
@@ -145,6 +148,7 @@ export async function startWorker(
       clock,
       timers: clock,
       keys: KEYS,
+      share: world.backend.share,
       concurrency: 1_000,
       newId: createIdMinter({ clock }),
       random: () => 1,

@@ -1,3 +1,4 @@
+import { keyOfChild } from "../../kernel/share.ts";
 import { parentOf } from "../../ports/child-calls.ts";
 import type { LaneStore } from "../../ports/engine-store.ts";
 import { answerOfResolution } from "../../ports/ledger-entry.ts";
@@ -17,9 +18,10 @@ export async function isUndoneAbove(
   const link = parentOf(snapshot);
   const parent = link && (await store.load([link], [])).instance(link);
   if (parent === undefined) return false;
-  const entry = (await store.findLedger?.(parent))?.find(({ key }) => key === subject);
+  const ownKey = keyOfChild(subject);
+  const entry = (await store.findLedger?.(parent))?.find(({ key }) => key === ownKey);
   const letter = entry?.deadLetterId && (await store.findLetter?.(entry.deadLetterId));
   const ofLetter = letter ? answerOfResolution(letter.resolution) : undefined;
-  const answer = ofLetter ?? skipAnswersOf(parent.snapshot)?.[subject]?.answer;
+  const answer = ofLetter ?? skipAnswersOf(parent.snapshot)?.[ownKey]?.answer;
   return answer === "undone" || isUndoneAbove(store, parent);
 }

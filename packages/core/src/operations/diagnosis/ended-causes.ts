@@ -1,4 +1,5 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { keyOfChild } from "../../kernel/share.ts";
 import { isConfirmed, remainsInEffect } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
@@ -68,7 +69,7 @@ function asDuplicate(
   child: Position,
   cause: FoundCause,
 ): FoundCause {
-  const entry = ledger.find(({ key }) => key === child.subject);
+  const entry = ledger.find(({ key }) => key === keyOfChild(child.subject));
   const { problem } = cause;
   return problem.kind === "unknown-outcome" && entry && successorOf(ledger, entry)
     ? { ...cause, problem: { ...problem, isDuplicate: true } }

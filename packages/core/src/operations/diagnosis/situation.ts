@@ -1,4 +1,5 @@
 import type { Chart } from "../../charts/chart.ts";
+import { keyOfChild } from "../../kernel/share.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
@@ -114,7 +115,7 @@ export function originOf(
   if (failure?.step === undefined) return { failedAt: [] };
   const { step, error } = failure;
   const isCurrent = (child: Position): boolean =>
-    !ledger?.some(({ key, isSuperseded }) => isSuperseded && key === child.subject);
+    !ledger?.some(({ key, isSuperseded }) => isSuperseded && key === keyOfChild(child.subject));
   const failed = childrenOf(facts, instance).find(
     (one) =>
       one.step === step && one.instance.failure?.step !== undefined && isCurrent(one.instance),

@@ -1,5 +1,6 @@
 // A parent's call that finds its child saga failed from an earlier attempt restarts that child. These are its checks.
 
+import { ownSubject } from "../../kernel/share.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { ChildLedger } from "../../ports/ledger-entry.ts";
@@ -76,7 +77,10 @@ export async function checkRestartOfCall(
 ): Promise<ChildRestart | undefined> {
   const isForward = call.stepIdempotencyKey === undefined && !hasAcceptedCancellation(snapshot);
   // A call that only read the outcome of a child that had ended has never waited for it.
-  const read = call.child && { machineId: call.child.machineId, subject: idempotencyKey };
+  const read = call.child && {
+    machineId: call.child.machineId,
+    subject: ownSubject(deps.env.share, idempotencyKey),
+  };
   return isForward ? checkChildRestart(deps, awaitedChildOf(call.progress) ?? read) : undefined;
 }
 

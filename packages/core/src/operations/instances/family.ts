@@ -1,3 +1,4 @@
+import { keyOfChild } from "../../kernel/share.ts";
 import { awaitedChildOf, parentOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord, InstanceWork, OpenCall } from "../../ports/records.ts";
@@ -43,7 +44,7 @@ export async function loadParent(
   if (parent?.status !== "active" || hasAcceptedCancellation(parent.snapshot))
     return { machineId, stance: "gone" };
   const { calls } = await commands.findWork(link);
-  const call = calls.find(({ idempotencyKey }) => idempotencyKey === child.subject);
+  const call = calls.find(({ idempotencyKey }) => idempotencyKey === keyOfChild(child.subject));
   if (call?.status === "dead") return { machineId, stance: "paused" };
   // The pending call of a child that has ended may already have read its outcome.
   return { machineId, stance: call && child.status === "active" ? "waiting" : "gone" };

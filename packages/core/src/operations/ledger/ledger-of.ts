@@ -1,6 +1,7 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import { keyOfChild } from "../../kernel/share.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
@@ -45,7 +46,9 @@ export function ledgerOf(
     ...calls.map(({ step }) => step),
     ...letters.flatMap((letter) => requestOfLetter(letter)?.step ?? []),
   ]);
-  const childSubjects = new Set(calls.flatMap(({ child }) => child?.subject ?? []));
+  const childSubjects = new Map(
+    calls.flatMap(({ child }) => (child ? [[keyOfChild(child.subject), child.subject]] : [])),
+  );
   return [...names].flatMap((name) => {
     const step = findStep(saga, name);
     const progress = progressOf(step ?? { name }, instance);
@@ -67,9 +70,10 @@ export function ledgerOf(
     const ofCalls = step?.kind === "request" && own.length === 0 ? [] : callEvidence(records);
     return [...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
       const entry = entryOf(name, records, evidence);
-      const child = children?.get(evidence.key ?? "");
+      const childSubject = childSubjects.get(evidence.key ?? "");
+      const child = children?.get(childSubject ?? evidence.key ?? "");
       if (child !== undefined) return withChild(entry, child, evidence);
-      return children && childSubjects.has(evidence.key ?? "") ? withoutChild(entry) : entry;
+      return children && childSubject !== undefined ? withoutChild(entry) : entry;
     });
   });
 }

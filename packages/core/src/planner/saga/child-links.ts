@@ -1,6 +1,7 @@
 import type { ChildCall } from "../../charts/logic.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { ownSubject } from "../../kernel/share.ts";
 import { type ParentLink, parentOf } from "../../ports/child-calls.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type { EffectCall, EffectWrite, EventWrite } from "../../ports/step-commit.ts";
@@ -68,7 +69,11 @@ export function trackInvokedSagas(
     return child ? childCommand(env, child, { action: "undo", parent }, cause) : [];
   });
   for (const { ref, call, idempotencyKey } of effects) {
-    if (call.child) sagas.set(ref, { machineId: call.child.machineId, subject: idempotencyKey });
+    if (call.child)
+      sagas.set(ref, {
+        machineId: call.child.machineId,
+        subject: ownSubject(env.share, idempotencyKey),
+      });
   }
   return { snapshot: { ...(snapshot as JsonObject), sagas: Object.fromEntries(sagas) }, events };
 }

@@ -112,6 +112,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
   return {
     async requireMachine(machineId) {
       if (db.machines.get(machineId) === undefined) throw new UnknownMachineError(machineId);
+      return undefined;
     },
     isKnown: async (key) =>
       db.deliveries

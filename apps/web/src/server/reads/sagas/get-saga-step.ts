@@ -77,7 +77,7 @@ export async function getSagaStep(
     value === undefined ? undefined : mask(value);
   const related = await readRelated(
     prisma,
-    page.map((entry) => childKeyOf(step, entry.key)),
+    page.map((entry) => childKeyOf(step, entry)),
   );
   const entries = maskLedger(page, redactor, context).map((entry): EntryView => {
     const calls = newestFirst.filter((call) => call.idempotencyKey === entry.key).reverse();
@@ -87,7 +87,7 @@ export async function getSagaStep(
     return {
       ...own,
       effect: effectOf(entry),
-      childSaga: related(childKeyOf(step, entry.key)),
+      childSaga: related(childKeyOf(step, entry)),
       input: shownIfSet((ofItem?.call as JsonObject | undefined)?.input),
       result: shownIfSet(ofItem?.status === "done" ? ofItem.output : undefined),
       errors: calls

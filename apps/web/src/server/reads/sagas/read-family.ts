@@ -25,14 +25,14 @@ export async function readChildren(
   });
   const related = await readRelated(
     prisma,
-    steps.flatMap(({ step, listed }) => listed.map(({ key }) => childKeyOf(step, key))),
+    steps.flatMap(({ step, listed }) => listed.map((entry) => childKeyOf(step, entry))),
   );
   return new Map(
     steps.map(({ step, listed, childCount }) => {
       const children = listed.map((entry) => ({
         key: entry.key ?? "",
         item: entry.item,
-        instance: related(childKeyOf(step, entry.key)) ?? null,
+        instance: related(childKeyOf(step, entry)) ?? null,
         hasProblem: rankOf(entry) < SOUND_RANK,
       }));
       return [step.name, { children, childCount }];

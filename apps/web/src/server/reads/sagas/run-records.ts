@@ -51,12 +51,12 @@ export function reachesService({ kind }: ModelStep, { ref }: CallRecord): boolea
   return kind !== "forEach" || itemIndexOf(ref) !== undefined;
 }
 
-/** The child saga that a step ran under this ledger key. A child's subject is the key of its call. */
+/** The child saga that a step ran for this ledger entry. Until it has started, it is expected under the entry's key. */
 export function childKeyOf(
   step: ModelStep | undefined,
-  key: string | undefined,
+  { key, child }: Pick<LedgerEntry, "key" | "child">,
 ): { readonly machineId: string; readonly subject: string } | undefined {
   return step?.child === undefined || key === undefined
     ? undefined
-    : { machineId: step.child, subject: key };
+    : { machineId: step.child, subject: child?.subject ?? key };
 }

@@ -1,5 +1,6 @@
 // The rules for a family. They judge by the providers' books, and use none of the engine's own predicates.
 
+import { keyOfChild } from "../../../kernel/share.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { refusalOf } from "../behaviours.ts";
 import { isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
@@ -140,7 +141,7 @@ function* completedSagasHaveEveryEffect(root: Report, taken: readonly Taken[]): 
 
 function placesOfRows(root: Report, { order, rows = [] }: Taken): readonly string[] {
   const children = membersOf(root).filter((one) =>
-    rows.some(({ key }) => key === one.order.subject),
+    rows.some(({ key }) => key === keyOfChild(one.order.subject)),
   );
   const steps = stepsUpTo(order.saga).filter(
     ({ name, child }) => !child && rows.some((row) => nameOfRow(row) === name),

@@ -1,4 +1,5 @@
 // Random sagas whose steps are spread over children and grandchildren, differently in each version.
+import { ownSubject, type Share } from "../../../kernel/share.ts";
 import {
   buildOrder,
   createDice,
@@ -30,11 +31,14 @@ export interface FamilyScenario {
   readonly orders: readonly Order[];
 }
 
-/** @param options.forgetsKeys - whether the bank forgets the keys of every third family */
+/**
+ * @param options.forgetsKeys - whether the bank forgets the keys of every third family
+ * @param options.share - the share that owns all orders
+ */
 export function buildFamilyScenario(
   seed: number,
   familyCount: number,
-  { forgetsKeys = false }: { readonly forgetsKeys?: boolean } = {},
+  { forgetsKeys = false, share }: { readonly forgetsKeys?: boolean; readonly share?: Share } = {},
 ): FamilyScenario {
   const dice = createDice(seed, "families");
   const families = times(familyCount, (at) =>
@@ -45,7 +49,9 @@ export function buildFamilyScenario(
     }),
   );
   const orders = families.flatMap(({ nested }) =>
-    times(ORDERS_PER_FAMILY, (at) => buildFamilyOrder(dice, `${nested.name}-${at}`, nested)),
+    times(ORDERS_PER_FAMILY, (at) =>
+      buildFamilyOrder(dice, ownSubject(share, `${nested.name}-${at}`), nested),
+    ),
   );
   return { seed, families, orders };
 }

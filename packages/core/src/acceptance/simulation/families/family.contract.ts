@@ -1,5 +1,6 @@
 import { env } from "node:process";
 import { expect, it } from "vitest";
+import type { Share } from "../../../kernel/share.ts";
 import { sized } from "../../../testing/fixtures/soak.ts";
 import type { Backend } from "../worker.ts";
 import { buildFamilyScenario } from "./family-scenario.ts";
@@ -16,6 +17,7 @@ import {
 interface Size {
   readonly scenarios: number;
   readonly families: number;
+  readonly hasShares?: boolean;
   /** The first seed outside the soak test, with the situations for which it was chosen. */
   readonly sample?: { readonly seed: number; readonly situations: readonly string[] };
 }
@@ -25,9 +27,13 @@ interface Size {
  * chooses the scenarios.
  */
 export function familyContract(
-  { scenarios, families, sample }: Size,
+  { scenarios, families, sample, hasShares }: Size,
   openBackend: () => Promise<Backend>,
 ): void {
+  // Every second scenario runs in a share, where a child's subject is not always the key of its call.
+  const shareOfSeed = (seed: number): Share | undefined =>
+    hasShares && seed % 2 === 0 ? { index: 2, count: 4 } : undefined;
+  const open = async (seed: number) => ({ ...(await openBackend()), share: shareOfSeed(seed) });
   const chosen = env.SAGASCOPE_TEST_FAMILY_SEEDS?.split("-").map(Number);
   const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(sample?.seed ?? 1, Date.now()));
   const [first = start, last = first] = chosen ?? [start, start + scenarios - 1];
@@ -52,8 +58,8 @@ export function familyContract(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
     check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (seed) =>
       simulateAnyOperator(
-        buildFamilyScenario(seed, families, { forgetsKeys: true }),
-        await openBackend(),
+        buildFamilyScenario(seed, families, { forgetsKeys: true, share: shareOfSeed(seed) }),
+        await open(seed),
       ),
     ),
     timeoutMs,
@@ -61,7 +67,9 @@ export function familyContract(
   it(
     "moving steps into children changes nothing in the providers' books",
     check(isLarge ? OF_BOTH_FORMS : [], (seed) =>
-      simulateBothForms(buildFamilyScenario(seed, families), openBackend),
+      simulateBothForms(buildFamilyScenario(seed, families, { share: shareOfSeed(seed) }), () =>
+        open(seed),
+      ),
     ),
     timeoutMs,
   );

@@ -1,4 +1,5 @@
 // What an operator can find out about a family, from its ledgers and the providers' books.
+import { keyOfChild } from "../../../kernel/share.ts";
 import type { Answer, LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { isUnknowable, nameOfRow } from "../case.ts";
 import { placeOf } from "../children.ts";
@@ -59,7 +60,7 @@ export function trueAnswers(
 }
 
 export function childrenOf({ children }: Report, rows: readonly LedgerEntry[]): readonly Report[] {
-  return children.filter(({ order }) => rows.some(({ key }) => key === order.subject));
+  return children.filter(({ order }) => rows.some(({ key }) => key === keyOfChild(order.subject)));
 }
 
 export function entriesOf(report: Report): readonly Entry[] {

@@ -7,6 +7,8 @@ import type {
 import { ErasedStartError, UnknownMachineError } from "../../../client/errors.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
+import { InvalidConfigError } from "../../../kernel/errors.ts";
+import { readShare, type Share, shareText } from "../../../kernel/share.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/names.ts";
@@ -15,12 +17,16 @@ import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import type { Published } from "../outbox/publish-and-wake.ts";
 import { lookUpAndInsert } from "../outbox/publish-events.ts";
+import { sqlStateOf } from "../pg-errors.ts";
+import { findShare, STORED_SHARE } from "../shares/find-share.ts";
 import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { knownSubjects } from "./known-subjects.ts";
 
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
+const FIND_MACHINE_AND_SHARE = `SELECT ${STORED_SHARE} AS share FROM sagascope.machine WHERE machine_id = $1`;
+const UNDEFINED_TABLE = "42P01";
 
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type,
   'errorName', l.errors -> -1 ->> 'name', 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
@@ -79,7 +85,20 @@ type Nullable<Fields> = { readonly [Key in keyof Fields]: NonNullable<Fields[Key
 
 /** {@link ClientStore} over PostgreSQL. A machine that was found once is not looked up again. */
 export function postgresClientStore(sql: Sql): ClientStore {
-  const known = new Map<string, Promise<void>>();
+  const known = new Map<string, Promise<Share | undefined>>();
+
+  const findMachineAndShare = async (machineId: string): Promise<Share | undefined> => {
+    type Row = { readonly share?: string | null };
+    const [row] = await sql
+      .query<Row>("find machine", FIND_MACHINE_AND_SHARE, [machineId])
+      .catch((error: unknown) => {
+        // During a rolling upgrade, a client may run before the migration that adds shares.
+        if (sqlStateOf(error) !== UNDEFINED_TABLE) throw error;
+        return sql.query<Row>("find machine", FIND_MACHINE, [machineId]);
+      });
+    if (row === undefined) throw new UnknownMachineError(machineId);
+    return readShare(row.share);
+  };
 
   const findMachine = async (machineId: string, on: Sql = sql): Promise<void> => {
     const rows = await on.query("find machine", FIND_MACHINE, [machineId]);
@@ -111,7 +130,7 @@ export function postgresClientStore(sql: Sql): ClientStore {
 
   return {
     requireMachine(machineId) {
-      const found = known.get(machineId) ?? findMachine(machineId);
+      const found = known.get(machineId) ?? findMachineAndShare(machineId);
       if (!known.has(machineId)) found.catch(() => known.delete(machineId));
       known.set(machineId, found);
       return found;
@@ -121,6 +140,8 @@ export function postgresClientStore(sql: Sql): ClientStore {
 
     async publish(machineId, envelope, transaction) {
       const on = transaction === undefined ? sql : joinTransaction(transaction);
+      const share = transaction === undefined ? undefined : await known.get(machineId);
+      if (share !== undefined) await requireSameShare(on, share);
       await publishOn(on, machineId, envelope);
     },
 
@@ -152,4 +173,14 @@ export function postgresClientStore(sql: Sql): ClientStore {
       };
     },
   };
+}
+
+/** Every share has the same machines, so nothing else would reveal a transaction on another share's database. */
+async function requireSameShare(transaction: Sql, share: Share): Promise<void> {
+  const found = await findShare(transaction);
+  if (found?.index === share.index && found.count === share.count) return;
+  throw new InvalidConfigError(
+    "transaction",
+    `must be on the database of share ${shareText(share)}, which owns the subject, but its database has ${found ? `share ${shareText(found)}` : "no share"}`,
+  );
 }

@@ -7,11 +7,13 @@ import { outboundTopicOf, type Project } from "../../../projects/define-project.
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import { machineStartsOf } from "../../../projects/machine-starts.ts";
 import type { MachineDefinition } from "../../../projects/project.ts";
+import { projectOfShare } from "../../../projects/project-of-share.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import { registerSchedules } from "../schedules/register-schedules.ts";
 import { registerFields } from "../search/register-fields.ts";
+import { findShare } from "../shares/find-share.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { registerLetterSources } from "./letter-sources.ts";
 import { registerObservers } from "./register-observers.ts";
@@ -90,13 +92,14 @@ export function registerRevision(
       charts.push(await registerMachine(sql, project, index, machine, isCurrent));
     }
     if (isCurrent) {
+      const own = projectOfShare(project, await findShare(sql));
       await registerSubscriptions(sql, project);
       await registerObservers(sql, project);
-      await registerLetterSources(sql, project);
+      await registerLetterSources(sql, own);
       await registerRedaction(sql, project);
       await registerFields(sql, project);
       await registerFeeds(sql, project);
-      await registerSchedules(sql, project);
+      await registerSchedules(sql, own);
       await registerDocuments(sql, project, charts);
       await setCurrentRevision(sql, revision);
     }

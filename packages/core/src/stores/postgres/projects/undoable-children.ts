@@ -1,6 +1,7 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import { childrenByCall } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { childOfCall } from "../instances/family-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** A call with which the instances of a chart run a child that they may undo. */
@@ -54,7 +55,8 @@ export function withUndoableChildren(ended: string): string {
     SELECT c.chart_id, c.subject, true FROM family p
     JOIN calls k ON k.chart_id = p.chart_id
     JOIN sagascope.effect e ON e.machine_id = k.machine_id AND e.subject = p.subject AND e.src = k.src
-    JOIN sagascope.instance c ON c.machine_id = k.child AND c.subject = e.idempotency_key AND c.phase = 'completed'
+    JOIN sagascope.instance c ON c.machine_id = k.child AND c.subject = coalesce(${childOfCall("e")} ->> 'subject', e.idempotency_key)
+      AND c.phase = 'completed'
     WHERE k.forward_stages IS NOT NULL OR e.status IN ('pending', 'dead'))
   SELECT chart_id, subject FROM family WHERE has_ended`;
 }

@@ -1,6 +1,8 @@
+import { readShare } from "../../../kernel/share.ts";
 import type { ScheduleFacts, SchedulePlan } from "../../../schedules/plan-runs.ts";
 import type { ScheduleState } from "../../../schedules/schedule-state.ts";
 import { insertEvents } from "../outbox/publish-events.ts";
+import { STORED_SHARE } from "../shares/find-share.ts";
 import type { Sql } from "../sql.ts";
 
 const epochMs = (time: string): string => `floor(extract(epoch FROM ${time}) * 1000)::float8`;
@@ -22,7 +24,7 @@ export const runIsActive = (machine: string, subject: string): string => `(
   OR EXISTS (
     SELECT FROM sagascope.delivery WHERE hashtext(subject) = hashtext(${subject}) AND subject = ${subject} AND sink = ${machine}))`;
 
-const FACTS = `SELECT ${epochMs("clock_timestamp()")} AS "nowMs", ${runIsActive("$1", "$2")} AS "isRunning"`;
+const FACTS = `SELECT ${epochMs("clock_timestamp()")} AS "nowMs", ${runIsActive("$1", "$2")} AS "isRunning", ${STORED_SHARE} AS share`;
 
 const WRITE = `
   INSERT INTO sagascope.schedule (project, name, definition, next_at, floor_at, is_paused, last_subject, runs, skipped)
@@ -60,11 +62,18 @@ export async function readScheduleFacts(
   state?: ScheduleState,
 ): Promise<ScheduleFacts> {
   const target = state?.schedule.target ?? {};
-  const [row] = await sql.query<Omit<ScheduleFacts, "project">>("read last run", FACTS, [
+  const [row] = await sql.query<
+    Pick<ScheduleFacts, "nowMs" | "isRunning"> & { readonly share: string | null }
+  >("read last run", FACTS, [
     "machine" in target ? target.machine : null,
     state?.lastSubject ?? null,
   ]);
-  return { project, nowMs: row?.nowMs ?? 0, isRunning: row?.isRunning === true };
+  return {
+    project,
+    nowMs: row?.nowMs ?? 0,
+    isRunning: row?.isRunning === true,
+    share: readShare(row?.share),
+  };
 }
 
 /** Store a state and publish its events, in the caller's transaction. */

@@ -8,9 +8,9 @@ import { reportInputs } from "./report-inputs.ts";
 
 const REGISTER = `
   INSERT INTO sagascope.worker AS w
-    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start)
+    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start, share)
   VALUES ($1, $2, $3, $4, $5, $6::json, $8::json, $7,
-    (SELECT backend_start FROM pg_stat_activity WHERE pid = $7))
+    (SELECT backend_start FROM pg_stat_activity WHERE pid = $7), $9)
   ON CONFLICT (id) DO UPDATE
     SET backend_pid = excluded.backend_pid, backend_start = excluded.backend_start, machines = excluded.machines,
         missing_versions = excluded.missing_versions, heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
@@ -139,6 +139,7 @@ async function register(
     JSON.stringify(worker.machines),
     worker.backendPid ?? null,
     JSON.stringify(worker.missingVersions ?? {}),
+    worker.share ?? null,
   ]);
   await sql.query("notify other workers", NOTIFY_WORKERS, [project]);
 }

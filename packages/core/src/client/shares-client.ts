@@ -1,0 +1,91 @@
+import { InvalidConfigError } from "../kernel/errors.ts";
+import { ForeignSubjectError, SHARES_MAX, shareOf, shareText } from "../kernel/share.ts";
+import type { Client } from "./client.ts";
+import { createHttpClient, type HttpClientOptions } from "./http-client.ts";
+import { requireSubject } from "./requests.ts";
+
+/** The options of a client for several databases. */
+export interface SharesClientOptions<Database> {
+  /** One entry for each share, in order: the first is share 1. */
+  readonly databases: readonly Database[];
+}
+
+/**
+ * A client that calls the console's HTTP API, and needs only `fetch`. Returned data is masked, unless the token has the
+ * scope `unmasked`.
+ *
+ * @throws {InvalidConfigError} unless both `url` and `token` are set, or each of `databases` has them
+ */
+export function createConsoleClient(
+  options: HttpClientOptions | SharesClientOptions<HttpClientOptions>,
+): Client {
+  return hasDatabases(options)
+    ? createSharesClient(options, createHttpClient)
+    : createHttpClient(options);
+}
+
+export function hasDatabases(options: unknown): options is SharesClientOptions<unknown> {
+  return Object(options).databases !== undefined;
+}
+
+/**
+ * A client that passes each call to the database that owns its subject.
+ *
+ * @param open - creates the client of one entry, without connecting
+ * @throws {InvalidConfigError} if the list cannot be used
+ */
+export function createSharesClient<Database>(
+  options: SharesClientOptions<Database>,
+  open: (database: Database) => Client,
+): Client {
+  const clients = checkDatabases(options).map((database, at) => {
+    try {
+      return open(database);
+    } catch (cause) {
+      if (!(cause instanceof InvalidConfigError)) throw cause;
+      throw new InvalidConfigError(`databases[${at}]`, `is invalid: ${cause.message}`, { cause });
+    }
+  });
+  const count = clients.length;
+
+  const atOwner = async <Result>(
+    subject: string,
+    call: (client: Client) => Promise<Result>,
+  ): Promise<Result> => {
+    requireSubject(subject);
+    const index = shareOf(subject, count);
+    try {
+      return await call(clients[index - 1] as Client);
+    } catch (cause) {
+      if (!(cause instanceof ForeignSubjectError)) throw cause;
+      throw new InvalidConfigError(
+        `databases[${index - 1}]`,
+        `must hold share ${shareText({ index, count })}, but holds share ${cause.share}; list all databases in the order of their shares`,
+        { cause },
+      );
+    }
+  };
+
+  return {
+    start: (machine, subject, ...rest) =>
+      atOwner(subject, (client) => client.start(machine, subject, ...rest)),
+    send: (machine, subject, event, sending) =>
+      atOwner(subject, (client) => client.send(machine, subject, event, sending)),
+    cancel: (machine, subject, cancelling) =>
+      atOwner(subject, (client) => client.cancel(machine, subject, cancelling)),
+    get: (machine, subject) => atOwner(subject, (client) => client.get(machine, subject)),
+    result: (machine, subject, waiting) =>
+      atOwner(subject, (client) => client.result(machine, subject, waiting)),
+    close: async () => void (await Promise.all(clients.map((client) => client.close()))),
+  };
+}
+
+function checkDatabases<Database>(options: SharesClientOptions<Database>): readonly Database[] {
+  const { databases } = options;
+  if (!Array.isArray(databases) || databases.length < 1 || databases.length > SHARES_MAX)
+    throw new InvalidConfigError("databases", `must be a list of 1 to ${SHARES_MAX} databases`);
+  const other = ["databaseUrl", "url", "worker"].find((name) => Object(options)[name]);
+  if (other !== undefined)
+    throw new InvalidConfigError("databases", `cannot be combined with '${other}'`);
+  return [...databases];
+}
