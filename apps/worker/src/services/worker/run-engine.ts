@@ -154,7 +154,7 @@ async function prepare({ project, logger, workerIds }: WorkerContext, pools: Eng
 }
 
 function assemble(
-  { env, project, keys, logger }: WorkerContext,
+  { env, project, ownProject, keys, logger }: WorkerContext,
   pools: EnginePools,
   { charts }: Registration,
 ) {
@@ -181,7 +181,7 @@ function assemble(
     policy: env.retention,
   };
   const options: EngineOptions = {
-    project: context.ownProject,
+    project: ownProject,
     share: env.share,
     charts,
     stores,

@@ -65,7 +65,7 @@ describe("two shares", () => {
     name: "shop",
     machines: [order, payment, report],
     relays: [
-      { name: "bank", topic: "shop.events", types: ["bank.charge", "bank.refund"], publish: bank },
+      { name: "bank", topic: "events", types: ["bank.charge", "bank.refund"], publish: bank },
     ],
     schedules: [{ name: "report", cron: "* * * * * *", machine: "report" }],
   });
