@@ -63,6 +63,7 @@ describe("two shares", () => {
   };
   const project = defineProject({
     name: "shop",
+    topics: ["events", "shop.commands"],
     machines: [order, payment, report],
     relays: [
       { name: "bank", topic: "events", types: ["bank.charge", "bank.refund"], publish: bank },
