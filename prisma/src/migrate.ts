@@ -4,11 +4,20 @@ import { sqlStateOf } from "@sagascope/core/internal";
 import { openPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { MigrationError } from "./errors.ts";
+import {
+  INSUFFICIENT_PRIVILEGE,
+  LOCKED_SQLSTATES,
+  listTransfers,
+  transferAdvice,
+  transferCreated,
+  transferExisting,
+} from "./ownership.ts";
 import type { AppliedMigration, MigrationFile } from "./plan-migrations.ts";
 import { planMigrations } from "./plan-migrations.ts";
 import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
 export { MigrationError } from "./errors.ts";
+export { listTransfers, transferAdvice } from "./ownership.ts";
 export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
 /**
@@ -16,8 +25,6 @@ export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrat
  * because all other statements queue behind it.
  */
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
-/** The SQLSTATEs of a lock timeout and a deadlock. */
-const LOCKED_SQLSTATES = new Set(["55P03", "40P01"]);
 const RETRY_MS = 1_000;
 const DEFAULT_WAIT_MS = 600_000;
 /**
@@ -75,6 +82,8 @@ export interface MigrateOptions {
  * one transaction with its row in `sagascope._prisma_migrations`, so a crash leaves either all of it or nothing. No
  * lock outlives a transaction, so the URL may point to a pooler.
  *
+ * If the role is a member of the schema's owner, Sagascope's objects that it owns or creates are given to that owner.
+ *
  * @param connectionString - a `postgresql://` URL of a role that owns or may create the schema `sagascope`
  * @throws {MigrationError} if the database's migration history does not match the folder, or a migration fails
  */
@@ -92,15 +101,30 @@ export async function migrate(
   let client: pg.PoolClient | undefined;
   try {
     client = await pool.connect();
+    await transferExisting(client);
     const applied: string[] = [];
     for (const file of planMigrations(files, await listApplied(client))) {
       if (await applyWhenUnlocked(client, files, file, options)) applied.push(file.name);
     }
     return applied;
+  } catch (error) {
+    throw client === undefined ? error : await withTransferAdvice(client, error);
   } finally {
     client?.release();
     await pool.end();
   }
+}
+
+/** If a privilege was missing and other roles own some objects, add the statements that only those roles can run. */
+async function withTransferAdvice(client: pg.PoolClient, error: unknown): Promise<unknown> {
+  const cause = error instanceof MigrationError ? error.cause : error;
+  if (!(cause instanceof Error) || sqlStateOf(cause) !== INSUFFICIENT_PRIVILEGE) return error;
+  const transfers = (await listTransfers(client)).filter(({ isAllowed }) => !isAllowed);
+  if (transfers.length === 0) return error;
+  const advice = `${cause.message}. The schema's owner does not own all of its objects. Before you migrate again, ${transferAdvice(transfers)}`;
+  return error instanceof MigrationError
+    ? new MigrationError(error.migration, `could not be applied: ${advice}`, { cause })
+    : new MigrationError("_prisma_migrations", `could not be read: ${advice}`, { cause });
 }
 
 /**
@@ -162,6 +186,7 @@ async function apply(
 ): Promise<boolean> {
   await client.query("BEGIN");
   await client.query("SELECT pg_advisory_xact_lock($1)", [PRISMA_LOCK_KEY]);
+  const misowned = await listTransfers(client);
   const schema = await findSchema(client);
   if (schema === undefined) await client.query(CREATE_SCHEMA);
   if (!schema?.hasRecord) await client.query(CREATE_RECORD);
@@ -172,6 +197,7 @@ async function apply(
     await client.query("SET LOCAL search_path TO sagascope");
     await client.query(sql.replace(CREATE_SCHEMA, ""));
     await client.query(INSERT_APPLIED, [randomUUID(), checksum, name]);
+    await transferCreated(client, misowned);
   }
   await client.query("COMMIT");
   return isPending;

@@ -16,6 +16,14 @@ process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(built.config);
 
 installOwnKeys(path.join(dir, ".next"));
 
+let server;
+// src/server/database/database.ts calls this when the database requires a newer release, which may happen during startup.
+globalThis.sagascopeFail = (reason) => {
+  console.error(reason);
+  if (server === undefined) process.exit(1);
+  void stopServer(server).then(() => process.exit(1));
+};
+
 const app = next({ dev: false, dir, hostname, port: Number(port) });
 await app.prepare();
 // Wait for src/instrumentation.ts and exit if it fails. Next.js runs it in the background and only logs a failure, so a
@@ -32,7 +40,7 @@ try {
 const handle = app.getRequestHandler();
 // src/instrumentation.ts sets `sagascopeServeDirectly`, which serves the event endpoint and the client API without
 // Next's router.
-const server = createGuardedServer(
+server = createGuardedServer(
   (request, response) => {
     // Liveness has its own route because /api/health also fails when no worker is alive, and that is no reason to
     // restart the console.

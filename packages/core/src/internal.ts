@@ -46,9 +46,11 @@ export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
+export { ReleaseTooOldError } from "./kernel/errors.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
 export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
+export { RELEASE } from "./kernel/release.ts";
 export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
@@ -57,6 +59,7 @@ export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts
 export type { ApprovalPermission, ApprovalRequester } from "./operations/commands/approval.ts";
 export { instanceTarget } from "./operations/commands/command-request.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/deploy/check-deploy.ts";
+export type { WorkerRelease } from "./operations/deploy/worker-releases.ts";
 export type { SuggestedAction, SuggestedRequest } from "./operations/diagnosis/advice.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
@@ -197,7 +200,8 @@ export {
 } from "./stores/postgres/audit/search-audit.ts";
 export { clientOn, displayClientOn } from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
-export { CONSOLE_POOL } from "./stores/postgres/connections/open-pool.ts";
+export { CONSOLE_POOL, openCheckedPool } from "./stores/postgres/connections/open-pool.ts";
+export { whenReleaseIsRefused } from "./stores/postgres/connections/release-check.ts";
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
 export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
 export {
@@ -338,7 +342,7 @@ export {
 export { listRelays, type RelayView } from "./stores/postgres/outbox/list-relays.ts";
 export { listScheduled, type ScheduledEventView } from "./stores/postgres/outbox/list-scheduled.ts";
 export { type Backlog, measureBacklog } from "./stores/postgres/outbox/measure-backlog.ts";
-export { sqlStateOf } from "./stores/postgres/pg-errors.ts";
+export { releaseTooOldOf, sqlStateOf } from "./stores/postgres/pg-errors.ts";
 export { readPipeTrend, type SampledBucket } from "./stores/postgres/pipes/read-pipe-trend.ts";
 export { recordPipes } from "./stores/postgres/pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./stores/postgres/pipes/samples-of.ts";
@@ -429,6 +433,7 @@ export {
   listLeaseHolders,
 } from "./stores/postgres/workers/list-lease-holders.ts";
 export { listStalledWork, type StalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
+export { listWorkerReleases } from "./stores/postgres/workers/list-worker-releases.ts";
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
 export { heldBecause, MISSING_CHARTS } from "./stores/postgres/workers/missing-versions.ts";
 export { releaseWorkerLeases } from "./stores/postgres/workers/release-worker-leases.ts";

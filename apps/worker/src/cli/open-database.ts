@@ -23,12 +23,12 @@ export async function withDatabase<Result>(
   checkIgnoredConsole(invocation);
   const databaseUrl = getDatabaseUrl(invocation);
   // Import these modules lazily, so that commands can import this file without slowing down `--help`.
-  const { sqlStateOf } = await import("@sagascope/core/internal");
-  const { fromPgPool, openPool } = await import("@sagascope/core/postgres");
+  const { openCheckedPool, sqlStateOf } = await import("@sagascope/core/internal");
+  const { fromPgPool } = await import("@sagascope/core/postgres");
   const { checkDatabase } = await import("../services/up/check-database.ts");
   await checkDatabase(databaseUrl).catch(rethrowMissingDatabaseAsUsage);
   throwIfInterrupted(invocation.signal);
-  const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
+  const pool = openCheckedPool(databaseUrl, { max: 2, name: "sagascope-cli" });
   try {
     return await use(fromPgPool(pool));
   } catch (error) {

@@ -1,4 +1,4 @@
-import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { ReleaseTooOldError, StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { HandOver } from "../ports/hand-over.ts";
 import {
@@ -64,8 +64,9 @@ export function notifiedSettling(
         if (isSettled(reading) || last.has(waiter)) waiter.end({ reading });
       }
     } catch (error) {
-      for (const waiter of error instanceof StoreUnavailableError ? last : batch)
-        waiter.end({ error });
+      const isOutage =
+        error instanceof StoreUnavailableError && !(error instanceof ReleaseTooOldError);
+      for (const waiter of isOutage ? last : batch) waiter.end({ error });
     }
   };
 

@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import { chartRangeOf } from "@/lib/chart-range.ts";
+import { sentence } from "@/lib/sentence.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -132,7 +133,7 @@ export function PipesPage() {
   );
 }
 
-/** Warnings about blockages that no running worker can clear. */
+/** Warnings about blockages that no running worker can clear, and about outdated workers. */
 function BlockageNotes({ pipes }: { readonly pipes: Pipes }) {
   return (
     <>
@@ -145,6 +146,14 @@ function BlockageNotes({ pipes }: { readonly pipes: Pipes }) {
           {describeBlockingTransaction(holder)}
         </Note>
       ))}
+      {pipes.releases.map(
+        ({ warning }) =>
+          warning && (
+            <Note key={warning} kind="warn" title="The upgrade is not finished.">
+              {sentence(warning)}
+            </Note>
+          ),
+      )}
       {pipes.scheduled.due > 0 && pipes.workers.every(({ stoppedAt }) => stoppedAt !== null) && (
         <Note kind="bad" title="Scheduled events are due but are not being published.">
           No worker is running.

@@ -214,6 +214,7 @@ describe("the summary of the Queues and workers page", () => {
       feeds: [feed({ partition: 0 }), feed({ partition: 1 })],
       workers: [worker({}), worker({ heartbeatAt: ago(99_000) })],
       timers: { late: 0, byMinute: [], nextDueAt: null },
+      releases: [],
       leases: [],
       inputs: [],
       trend: TREND,

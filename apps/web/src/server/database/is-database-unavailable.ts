@@ -9,6 +9,7 @@ const UNREACHABLE_CODES = new Set([
   "57P02", // crash_shutdown
   "57P03", // cannot_connect_now
   "53300", // too_many_connections
+  "SG426", // the database requires a newer release, so callers should try another console
   "P1001", // Prisma: cannot reach the server
   "P1002",
   "P1008",

@@ -1,4 +1,5 @@
 import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
+import { releaseTooOldOf } from "@sagascope/core/internal";
 import { TRPCError } from "@trpc/server";
 import { NotByMachineError } from "../access/errors.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
@@ -44,6 +45,8 @@ export function toTRPCError(error: TRPCError): TRPCError {
   if (narrowed) return fromSagascopeError(narrowed);
   if (cause instanceof SagascopeError) return fromSagascopeError(cause);
   if (error.code !== "INTERNAL_SERVER_ERROR") return error; // an input validation error
+  const tooOld = releaseTooOldOf("use the database", cause);
+  if (tooOld) return fromSagascopeError(tooOld);
   if (isDatabaseUnavailable(cause)) {
     return new TRPCError({
       code: "SERVICE_UNAVAILABLE",

@@ -1,4 +1,4 @@
-import type { VersionVerdict } from "@sagascope/core/internal";
+import type { VersionVerdict, WorkerRelease } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { defineCommand } from "../command.ts";
@@ -23,6 +23,7 @@ export const projectCheck = defineCommand({
       listSubscriptions,
       listVersionsInUse,
       listVersionsToCompensate,
+      listWorkerReleases,
       nextOccurrences,
       projectWarningsOf,
       undeclaredSourcesOf,
@@ -32,19 +33,21 @@ export const projectCheck = defineCommand({
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const { inUse, ended, deployed, imports, preview } = await withDatabase(
+    const { inUse, ended, deployed, imports, releases, preview } = await withDatabase(
       invocation,
       async (sql) => ({
         inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
         ended: await listVersionsToCompensate(sql, project.name),
         deployed: await listSubscriptions(sql, project.name),
         imports: await listOpenImports(sql, project.name),
+        releases: await listWorkerReleases(sql, project.name),
         preview: request && (await previewDeploy(invocation, sql, project, request)),
       }),
     );
     const undeclared = undeclaredSourcesOf(project, imports);
     for (const { name, found, advice } of undeclared)
       output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);
+    for (const { warning } of releases) if (warning) output.note(`sagascope: warning: ${warning}`);
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const schedules = (project.schedules ?? []).map((schedule) => ({
       name: schedule.name,
@@ -65,6 +68,7 @@ export const projectCheck = defineCommand({
         ...(uncompensated.length > 0 && { uncompensated }),
         ...(sources.length > 0 && { undeclaredSources: sources }),
         ...(schedules.length > 0 && { schedules }),
+        ...(releases.length > 0 && { workerReleases: releases }),
         ...preview?.json,
       },
       [
@@ -73,6 +77,7 @@ export const projectCheck = defineCommand({
         ...schedules.map(
           ({ name, next }) => `schedule '${name}' next occurs at ${next.join(", ")}`,
         ),
+        ...(releases.length > 0 ? [releasesText(releases)] : []),
         ...(preview ? [preview.text] : []),
       ].join("\n\n"),
     );
@@ -110,6 +115,13 @@ export const projectCheck = defineCommand({
 
 function subjectsOf({ examples, instances }: VersionVerdict): string {
   return `${examples.join(", ")}${instances > examples.length ? ", …" : ""}`;
+}
+
+function releasesText(releases: readonly WorkerRelease[]): string {
+  const listed = releases.map(
+    ({ release, workers }) => `${release} (${plural(workers, "worker")})`,
+  );
+  return `live workers run Sagascope ${listed.join(", ")}`;
 }
 
 function uncompensatedText(versions: readonly VersionVerdict[]): string {

@@ -3,9 +3,11 @@ import {
   CONSOLE_POOL,
   findWriteRefusal,
   listStalledWork,
+  ReleaseTooOldError,
   sampleSealed,
 } from "@sagascope/core/internal";
 import { fromPg, openPool } from "@sagascope/core/postgres";
+import { listTransfers, transferAdvice } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { plural } from "../plural.ts";
@@ -15,6 +17,7 @@ import { checkConnections } from "./check-connections.ts";
 import { checkDueWork } from "./check-due-work.ts";
 import { checkGrowth } from "./check-growth.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
+import { checkReleases } from "./check-releases.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const CLOCK_WARN_MS = 2_000; // warn above this clock offset; a smaller one may be network delay, and leases and timers use the database's clock anyway
@@ -41,6 +44,7 @@ export async function checkDatabaseState(
   const found = [ok("database", "reachable")];
   try {
     found.push(...(await checkConnections(databaseUrl, directUrl)));
+    found.push(...(await checkOwners(pool)));
     const citus = await checkCitus(pool);
     found.push(...citus);
     if (citus.some(({ state }) => state === "problem")) return found;
@@ -52,12 +56,15 @@ export async function checkDatabaseState(
       ...(await checkStorage(pool)),
       ...(await checkGrowth(fromPg(pool))),
       ...(await checkPeople(pool)),
+      ...(await checkReleases(fromPg(pool))),
       ...(await checkProgress(pool)),
       ...(await checkDueWork(fromPg(pool))),
       ...(await checkHeldInstances(pool)),
       ...(ring === undefined ? [] : await checkSealed(pool, ring)),
     ];
   } catch (error) {
+    if (error instanceof ReleaseTooOldError)
+      return [...found, problem("release", error.message, "install a newer release of Sagascope")];
     const fix = "check the role's privileges, and the logs of the server and the pooler";
     return [...found, problem("database queries", (error as Error).message, fix)];
   } finally {
@@ -98,6 +105,16 @@ async function checkStorage(pool: pg.Pool): Promise<readonly Finding[]> {
       "the database is full",
       "add disk space, or raise its storage quota",
     ),
+  ];
+}
+
+async function checkOwners(pool: pg.Pool): Promise<readonly Finding[]> {
+  const transfers = await listTransfers(pool);
+  if (transfers.length === 0) return [];
+  const found = `the schema's owner does not own ${plural(transfers.length, "object")} in it, so migrations and retention may fail`;
+  const isAllowed = transfers.every((transfer) => transfer.isAllowed);
+  return [
+    warning("ownership", found, isAllowed ? "run 'sagascope migrate'" : transferAdvice(transfers)),
   ];
 }
 

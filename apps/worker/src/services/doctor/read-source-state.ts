@@ -3,8 +3,9 @@ import {
   listInputs,
   listOpenImports,
   type OpenImports,
+  openCheckedPool,
 } from "@sagascope/core/internal";
-import { fromPg, openPool } from "@sagascope/core/postgres";
+import { fromPg } from "@sagascope/core/postgres";
 
 /** The stored state of a project's dead-letter sources and intakes. */
 export interface SourceState {
@@ -20,7 +21,7 @@ export async function readSourceState(
   databaseUrl: string,
   project: string,
 ): Promise<SourceState | undefined> {
-  const pool = openPool(databaseUrl, { max: 1, name: "sagascope-cli" });
+  const pool = openCheckedPool(databaseUrl, { max: 1, name: "sagascope-cli" });
   try {
     const imports = await listOpenImports(fromPg(pool), project);
     const inputs = await listInputs(fromPg(pool));

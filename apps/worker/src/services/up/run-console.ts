@@ -1,4 +1,4 @@
-import { openPool } from "@sagascope/core/postgres";
+import { openCheckedPool } from "@sagascope/core/internal";
 import { migrate } from "@sagascope/database/migrate";
 import { ROOT } from "../../installation.ts";
 import { startProcess } from "../processes/start-process.ts";
@@ -63,7 +63,7 @@ async function start(
   );
   await waitForHealth(localUrl(host, port), { signal, timeoutMs: START_MS, path: "/livez" });
 
-  const pool = openPool(databaseUrl, { max: 1, name: "sagascope-cli" });
+  const pool = openCheckedPool(databaseUrl, { max: 1, name: "sagascope-cli" });
   const invite = await createFirstAdminInvite(pool).finally(() => pool.end());
   const url = settings.publicUrl ?? `http://localhost:${port}`;
   onReady({

@@ -1,6 +1,6 @@
 import { generateSealKey, parseSealKeys } from "@sagascope/core";
-import { listUnusableSealKeys } from "@sagascope/core/internal";
-import { fromPg, openPool } from "@sagascope/core/postgres";
+import { listUnusableSealKeys, openCheckedPool } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 
 /** A key ring with one new key, in the format of SAGASCOPE_SEAL_KEYS. */
 export function createSealKeys(): string {
@@ -15,7 +15,7 @@ export async function warnOfUnusableKeys(
   { databaseUrl, sealKeys }: { readonly databaseUrl: string; readonly sealKeys: string },
   note: (text: string) => void,
 ): Promise<void> {
-  const pool = openPool(databaseUrl, { max: 1 });
+  const pool = openCheckedPool(databaseUrl, { max: 1 });
   try {
     const [keyId] = await listUnusableSealKeys(fromPg(pool), parseSealKeys(sealKeys));
     if (keyId === undefined) return;

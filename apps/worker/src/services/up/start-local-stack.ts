@@ -1,5 +1,5 @@
 import { pid } from "node:process";
-import { openPool } from "@sagascope/core/postgres";
+import { openCheckedPool } from "@sagascope/core/internal";
 import { migrate } from "@sagascope/database/migrate";
 import { ensureDatabase } from "../embedded-postgres/ensure-database.ts";
 import { startEmbeddedPostgres } from "../embedded-postgres/start-embedded-postgres.ts";
@@ -120,7 +120,7 @@ async function startDatabase(stack: LocalStack, folder: DataFolder): Promise<str
 }
 
 async function prepareAccess(databaseUrl: string, folder: DataFolder) {
-  const pool = openPool(databaseUrl, { max: 1 });
+  const pool = openCheckedPool(databaseUrl, { max: 1 });
   try {
     return {
       ingestToken: await ensureIngestToken(pool, folder.ingestTokenFile),

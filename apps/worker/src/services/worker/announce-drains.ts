@@ -2,10 +2,11 @@ import process from "node:process";
 import type { Project, SealKeyRing } from "@sagascope/core";
 import {
   findProjectKeyMismatch,
+  openCheckedPool,
   openDeadLetterQueue,
   wrongSealKey,
 } from "@sagascope/core/internal";
-import { fromPg, openPool } from "@sagascope/core/postgres";
+import { fromPg } from "@sagascope/core/postgres";
 import type { Drain, DrainAnswer, DrainRequest } from "../up/drain-notice.ts";
 
 /** Where the drained messages would be stored, and what would seal them. */
@@ -40,7 +41,7 @@ export async function announceDrains(
 
 async function requireMatchingKey(project: string, { databaseUrl, keys }: Storage): Promise<void> {
   if (keys === undefined) return;
-  const pool = openPool(databaseUrl, { max: 1 });
+  const pool = openCheckedPool(databaseUrl, { max: 1 });
   const mismatch = await findProjectKeyMismatch(fromPg(pool), { project }, keys)
     .catch(() => undefined) // ignore database failures: the engine repeats this check and reports them
     .finally(() => pool.end());

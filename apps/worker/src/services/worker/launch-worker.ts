@@ -1,6 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Broker, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
-import { brokersOf, projectOfShare, sqlStateOf, waitAtMost } from "@sagascope/core/internal";
+import {
+  brokersOf,
+  projectOfShare,
+  ReleaseTooOldError,
+  sqlStateOf,
+  waitAtMost,
+} from "@sagascope/core/internal";
 import { shareText } from "@sagascope/core/internal/share";
 import { checkDatabase } from "../up/check-database.ts";
 import type { InputHealth, WorkerStatus } from "./health-server.ts";
@@ -75,6 +81,7 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
         await runEngine(context, hasStarted, onStarted);
       } catch (error) {
         if (signal.aborted) return;
+        if (error instanceof ReleaseTooOldError) throw error;
         if (error instanceof SagascopeError && error.fault !== "infrastructure") throw error;
         if (!hasStarted && sqlStateOf(error) !== LOCK_TIMEOUT_SQLSTATE) throw error;
         logger.warn("PostgreSQL is not ready; retrying", { error });

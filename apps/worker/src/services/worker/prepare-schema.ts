@@ -1,5 +1,5 @@
 import { type Logger, SagascopeError } from "@sagascope/core";
-import { openPool } from "@sagascope/core/postgres";
+import { openCheckedPool, releaseTooOldOf } from "@sagascope/core/internal";
 import { hasMigrationFiles, listPendingMigrations, migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
@@ -33,6 +33,7 @@ class DistributedTablesError extends SagascopeError {
  * Apply pending migrations, or check that there are none. Without the migration files, tables and columns are checked instead.
  *
  * @throws {NotMigratedError | MigrationError} if the schema is not this version's afterwards
+ * @throws {ReleaseTooOldError} if the database requires a newer release
  * @throws {DistributedTablesError} if Citus distributes any of the tables
  */
 export async function prepareSchema(
@@ -41,7 +42,7 @@ export async function prepareSchema(
   logger: Logger,
 ): Promise<void> {
   const hasFiles = hasMigrationFiles();
-  const pool = openPool(databaseUrl, { max: 1, name: "sagascope-migrate" });
+  const pool = openCheckedPool(databaseUrl, { max: 1, name: "sagascope-migrate" });
   try {
     await refuseDistributedTables(pool);
     if (mayMigrate && hasFiles) {
@@ -60,6 +61,8 @@ export async function prepareSchema(
       missing,
       hasFiles ? "The worker does not migrate because 'migrate' is false" : BUNDLED_ADVICE,
     );
+  } catch (error) {
+    throw releaseTooOldOf("start the worker", error) ?? error;
   } finally {
     await pool.end();
   }

@@ -12,6 +12,7 @@ import {
   retireWorker,
   startAlertWatch,
   waitAtMost,
+  whenReleaseIsRefused,
 } from "@sagascope/core/internal";
 import {
   createServerPin,
@@ -73,11 +74,15 @@ interface Session {
   readonly pools: EnginePools;
   /** Aborted when a connection reaches a server that was restarted or replaced. */
   readonly serverChanged: AbortSignal;
+  /** Aborted when the database requires a newer release. */
+  readonly refused: AbortSignal;
 }
 
 /**
  * Run one engine until the signal is aborted, or until a connection finds that the database server was restarted or
  * replaced. Everything that the engine cached is discarded with it.
+ *
+ * @throws {ReleaseTooOldError} after stopping the engine, if the database requires a newer release
  */
 export function runEngine(
   context: WorkerContext,
@@ -85,7 +90,8 @@ export function runEngine(
   onStarted: (engine: MonitoredEngine, machines: readonly string[]) => void,
 ): Promise<void> {
   const { env, logger, signal } = context;
-  return withSession(context, isReconnect, async ({ options, workerId, pools, serverChanged }) => {
+  return withSession(context, isReconnect, async (session) => {
+    const { options, workerId, pools, serverChanged, refused } = session;
     const engine = createEngineWith(context.handOver, options);
     await engine.start();
     const alerts = startAlertWatch({
@@ -98,11 +104,11 @@ export function runEngine(
       engine,
       options.charts.map(({ machineId }) => machineId),
     );
-    await aborted(signal, serverChanged);
-    if (signal.aborted) logger.info("worker stopping");
+    await aborted(signal, serverChanged, refused);
+    if (signal.aborted || refused.aborted) logger.info("worker stopping");
     else logger.warn("PostgreSQL was restarted or replaced; discarding cached state");
     const alertsStopped = alerts.stop();
-    await engine.stop(serverChanged.aborted ? 0 : env.pace.stopMs);
+    await engine.stop(serverChanged.aborted || refused.aborted ? 0 : env.pace.stopMs);
     await waitAtMost(CLEANUP_MS, alertsStopped);
   });
 }
@@ -118,6 +124,7 @@ export async function withSession<Result>(
   const pin = createServerPin();
   const onError = (error: Error) => logger.warn("an idle database connection broke", { error });
   const pools = openEnginePools(env.databaseUrl, onError, { pin });
+  const refused = whenReleaseIsRefused(pools.work, pools.relaxed, pools.feeds);
   const sql = fromPgPool(pools.work);
   const sweeps = setInterval(() => void sweepSessions(pools, logger), SESSION_SWEEP_MS);
   let registering: Promise<Registration> | undefined;
@@ -130,7 +137,11 @@ export async function withSession<Result>(
     await unlessAborted(signal, noteRetention(sql, project.name, retention));
     const { options, workerId } = assemble(context, pools, registration);
     workerIds.add(workerId);
-    return await use({ options, workerId, pools, serverChanged: pin.changed });
+    const result = await use({ options, workerId, pools, serverChanged: pin.changed, refused });
+    refused.throwIfAborted();
+    return result;
+  } catch (error) {
+    throw refused.reason ?? error;
   } finally {
     clearInterval(sweeps);
     const released = registering?.then((registration) => registration.release());

@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { withinTime } from "../../kernel/within-time.ts";
-import { openPool, type PoolOptions } from "./connections/open-pool.ts";
+import { openCheckedPool, type PoolOptions } from "./connections/open-pool.ts";
 import type { SessionSettings } from "./connections/session-settings.ts";
 
 /** The `application_name` of an engine's connections. */
@@ -69,7 +69,12 @@ export function openEnginePools(
   const clients = new Set<pg.PoolClient>();
   const open = (max: number, defaults: SessionSettings) => {
     const settings = { ...defaults, ...options.settings };
-    return openPool(connectionString, { ...options, max, settings, name: WORKER_APPLICATION })
+    return openCheckedPool(connectionString, {
+      ...options,
+      max,
+      settings,
+      name: WORKER_APPLICATION,
+    })
       .on("error", onError)
       .on("connect", (client) => clients.add(client))
       .on("remove", (client) => clients.delete(client));

@@ -1,4 +1,9 @@
-import { SagascopeError, StoreClosedError, StoreUnavailableError } from "../../kernel/errors.ts";
+import {
+  ReleaseTooOldError,
+  SagascopeError,
+  StoreClosedError,
+  StoreUnavailableError,
+} from "../../kernel/errors.ts";
 import { isError } from "../../kernel/realm.ts";
 
 /** SQLSTATE prefixes of errors that the data in a statement causes. Retrying the same data cannot help. */
@@ -30,7 +35,10 @@ const SQLSTATE = /^(?!E|P[1-9])[0-9A-Z]{5}$/;
  * (a lock timeout, a revoked privilege, a rotated password) delays messages instead of dead-lettering them.
  */
 export function translatePgError(operation: string, error: unknown): unknown {
-  if (error instanceof SagascopeError || isCausedByData(error)) return error;
+  if (error instanceof SagascopeError) return error;
+  const tooOld = releaseTooOldOf(operation, error);
+  if (tooOld !== undefined) return tooOld;
+  if (isCausedByData(error)) return error;
   if (isError(error) && error.message.startsWith("Cannot use a pool after")) {
     return new StoreClosedError(operation, { cause: error, reason: "the pool is closed" });
   }
@@ -41,6 +49,17 @@ export function translatePgError(operation: string, error: unknown): unknown {
     reason: hasReason ? error.message : undefined,
     sqlState: code !== undefined && SQLSTATE.test(code) ? code : undefined,
   });
+}
+
+/** Raised by `sagascope.require_release`. */
+const TOO_OLD_SQLSTATE = "SG426";
+
+/** Our error for a driver error that says that the database refuses this release; undefined for any other. */
+export function releaseTooOldOf(operation: string, error: unknown): ReleaseTooOldError | undefined {
+  if (driverCodeOf(error) !== TOO_OLD_SQLSTATE) return undefined;
+  const { meta, message } = error as DriverErrorShape;
+  const problem = String(meta?.driverAdapterError?.cause?.originalMessage ?? message);
+  return new ReleaseTooOldError(operation, { cause: error, problem, sqlState: TOO_OLD_SQLSTATE });
 }
 
 /** The SQLSTATE or system error code of a driver error, whether or not it was translated. */
@@ -77,8 +96,11 @@ function isCausedByData(error: unknown): boolean {
 
 interface DriverErrorShape {
   readonly code?: unknown;
+  readonly message?: unknown;
   readonly meta?: {
-    readonly driverAdapterError?: { readonly cause?: { readonly originalCode?: unknown } };
+    readonly driverAdapterError?: {
+      readonly cause?: { readonly originalCode?: unknown; readonly originalMessage?: unknown };
+    };
   };
 }
 

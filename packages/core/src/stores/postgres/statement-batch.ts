@@ -1,6 +1,7 @@
 import type { Connection, PoolClient } from "pg";
 import { bindMessage } from "./bind-message.ts";
 import { hasSharedSession } from "./connections/configured-client.ts";
+import { sendPrefix } from "./connections/prefix-transactions.ts";
 import { type Statement, statementName, type TextRow } from "./statement.ts";
 
 /**
@@ -72,6 +73,7 @@ export function createStatementBatch(
       }
       connection.stream.cork();
       try {
+        sendPrefix(connection);
         for (const statement of statements) {
           if (isNamed) send(connection, prepared, statement);
           else sendUnnamed(connection, statement);

@@ -14,13 +14,17 @@ export function WorkersCard(props: {
   /** Undefined if the user lacks the `operate` permission. */
   readonly onRelease: ((worker: Worker) => void) | undefined;
 }) {
-  const { workers, now } = props.pipes;
+  const { workers, releases, now } = props.pipes;
   const versions = new Set(
     workers.filter(({ stoppedAt }) => stoppedAt === null).map(({ version }) => version),
   ).size;
+  const running = [...new Set(releases.map(({ release }) => release))].join(", ");
   return (
     <Card label="Workers" className="flex flex-none flex-col overflow-hidden">
-      <CardHeader title="Workers" sub="and their leased shards">
+      <CardHeader
+        title="Workers"
+        sub={`and their leased shards${running && ` · Sagascope ${running}`}`}
+      >
         {versions > 1 && (
           <ToneChip tone="amber" glyph="alert">
             {versions} versions

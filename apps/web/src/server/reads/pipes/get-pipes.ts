@@ -14,6 +14,7 @@ import {
   listLimits,
   listRelays,
   listSchedules,
+  listWorkerReleases,
   listWorkers,
   measureBacklog,
   readCounts,
@@ -21,6 +22,7 @@ import {
   readPipeTrend,
   type ScheduleView,
   samplesOf,
+  type WorkerRelease,
   type WorkerView,
 } from "@sagascope/core/internal";
 import type { Sql } from "@sagascope/core/postgres";
@@ -51,6 +53,7 @@ export interface Pipes {
   /** Open transactions that block feeds. */
   readonly holders: readonly FeedHolder[];
   readonly workers: readonly WorkerView[];
+  readonly releases: readonly WorkerRelease[];
   /** The workers that lease the shards. */
   readonly leases: readonly LeaseHolder[];
   readonly trend: PipeTrend;
@@ -85,11 +88,12 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
   const { grain, bucketMs } = buckets;
   const since = new Date(buckets.sinceMs);
   const shown = [...outbox, ...feeds.map((feed) => ({ ...feed, kind: "feed" as const }))];
-  const [recorded, counted, limits, database] = await Promise.all([
+  const [recorded, counted, limits, database, releases] = await Promise.all([
     readPipeTrend(sql, { grain, since, bucketMs }, shown),
     readCounts(sql, { grain, since, bucketMs: bucketMs * buckets.count }),
     listLimits(sql),
     readDatabaseSize(sql),
+    listWorkerReleases(sql),
   ]);
   return {
     now,
@@ -102,6 +106,7 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
     feeds,
     holders,
     workers,
+    releases,
     leases,
     trend: pipeTrend(buckets, recorded, samplesOf(backlog.rows, feeds), now),
     timers,

@@ -5,7 +5,7 @@ import { createStoreClient } from "../../../client/store-client.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import type { HandOver } from "../../../ports/hand-over.ts";
-import { openPool } from "../connections/open-pool.ts";
+import { openCheckedPool } from "../connections/open-pool.ts";
 import { PLANS_BY_KEY } from "../engine-pools.ts";
 import { listenOn } from "../listen-on.ts";
 import { fromPgPrepared, type Sql } from "../sql.ts";
@@ -30,7 +30,7 @@ export function createPostgresClient(
   { databaseUrl, directDatabaseUrl }: DatabaseClientOptions,
   handOver?: HandOver,
 ): Client {
-  const pool = openPool(databaseUrl, { name: APPLICATION, max: 6, settings: PLANS_BY_KEY });
+  const pool = openCheckedPool(databaseUrl, { name: APPLICATION, max: 6, settings: PLANS_BY_KEY });
   let closing: Promise<void> | undefined;
   const store = postgresClientStore(fromPgPrepared(pool));
   const client = createStoreClient(

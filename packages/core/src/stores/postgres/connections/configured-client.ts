@@ -5,6 +5,7 @@ import { connectionAdvice } from "./connection-advice.ts";
 import { DEFAULT_TYPES } from "./default-types.ts";
 import { withDriverCheck } from "./driver-internals.ts";
 import { prefixTransactions } from "./prefix-transactions.ts";
+import { CAN_CHECK_RELEASE, checkReleaseInTransactions } from "./release-check.ts";
 import { SERVER_IDENTITY, type ServerPin } from "./server-pin.ts";
 import { type SessionSettings, settingsSql } from "./session-settings.ts";
 
@@ -22,6 +23,8 @@ export interface ClientOptions extends pg.ClientConfig {
   /** Extends or overrides the base settings. */
   readonly settings?: SessionSettings;
   readonly pin?: ServerPin;
+  /** Whether each transaction first checks that the database allows this release. */
+  readonly checksRelease?: boolean;
 }
 
 const sharedSessions = new WeakSet<pg.Connection>();
@@ -98,12 +101,12 @@ export class ConfiguredClient extends pg.Client {
   }
 
   async #configure(): Promise<void> {
-    const { pin, connectionString = "" } = this.#options;
+    const { pin, checksRelease, connectionString = "" } = this.#options;
     const {
       rows: [server],
     } = await withDriverCheck(this, () =>
-      this.query<{ pid: number; identity: string }>(
-        `SELECT pg_backend_pid() AS pid, ${SERVER_IDENTITY} AS identity`,
+      this.query<{ pid: number; identity: string; canCheck: boolean }>(
+        `SELECT pg_backend_pid() AS pid, ${SERVER_IDENTITY} AS identity, ${checksRelease ? CAN_CHECK_RELEASE : false} AS "canCheck"`,
       ),
     );
     const guard = pin?.guard(this.connection, server?.identity ?? "") ?? "NULL";
@@ -115,13 +118,21 @@ export class ConfiguredClient extends pg.Client {
     }
     if (this.pooledName === undefined || /[?&]pool_mode=session(&|$)/.test(connectionString)) {
       await this.query(`SELECT ${guard}, ${settingsSql(this.#settings, "session")}`);
-      return;
+    } else {
+      this.#configureEachTransaction(guard);
     }
+    if (checksRelease) {
+      const isPooled = this.pooledName !== undefined;
+      await checkReleaseInTransactions(this, { canCheck: server?.canCheck === true, isPooled });
+    }
+  }
+
+  #configureEachTransaction(guard: string): void {
     sharedSessions.add(this.connection);
     dropStatementNames(this);
     prefixTransactions(this.connection, [
-      "SET transaction_isolation = 'read committed'", // lasts for one transaction, and must precede its first query
-      `SELECT ${guard}, ${settingsSql(this.#settings, "transaction")}`,
+      { text: "SET transaction_isolation = 'read committed'" }, // lasts for one transaction, and must precede its first query
+      { text: `SELECT ${guard}, ${settingsSql(this.#settings, "transaction")}` },
     ]);
   }
 }

@@ -23,12 +23,22 @@ export const CONSOLE_POOL: PoolOptions = {
 
 /** A `pg` pool that works through poolers, overrides server defaults that would change results, and bounds every wait. */
 export function openPool(connectionString: string, options: PoolOptions = {}): pg.Pool {
+  return open(connectionString, options, false);
+}
+
+/** {@link openPool} for Sagascope's own statements, which fail once the database requires a newer release. */
+export function openCheckedPool(connectionString: string, options: PoolOptions = {}): pg.Pool {
+  return open(connectionString, options, true);
+}
+
+function open(connectionString: string, options: PoolOptions, checksRelease: boolean): pg.Pool {
   const { max, settings, pin, name = "sagascope" } = options;
   const config: pg.PoolConfig & ClientOptions = {
     connectionString,
     max,
     settings,
     pin,
+    checksRelease,
     Client: ConfiguredClient,
     application_name: name,
     connectionTimeoutMillis: options.connectMs ?? STEADY_CONNECTION.connectionTimeoutMillis,

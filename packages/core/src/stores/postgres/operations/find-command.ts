@@ -2,6 +2,7 @@ import { sleep } from "../../../kernel/wait.ts";
 import type { CommandReport } from "../../../operations/instances/instance-report.ts";
 import type { CommandTarget } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
+import { listReleaseWarnings } from "../workers/list-worker-releases.ts";
 
 const FIND_COMMAND = `
   SELECT id, project, kind, target, dry_run AS "dryRun", force, reason, actor, status, requested_at AS "requestedAt",
@@ -24,10 +25,12 @@ export interface CommandView {
   readonly result: CommandReport | null;
 }
 
-/** An operator's command by id, if it exists. */
+/** An operator's command by id, if it exists. A dry run's report also warns of outdated workers that are running now. */
 export async function findCommand(sql: Sql, id: string): Promise<CommandView | undefined> {
   const [row] = await sql.query<CommandView>("find command", FIND_COMMAND, [id]);
-  return row;
+  if (!row?.dryRun || !Array.isArray(row.result?.warnings)) return row;
+  const warnings = [...row.result.warnings, ...(await listReleaseWarnings(sql, row.project))];
+  return { ...row, result: { ...row.result, warnings } };
 }
 
 const FIRST_WAIT_MS = 15;

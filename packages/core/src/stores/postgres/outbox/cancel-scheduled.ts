@@ -1,3 +1,4 @@
+import { STATE_RELEASE } from "../connections/release-check.ts";
 import type { Sql } from "../sql.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
 
@@ -6,7 +7,8 @@ const CANCEL = `
   WITH waiting AS (
     SELECT topic, key FROM sagascope.scheduled_event WHERE topic = $1 AND key = ANY ($2::text[]) ORDER BY key FOR UPDATE
   )
-  DELETE FROM sagascope.scheduled_event s USING waiting w WHERE s.topic = w.topic AND s.key = w.key RETURNING s.key`;
+  DELETE FROM sagascope.scheduled_event s USING waiting w WHERE s.topic = w.topic AND s.key = w.key AND (SELECT ${STATE_RELEASE}) <> ''
+  RETURNING s.key`;
 
 /**
  * Cancel scheduled events by key, in the caller's transaction.

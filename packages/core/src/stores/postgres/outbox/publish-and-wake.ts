@@ -1,4 +1,5 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { STATE_RELEASE } from "../connections/release-check.ts";
 import type { Row } from "../over-rows.ts";
 import type { Sql } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
@@ -14,7 +15,8 @@ import { isKnownSubject } from "./known-subject.ts";
 const WAKE = `
   SELECT count(pg_notify('${WORK_CHANNEL}', project))::int AS deliveries,
          (SELECT count(pg_notify('${FEED_CHANNEL}', topic)) FROM fed)::int AS fed,
-         CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent`;
+         CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent,
+         ${STATE_RELEASE} AS release`;
 const publish = storingEvents("publish events", `${WAKE} FROM waiting`);
 const publishStart = storingEvents(
   "publish events",

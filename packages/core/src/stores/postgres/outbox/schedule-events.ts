@@ -1,6 +1,7 @@
 import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import { planSchedule, type ScheduledEvent } from "../../../ports/schedule-store.ts";
+import { STATE_RELEASE } from "../connections/release-check.ts";
 import type { Sql } from "../sql.ts";
 import { toJsonColumn } from "../statement.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
@@ -38,7 +39,7 @@ const SCHEDULE = `
           direction = excluded.direction, envelope = excluded.envelope
     RETURNING s.xmax <> 0 AS replaced -- an update's row lock sets xmax; it is 0 for an inserted row
   )
-  SELECT count(*) FILTER (WHERE replaced)::int AS replaced FROM set`;
+  SELECT count(*) FILTER (WHERE replaced)::int AS replaced, ${STATE_RELEASE} AS release FROM set`;
 
 /** The result of scheduling events. */
 export interface Scheduled {

@@ -41,6 +41,7 @@ export async function compactPartition(sql: Sql, what: Partitioned, name: string
     `ALTER TABLE ${copy} RENAME TO ${name}`,
     `ALTER TABLE ${parent} ATTACH PARTITION ${leaf} ${definition.bounds}`,
     `ALTER TABLE ${leaf} DROP CONSTRAINT in_bounds`,
+    "SELECT sagascope.transfer_partitions()",
   ]) {
     await run(text);
   }

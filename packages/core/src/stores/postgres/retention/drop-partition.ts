@@ -39,7 +39,7 @@ export async function dropPartition(
   await sql.query("lock partition", `LOCK TABLE ONLY ${leaf} IN SHARE MODE`);
   const heldBy = holderOf(what, partition, what === "events" ? await lockFeeds(sql) : undefined);
   if (heldBy !== undefined) return { outcome: "held", heldBy };
-  const keptFor = await setAside(sql, what, name, movedMax + 1);
+  const { keptFor, rowIds } = await findRetained(sql, what, name, movedMax + 1);
   const kept = totalOf(keptFor);
   if (kept > movedMax) return { outcome: "in use" };
   const [counted] = await sql.query<{ rows: number }>(
@@ -49,9 +49,9 @@ export async function dropPartition(
   await sql.query("detach partition", `ALTER TABLE sagascope.${table} DETACH PARTITION ${leaf}`);
   await sql.query(
     "restore retained rows",
-    `INSERT INTO sagascope.${table} SELECT (kept_row).* FROM set_aside`,
+    `INSERT INTO sagascope.${table} SELECT * FROM ${leaf} WHERE ctid = ANY ($1::tid[])`,
+    [rowIds],
   );
-  await sql.query("drop copy of retained rows", "DROP TABLE set_aside");
   await sql.query("drop partition", `DROP TABLE ${leaf}`);
   await forgetSweeps(sql, name);
   return { outcome: "dropped", rows: (counted?.rows ?? 0) - kept, keptFor };
@@ -80,21 +80,24 @@ export function holderOf(
   return isFed ? `feed ${lowest.project}/${lowest.feed}` : undefined;
 }
 
-/** Copy up to `limit` of the partition's rows that are still needed to a temporary table. */
-async function setAside(
+/**
+ * Find up to `limit` of the partition's rows that are still needed. Their ids stay valid while the partition is locked,
+ * so the rows need no copy in a temporary table, which the role may not be allowed to create.
+ */
+async function findRetained(
   sql: Sql,
   what: Partitioned,
   name: string,
   limit: number,
-): Promise<KeptFor> {
-  await sql.query(
-    "copy retained rows",
-    `CREATE TEMPORARY TABLE set_aside ON COMMIT DROP AS
-     SELECT * FROM (${judgedRows(what, name, "e AS kept_row")}) judged WHERE kept_for IS NOT NULL LIMIT ${limit}`,
+): Promise<{ readonly keptFor: KeptFor; readonly rowIds: readonly string[] }> {
+  const groups = await sql.query<{ reason: string; ids: string[] }>(
+    "find retained rows",
+    `SELECT kept_for AS reason, array_agg(row_id::text) AS ids
+     FROM (SELECT * FROM (${judgedRows(what, name, "e.ctid AS row_id")}) judged WHERE kept_for IS NOT NULL LIMIT ${limit}) kept
+     GROUP BY 1 ORDER BY 1`,
   );
-  const rows = await sql.query<{ reason: string; count: number }>(
-    "count retained rows",
-    "SELECT kept_for AS reason, count(*)::int AS count FROM set_aside GROUP BY 1 ORDER BY 1",
-  );
-  return Object.fromEntries(rows.map(({ reason, count }) => [reason, count]));
+  return {
+    keptFor: Object.fromEntries(groups.map(({ reason, ids }) => [reason, ids.length])),
+    rowIds: groups.flatMap(({ ids }) => ids),
+  };
 }

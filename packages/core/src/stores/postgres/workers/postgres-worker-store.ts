@@ -1,4 +1,5 @@
 import type { Logger } from "../../../kernel/logger.ts";
+import { RELEASE } from "../../../kernel/release.ts";
 import type { WorkerRegistration, WorkerStore } from "../../../ports/engine-store.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
@@ -8,9 +9,9 @@ import { reportInputs } from "./report-inputs.ts";
 
 const REGISTER = `
   INSERT INTO sagascope.worker AS w
-    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start, share)
+    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start, share, release)
   VALUES ($1, $2, $3, $4, $5, $6::json, $8::json, $7,
-    (SELECT backend_start FROM pg_stat_activity WHERE pid = $7), $9)
+    (SELECT backend_start FROM pg_stat_activity WHERE pid = $7), $9, '${RELEASE}')
   ON CONFLICT (id) DO UPDATE
     SET backend_pid = excluded.backend_pid, backend_start = excluded.backend_start, machines = excluded.machines,
         missing_versions = excluded.missing_versions, heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;

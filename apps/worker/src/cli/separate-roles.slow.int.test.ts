@@ -1,0 +1,175 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { createClient, defineProject, sagaBuilder, silentLogger } from "@sagascope/core";
+import { fromPgPool, openPool } from "@sagascope/core/postgres";
+import { createTestDatabase } from "@sagascope/core/testing";
+import { MIGRATIONS_DIR, migrate } from "@sagascope/database/migrate";
+import { expect, it, onTestFinished } from "vitest";
+import { compactPartition } from "../../../../packages/core/src/stores/postgres/retention/compact-partition.ts";
+import { runOnce } from "../index.ts";
+import { checkDatabaseState } from "../services/doctor/check-database-state.ts";
+import { runHere } from "./testing/run-here.ts";
+
+const ROLES = ["owner", "worker", "operator"] as const;
+type Role = (typeof ROLES)[number];
+
+/** The first migration of 0.5.0, which alters every partition. */
+const LZ4 = "20261230000000";
+const NEXT = "29990101000000_next";
+const NOT_OWNED = `
+  SELECT relname AS name FROM pg_class WHERE relnamespace = 'sagascope'::regnamespace AND relowner <> $1::text::regrole
+  UNION ALL SELECT proname FROM pg_proc WHERE pronamespace = 'sagascope'::regnamespace AND proowner <> $1::text::regrole`;
+
+const order = sagaBuilder("order")
+  .step("pack", { invoke: async () => 1 })
+  .machine();
+const project = defineProject({ name: "shop", machines: [order] });
+
+/** Add a migration that alters every partition and adds one. */
+function withNextMigration(folder: string): string {
+  mkdirSync(path.join(folder, NEXT));
+  writeFileSync(
+    path.join(folder, NEXT, "migration.sql"),
+    "ALTER TABLE sagascope.history ADD note text; CREATE TABLE sagascope.event_pnext PARTITION OF sagascope.event FOR VALUES FROM ('2999-01-01') TO ('2999-01-08')",
+  );
+  return folder;
+}
+
+/** A database that grants nothing to PUBLIC, with an owner of the schema and two members of it, as in the guide. */
+async function provision() {
+  const database = await createTestDatabase({ migrated: false });
+  const name = new URL(database.url).pathname.slice(1);
+  const roleOf = (role: Role) => `${name}_${role}`;
+  const [owner, worker, operator] = ROLES.map(roleOf);
+  await database.pool.query(`
+    CREATE ROLE ${owner} LOGIN PASSWORD 'test';
+    CREATE ROLE ${worker} LOGIN PASSWORD 'test' IN ROLE ${owner};
+    CREATE ROLE ${operator} LOGIN PASSWORD 'test' IN ROLE ${owner};
+    REVOKE ALL ON DATABASE ${name} FROM PUBLIC; DROP SCHEMA public;
+    GRANT CONNECT ON DATABASE ${name} TO ${owner};
+    CREATE SCHEMA sagascope AUTHORIZATION ${owner}`);
+  const folders = mkdtempSync(path.join(tmpdir(), "sagascope-roles-"));
+  onTestFinished(async () => {
+    const all = ROLES.map(roleOf).join(", ");
+    await database.pool.query(`DROP OWNED BY ${all} CASCADE; DROP ROLE ${all}`);
+    await database.drop();
+    rmSync(folders, { recursive: true });
+  });
+  const urlOf = (role: Role) =>
+    Object.assign(new URL(database.url), { username: roleOf(role), password: "test" }).href;
+  return {
+    roleOf,
+    urlOf,
+    admin: async (text: string) => (await database.pool.query(text)).rows,
+    notOwned: async () => (await database.pool.query(NOT_OWNED, [owner])).rows,
+    async runAs(role: Role, text: string) {
+      const pool = openPool(urlOf(role));
+      await pool.query(text).finally(() => pool.end());
+    },
+    cli: (role: Role, line: string) => runHere({ DATABASE_URL: urlOf(role) }, line.split(" ")),
+    /** A folder with the migrations whose names sort before `end`. */
+    migrationsBefore(end: string) {
+      const folder = path.join(folders, end);
+      const filter = (file: string) => path.relative(MIGRATIONS_DIR, file) < end;
+      cpSync(MIGRATIONS_DIR, folder, { recursive: true, filter });
+      return folder;
+    },
+  };
+}
+
+it("installation, work, retention, erasure and an upgrade need only the documented privileges, whichever member runs them", async () => {
+  const { urlOf, admin, notOwned, runAs, cli, migrationsBefore } = await provision();
+  const work = (role: Role) =>
+    runOnce(project, { databaseUrl: urlOf(role), logger: silentLogger, env: {} });
+  const succeed = async (role: Role, line: string) => {
+    const { code, stdout, stderr } = await cli(role, `${line} --json`);
+    expect(code, stderr).toBe(0);
+    return JSON.parse(stdout);
+  };
+
+  await work("worker"); // installs the schema, and adds partitions
+  const client = createClient({ databaseUrl: urlOf("operator") });
+  onTestFinished(() => client.close());
+  for (const subject of ["old", "erased"]) await client.start(order, subject);
+  await work("worker");
+  expect(await client.result(order, "old")).toEqual({ pack: 1 });
+  await client.start(order, "pending");
+  expect(await notOwned()).toEqual([]);
+
+  // Move two subjects' events to an expired week, in a partition that the worker adds and compacts.
+  const week = "date_trunc('week', now() - interval '70 days', 'UTC')";
+  await runAs(
+    "worker",
+    `
+    CREATE TABLE sagascope.event_pold PARTITION OF sagascope.event FOR VALUES FROM (${week}) TO (${week} + interval '7 days');
+    UPDATE sagascope.event SET recorded_at = ${week} WHERE subject <> 'erased';
+    UPDATE sagascope.delivery SET event_at = ${week}`,
+  );
+  const pool = openPool(urlOf("worker"));
+  await fromPgPool(pool).transaction("compact", (sql) =>
+    compactPartition(sql, "events", "event_pold"),
+  );
+  await pool.end();
+  await succeed("operator", "retention purge --events 30d --no-dry-run --yes --reason age");
+  expect(await admin("SELECT to_regclass('sagascope.event_pold') AS week")).toEqual([
+    { week: null },
+  ]);
+
+  const { id, hash } = await succeed("operator", "erase dry-run erased");
+  await succeed("operator", `erase run ${id} --hash ${hash} --yes --reason request`);
+  expect(await admin("SELECT DISTINCT subject FROM sagascope.event")).toEqual([
+    { subject: "pending" },
+  ]);
+  await work("owner");
+  expect(await client.result(order, "pending")).toEqual({ pack: 1 });
+  const findings = await checkDatabaseState(urlOf("operator"));
+  expect(findings.filter(({ state }) => state !== "ok").map(({ what }) => what)).toEqual([
+    "workers",
+    "admins",
+  ]);
+
+  expect(await migrate(urlOf("operator"), withNextMigration(migrationsBefore("3")))).toEqual([
+    NEXT,
+  ]);
+  expect(await notOwned()).toEqual([]);
+});
+
+it("an owner who cannot upgrade because a worker of 0.4 added partitions is given the statements that repair them", async () => {
+  const { roleOf, urlOf, notOwned, runAs, migrationsBefore } = await provision();
+  await migrate(urlOf("owner"), migrationsBefore(LZ4));
+  await runAs("worker", "SELECT sagascope.ensure_partitions(30)");
+
+  // The released migration alters partitions only on a server with lz4, so this one stands in for it.
+  const next = withNextMigration(migrationsBefore(LZ4));
+  const refused = await migrate(urlOf("owner"), next).catch((error) => error);
+  expect(refused).toMatchObject({ code: "MIGRATION_FAILED", migration: NEXT });
+  const [, role, statements = ""] =
+    /as role '(\w+)' or a superuser, run: (.+)/.exec(refused.message) ?? [];
+  expect(role).toBe(roleOf("worker"));
+  const findings = await checkDatabaseState(urlOf("owner"));
+  expect(findings.find(({ what }) => what === "ownership")?.mend).toContain(statements);
+
+  await runAs("worker", statements);
+  expect(await migrate(urlOf("owner"), next)).toEqual([NEXT]);
+  expect(await notOwned()).toEqual([]);
+});
+
+it("a member that migrates first gives its objects to the schema's owner, except the application's own", async () => {
+  const { roleOf, urlOf, admin, notOwned, runAs, cli, migrationsBefore } = await provision();
+  await migrate(urlOf("owner"), migrationsBefore(LZ4));
+  // As if the worker had installed 0.4 itself.
+  await admin(
+    `REASSIGN OWNED BY ${roleOf("owner")} TO ${roleOf("worker")}; ALTER SCHEMA sagascope OWNER TO ${roleOf("owner")}`,
+  );
+  await runAs(
+    "worker",
+    "CREATE TABLE sagascope.invoice (); CREATE FUNCTION sagascope.total() RETURNS int RETURN 1",
+  );
+  expect((await cli("operator", "migrate")).stderr).toContain(
+    `ALTER TABLE sagascope.instance OWNER TO ${roleOf("owner")};`,
+  );
+
+  expect((await cli("worker", "migrate")).code).toBe(0);
+  expect(await notOwned()).toEqual([{ name: "invoice" }, { name: "total" }]);
+});
