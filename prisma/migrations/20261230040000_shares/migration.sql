@@ -1,7 +1,7 @@
 -- On a live database: adds two empty tables, and changes the catalog under a brief exclusive lock on `worker`.
 
 -- The part of all subjects that this database owns, such as '1/4'. Without a row, it owns all of them.
-CREATE TABLE sagascope.share (
+CREATE TABLE IF NOT EXISTS sagascope.share (
   is_only boolean PRIMARY KEY DEFAULT true CHECK (is_only),
   name text NOT NULL
 );
@@ -9,17 +9,17 @@ CREATE TABLE sagascope.share (
 GRANT SELECT ON sagascope.share TO PUBLIC;
 
 -- How many partitions each Kafka topic had when this share began to read it.
-CREATE TABLE sagascope.share_topic (
+CREATE TABLE IF NOT EXISTS sagascope.share_topic (
   project text NOT NULL,
   topic text NOT NULL,
   partitions int NOT NULL,
   PRIMARY KEY (project, topic)
 );
 
-ALTER TABLE sagascope.worker ADD share text;
+ALTER TABLE sagascope.worker ADD IF NOT EXISTS share text;
 
 -- A release that knows no shares would run other shares' subjects, and cannot check that itself.
-CREATE FUNCTION sagascope.require_worker_share() RETURNS trigger
+CREATE OR REPLACE FUNCTION sagascope.require_worker_share() RETURNS trigger
   LANGUAGE plpgsql
   AS $$
 DECLARE
@@ -32,5 +32,5 @@ BEGIN
   RETURN NEW;
 END
 $$;
-CREATE TRIGGER worker_share BEFORE INSERT ON sagascope.worker
+CREATE OR REPLACE TRIGGER worker_share BEFORE INSERT ON sagascope.worker
   FOR EACH ROW EXECUTE FUNCTION sagascope.require_worker_share();
