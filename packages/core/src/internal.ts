@@ -137,7 +137,7 @@ export { versionsOf } from "./projects/machine-versions.ts";
 export { directTopicOf, machineOfTopic } from "./projects/names.ts";
 export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
-export { projectOfShare } from "./projects/project-of-share.ts";
+export { intakesOfShare, projectOfShare } from "./projects/project-of-share.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
 export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
@@ -415,6 +415,7 @@ export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.t
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { claimShare } from "./stores/postgres/shares/claim-share.ts";
 export { findShare } from "./stores/postgres/shares/find-share.ts";
+export { findPartitions } from "./stores/postgres/shares/topic-partitions.ts";
 export {
   diagnoseSubject,
   type SubjectReport,

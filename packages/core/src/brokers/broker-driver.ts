@@ -2,6 +2,7 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { BrokerCapabilities, BrokerInput, Endpoint, PublishOptions } from "./broker.ts";
 import type { BrokerAddress } from "./broker-address.ts";
+import type { ShareReading } from "./share-reading.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -32,6 +33,8 @@ export interface BrokerDriver {
   /** See `Broker.checkPermissions`. */
   readonly checkPermissions?: (topic: string) => Promise<readonly string[]>;
   readonly existing?: ExistingDriver;
+  /** This driver on the same connections, reading only one share's part of each topic. Absent if it cannot divide a topic. */
+  readonly forShare?: (reading: ShareReading) => BrokerDriver;
   close(): Promise<void>;
 }
 

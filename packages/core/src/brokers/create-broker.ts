@@ -14,6 +14,7 @@ import { createConnectionWatch } from "./connection-watch.ts";
 import { BrokerAddressMissingError } from "./errors.ts";
 import { addressedMessage } from "./existing-endpoints.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
+import { type DividingBroker, FOR_SHARE, type ShareReading } from "./share-reading.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
 
 const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTimers };
@@ -138,8 +139,19 @@ export function createBroker(
     },
   });
 
+  const forShare = (reading: ShareReading): Broker => {
+    const own = () => driver.forShare?.(reading) ?? driver;
+    return {
+      ...broker,
+      subscribe: (topic, settings) => subscribe(own(), topic, settings),
+      ...(existing && { input: endpointsOf(() => own().existing ?? existing).input }),
+      checkTopic: async (topic) => own().checkTopic?.(topic),
+      checkPermissions: async (topic) => own().checkPermissions?.(topic) ?? [],
+    };
+  };
+
   const { existing } = driver;
-  return {
+  const broker: DividingBroker = {
     name: driver.name,
     capabilities: driver.capabilities,
     server: serverOf(driver.name, options),
@@ -182,7 +194,9 @@ export function createBroker(
       return closing;
     },
     reopen,
+    ...(driver.forShare && { [FOR_SHARE]: forShare }),
   };
+  return broker;
 }
 
 /** Text is sent unchanged, so that a relay's destination receives the exact bytes that the producer wrote. */

@@ -22,4 +22,6 @@ export interface IntakeStore {
    * @throws {StoreUnavailableError} if the store is unreachable; any other error is caused by the envelopes
    */
   receive(events: readonly ReceivedEvent[]): Promise<ReceivedCounts>;
+  /** Store a Kafka topic's number of partitions, unless one is stored and `replaces` is false. @returns the stored number */
+  keepPartitions?(topic: string, partitions: number, replaces: boolean): Promise<number>;
 }

@@ -17,6 +17,7 @@ import type { EngineStores } from "../ports/engine-stores.ts";
 import type { HandOver } from "../ports/hand-over.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
+import { intakesOfShare, undividedIntakesOf } from "../projects/project-of-share.ts";
 import { abortEnded } from "./abort-ended.ts";
 import { createCommandPoller } from "./command-poller.ts";
 import { assembleEngine } from "./engine-assembly.ts";
@@ -178,8 +179,9 @@ export function createEngineWith(
     },
   });
   const sealGuard = createSealGuard(options, env.capture);
+  const ownIntakes = intakesOfShare(options.project, options.share, stores.intake.keepPartitions);
   const intakes = createEngineIntakes({
-    project: options.project,
+    project: { ...options.project, intakes: ownIntakes },
     stores,
     capture: sealGuard.capture,
     logger,
@@ -306,7 +308,9 @@ export function createEngineWith(
   };
 
   const begin = async (): Promise<void> => {
-    await requireConnections(options.project, options.keys, logger);
+    await requireConnections(options.project, options.keys, logger, ownIntakes);
+    for (const problem of undividedIntakesOf(options.project, options.share))
+      logger.warn("the project may be misconfigured", { problem });
     await registration.register();
     await sealGuard.check();
     dispatcher.start(effects);

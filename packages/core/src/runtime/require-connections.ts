@@ -19,12 +19,14 @@ const passed = new WeakSet<Project>();
  * Check that the broker resources named by a project exist. An unreachable broker passes, because its consumers report
  * it and retry.
  *
+ * @param intakes - the project's intakes as this worker's share runs them
  * @throws {InvalidConfigError} if a resource does not exist, or a source would import without a seal key
  */
 export async function requireConnections(
   project: Project,
   keys: SealKeyRing | undefined,
   logger: Logger,
+  intakes: Project["intakes"] = project.intakes,
 ): Promise<void> {
   if (keys === undefined && project.deadLetterSources?.some(({ paused }) => !paused))
     throw missingSealKey();
@@ -50,7 +52,7 @@ export async function requireConnections(
     }
     return [];
   };
-  const checks = connectionChecksOf(project);
+  const checks = connectionChecksOf({ ...project, intakes });
   for (const check of checks) if (!check.mustExist) void run(check);
   const failures = await Promise.all(checks.filter(({ mustExist }) => mustExist).map(run));
   requireNone(failures.flat());

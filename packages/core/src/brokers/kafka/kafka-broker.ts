@@ -11,6 +11,7 @@ import { kafkaExisting } from "./kafka-existing.ts";
 import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
 import { checkKafkaReading } from "./kafka-permissions.ts";
 import { ignoredProperties } from "./kafka-settings.ts";
+import { type KafkaShare, kafkaShare } from "./kafka-share.ts";
 import { parseKafkaUrl } from "./kafka-url.ts";
 
 const GROUP = "sagascope";
@@ -27,7 +28,7 @@ const TIMEOUT_MS = 5_000;
  * @throws {InvalidConfigError} if a setting is invalid
  */
 export function kafkaBroker(options: KafkaOptions): Broker {
-  return createBroker(() => kafkaDriver(kafkaSettingsOf(options)), options);
+  return createBroker(() => kafkaDriver(kafkaSettingsOf(options), options.partitions), options);
 }
 
 /**
@@ -56,7 +57,11 @@ export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
   return settings;
 }
 
-function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
+/** @param declaredPartitions - the option `partitions` without its default */
+function kafkaDriver(
+  options: KafkaSettingsInUse,
+  declaredPartitions: number | undefined,
+): BrokerDriver {
   const { group } = options;
   const kafka = kafkaConnection(options);
   const { use } = kafka;
@@ -71,7 +76,28 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
     );
   });
 
-  return {
+  const readingOf = (
+    share: KafkaShare | undefined,
+  ): Pick<BrokerDriver, "open" | "existing" | "checkPermissions"> => {
+    const from = (topic: string) => ({
+      topic: nameOf(topic),
+      group: share?.groupOf(groupOf(topic)) ?? groupOf(topic),
+    });
+    return {
+      open: (topic, inflow) =>
+        kafka.consume(inflow, {
+          ...from(topic),
+          share,
+          ensure: () => topics.ensure(topic),
+          onMissing: () => topics.forget(topic),
+        }),
+      existing: kafkaExisting(kafka, share),
+      checkPermissions: (topic) =>
+        checkKafkaReading(kafka, from(topic), options.createsTopics !== false),
+    };
+  };
+
+  const driver: BrokerDriver = {
     name: NAME,
     capabilities: {
       delaysAlone:
@@ -94,20 +120,15 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
         throw error;
       }
     },
-    open: (topic, inflow) =>
-      kafka.consume(inflow, {
-        topic: nameOf(topic),
-        group: groupOf(topic),
-        ensure: () => topics.ensure(topic),
-        onMissing: () => topics.forget(topic),
-      }),
-    existing: kafkaExisting(kafka),
-    checkPermissions: (topic) =>
-      checkKafkaReading(
-        kafka,
-        { topic: nameOf(topic), group: groupOf(topic) },
-        options.createsTopics !== false,
-      ),
+    ...readingOf(undefined),
+    forShare(reading) {
+      const share = kafkaShare(reading, declaredPartitions);
+      const checkTopic = async (topic: string) => {
+        const partitions = await use((producer) => producer.countPartitions(nameOf(topic)));
+        if (partitions > 0) await share.checkPartitions(nameOf(topic), partitions);
+      };
+      return { ...driver, ...readingOf(share), checkTopic };
+    },
     layoutOf: (topic) => ({ protocol: "kafka", addresses: [nameOf(topic)], group: groupOf(topic) }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
@@ -115,4 +136,5 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
     ping: () => use((producer) => producer.ping()),
     close: kafka.close,
   };
+  return driver;
 }

@@ -22,10 +22,18 @@ import {
   producerSettings,
   startsAtEnd,
 } from "./kafka-settings.ts";
+import type { KafkaShare } from "./kafka-share.ts";
 import { createKafkaSource, type KafkaSourceParts } from "./kafka-source.ts";
 
 /** How much later than librdkafka's publish timeout our own fallback timeout fires. */
 const GRACE_MS = 1_000;
+
+/** A consumer group on a topic. With a share, it reads only that share's partitions. */
+interface GroupReading {
+  readonly topic: string;
+  readonly group: string;
+  readonly share?: KafkaShare | undefined;
+}
 
 /**
  * A Kafka producer that connects on first use, and a factory for consumers with the same settings. Methods throw the
@@ -48,13 +56,10 @@ export interface KafkaConnection {
    */
   partitionsOf(topic: string): Promise<number>;
   /** The number of a topic's offsets that a group has not committed. */
-  lagOf(from: { readonly topic: string; readonly group: string }): Promise<number>;
+  lagOf(from: GroupReading): Promise<number>;
   consume(
     inflow: Inflow,
-    from: { readonly topic: string; readonly group: string } & Pick<
-      KafkaSourceParts,
-      "ensure" | "onMissing" | "wasRefused"
-    >,
+    from: GroupReading & Pick<KafkaSourceParts, "ensure" | "onMissing" | "wasRefused">,
   ): BrokerSource;
   close(): Promise<void>;
 }
@@ -98,7 +103,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
   };
   const lagOf: KafkaConnection["lagOf"] = async (from) => {
-    const of = { ...from, partitions: await partitionsOf(from.topic) };
+    const of = { ...from, owns: from.share?.owns, partitions: await partitionsOf(from.topic) };
     return inspect((inspector) => inspector.lag({ ...of, startsAtEnd: starts.isAtEnd(from) }));
   };
   const skipExisting = async (from: { readonly topic: string; readonly group: string }) => {
@@ -124,13 +129,16 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     },
     partitionsOf,
     lagOf,
-    consume: (inflow, { topic, group, ...parts }) => ({
+    consume: (inflow, { topic, group, share, ...parts }) => ({
       ...createKafkaSource(inflow, {
         ...parts,
         timeoutMs,
         handoverMs,
         aheadMax,
+        owns: share?.owns,
         async open(events) {
+          const partitions = share && (await partitionsOf(topic));
+          if (partitions !== undefined) await share?.checkPartitions(topic, partitions);
           const from = { topic, group };
           const startAt = starts.isAtEnd(from) ? await skipExisting(from) : undefined;
           const protocol = options.groupProtocol ?? "classic";
@@ -138,10 +146,10 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
           const own = { topic, settings: member, timeoutMs, startAt, nodes };
           const session = await openConsumer(await load(), own, events);
           starts.noteStarted(from);
-          return session;
+          return { ...session, partitions };
         },
       }),
-      depth: () => lagOf({ topic, group }),
+      depth: () => lagOf({ topic, group, share }),
     }),
     close: async () =>
       void (await Promise.all([producers.close(), unbatched.close(), inspectors.close()])),

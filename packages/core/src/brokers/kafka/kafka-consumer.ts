@@ -75,8 +75,12 @@ export interface ConsumerSession {
   resume(partitions: readonly number[]): void;
   /** Fetch these partitions from their start. A partition that is not being fetched yet is left alone. */
   rewind(partitions: readonly number[]): Promise<void>;
-  /** Send a small metadata request; rejects on timeout, or if the topic is missing. */
-  probe(): Promise<void>;
+  /**
+   * Send a small metadata request; rejects on timeout, or if the topic is missing.
+   *
+   * @returns the topic's number of partitions
+   */
+  probe(): Promise<number>;
   /** The first offset that a partition still has. */
   startOf(partition: number): Promise<number>;
   /** The offset after a partition's last message. */
@@ -211,8 +215,9 @@ export async function openConsumer(
       const { topics } = await login.explain(() =>
         ask<KafkaMetadata>((answer) => consumer.getMetadata({ topic, timeout: timeoutMs }, answer)),
       );
-      if (!topics.some(({ name, partitions }) => name === topic && partitions.length > 0))
-        throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
+      const count = topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
+      if (count === 0) throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
+      return count;
     },
     startOf: async (partition) => (await watermarksOf(partition)).lowOffset ?? 0,
     endOf: async (partition) => (await watermarksOf(partition)).highOffset,

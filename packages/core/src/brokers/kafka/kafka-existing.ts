@@ -5,27 +5,33 @@ import { createTopicCache } from "../topic-cache.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { checkKafkaReading } from "./kafka-permissions.ts";
+import type { KafkaShare } from "./kafka-share.ts";
 
 /**
  * The driver for existing topics. Each topic is looked up before its first use, because a server may auto-create any
  * topic that a request names.
  */
-export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
+export function kafkaExisting(kafka: KafkaConnection, share?: KafkaShare): ExistingDriver {
   const check = async (topic: string) => void (await kafka.partitionsOf(topic));
   const found = createTopicCache(check);
   return {
     input(address, ownGroup) {
       checkAddress(NAME, address, [[["topic"], ["group", "dedicated"]]]);
-      const { topic = "", group = `${ownGroup}.${topic}` } = address;
+      const { topic = "", group: named = `${ownGroup}.${topic}` } = address;
+      const group = share?.groupOf(named) ?? named;
       return {
         effect: `reads through consumer group '${group}'`,
         layout: { protocol: "kafka", addresses: [topic], group },
-        check: () => check(topic),
+        async check() {
+          const partitions = await kafka.partitionsOf(topic);
+          await share?.checkPartitions(topic, partitions);
+        },
         checkPermissions: () => checkKafkaReading(kafka, { topic, group }),
         open: (inflow) =>
           kafka.consume(inflow, {
             topic,
             group,
+            share,
             ensure: () => found.ensure(topic),
             onMissing: () => found.forget(topic),
           }),

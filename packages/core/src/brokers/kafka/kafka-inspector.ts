@@ -22,6 +22,8 @@ export interface GroupOnTopic {
   readonly partitions: number;
   /** Whether the group skips the records that exist when it first starts. */
   readonly startsAtEnd: boolean;
+  /** Which partitions the group reads; default all. */
+  readonly owns?: ((partition: number) => boolean) | undefined;
 }
 
 /** Queries topics and groups without joining or creating any. Methods throw the Kafka client's own errors. */
@@ -86,8 +88,8 @@ export function openInspector(
   };
 
   return {
-    async lag({ group, topic, partitions: count, startsAtEnd }) {
-      const partitions = partitionsOf(topic, count);
+    async lag({ group, topic, partitions: count, startsAtEnd, owns = () => true }) {
+      const partitions = partitionsOf(topic, count).filter(({ partition }) => owns(partition));
       const committed = await offsetsOf(group).read(partitions);
       if (startsAtEnd && committed.size === 0) return 0;
       const starts = await offsetsAt(EARLIEST, partitions);

@@ -45,7 +45,7 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
       commit: async (offsets) => void committed.push(...offsets),
       pause: (partitions) => void own.log.push(`pause ${partitions}`),
       resume: (partitions) => void own.log.push(`resume ${partitions}`),
-      probe: async () => undefined,
+      probe: async () => 1,
       rewind: async (partitions) => void own.log.push(`rewind ${partitions}`),
       startOf: async () => 0,
       endOf: async () => world.end,

@@ -16,11 +16,18 @@ import { createPartitionTurns } from "./partition-turns.ts";
 import { planPauses } from "./plan-pauses.ts";
 import { createPollTimer } from "./poll-timer.ts";
 
+interface OpenSession extends ConsumerSession {
+  /** The number of partitions that `open` has checked, if it matters. The session is replaced when that number changes. */
+  readonly partitions?: number | undefined;
+}
+
 export interface KafkaSourceParts {
   readonly ensure: () => Promise<void>;
   /** Called when the topic may have been deleted. */
   readonly onMissing: () => void;
-  readonly open: (events: ConsumerEvents) => Promise<ConsumerSession>;
+  readonly open: (events: ConsumerEvents) => Promise<OpenSession>;
+  /** Which of the assigned partitions to read; default all. The others stay paused, and get no offsets. */
+  readonly owns?: ((partition: number) => boolean) | undefined;
   readonly timeoutMs: number;
   /** How long a revoked partition is kept while its in-flight messages are settled. */
   readonly handoverMs: number;
@@ -48,6 +55,8 @@ const EMPTY_CHECKS = 2;
 const QUIET_MS = 10_000;
 /** After this many quiet periods in a row, the consumer is failing even if librdkafka has reported nothing. */
 const QUIET_PERIODS_MAX = 3;
+/** How often the number of partitions is checked, if it matters. */
+const RECOUNT_MS = 5_000;
 
 /**
  * Create a source that consumes as a consumer group member. A nacked message stays in the local buffer at the head of
@@ -59,7 +68,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   const stopped = new AbortController();
   const { signal } = stopped;
   const paused = new Set<number>();
-  let session: ConsumerSession | undefined;
+  let session: OpenSession | undefined;
   /** Identifies the current consumer; events from earlier ones are ignored. */
   let current: object | undefined;
   let isFetching = true;
@@ -68,6 +77,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   let isRecreated = false;
   /** Whether the next poll first probes the server, because librdkafka or a call reported an error. */
   let needsProbe = false;
+  let countedAtMs = 0;
   let isBroken = false;
   /** Messages that arrived while the buffer was full, because the source had to poll for a commit result. */
   let overflow: KafkaMessage[] = [];
@@ -136,8 +146,12 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     onAdmitted() {
       if (own === current && membership === "joining") membership = "admitted";
     },
-    onAssigned(given) {
+    onAssigned(assigned) {
       if (own !== current) return;
+      const given = assigned.filter((partition) => parts.owns?.(partition) ?? true);
+      const foreign = assigned.filter((partition) => !given.includes(partition));
+      if (foreign.length > 0) session?.pause(foreign);
+      countedAtMs = -Infinity; // added partitions cause an assignment
       partitions.assign(given);
       resumeAssigned(given);
       turns.restarted(given);
@@ -307,10 +321,16 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       health.stirred();
       if (signal.aborted) return 0;
     }
+    needsProbe ||= session.partitions !== undefined && performance.now() - countedAtMs > RECOUNT_MS;
     if (needsProbe) {
       needsProbe = false; // cleared first, so that an error during the probe sets it again
       await parts.ensure();
-      await session.probe();
+      const count = await session.probe();
+      countedAtMs = performance.now();
+      if (count !== (session.partitions ?? count)) {
+        drop();
+        return 0;
+      }
       if (health.failures() > 0) refetch(session);
     }
     if (isRecreated) await restart(session);

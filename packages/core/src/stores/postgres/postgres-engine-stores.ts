@@ -13,6 +13,7 @@ import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { listRunningCharts } from "./projects/list-versions-in-use.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { runDueSchedules } from "./schedules/run-due-schedules.ts";
+import { keepPartitions } from "./shares/topic-partitions.ts";
 import { fromPgPool } from "./sql.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
@@ -81,7 +82,10 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
       ...postgresScheduleStore(sql),
       runDueSchedules: () => runDueSchedules(sql, project),
     },
-    intake: postgresIntakeStore(sql),
+    intake: {
+      ...postgresIntakeStore(sql),
+      keepPartitions: (...topic) => keepPartitions(sql, project, ...topic),
+    },
     upkeep: postgresUpkeepStore(sql, project),
     wakeUps: postgresWakeUps(settings.connectionString, project, settings.logger),
   };
