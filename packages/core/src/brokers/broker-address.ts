@@ -12,7 +12,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
  * | SQS | `queue` | the same |
  */
 export interface BrokerAddress {
-  /** The name of a RabbitMQ or SQS queue. */
+  /** The name of a RabbitMQ queue, or the name, URL or ARN of an SQS queue. */
   readonly queue?: string;
   /** The name of a RabbitMQ exchange. */
   readonly exchange?: string;

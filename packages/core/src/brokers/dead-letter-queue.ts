@@ -116,7 +116,7 @@ export type DeadLetterAdapter = (
 /** Reads failed messages in batches of bounded size. After an error, close the reader and open another. */
 export interface DeadLetterReader {
   /**
-   * The next batch; may be empty after a short wait. Once `signal` is aborted, returns only messages already received.
+   * The next batch; may be empty after a short wait. Once `signal` is aborted, returns only messages already requested.
    */
   read(signal: AbortSignal): Promise<readonly FailedMessage[]>;
   /**

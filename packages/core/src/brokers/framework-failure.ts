@@ -12,12 +12,12 @@ export const FRAMEWORK_FAILURE_HEADERS =
  * The failure that MassTransit or NServiceBus recorded in a message's headers, if either did.
  *
  * @param queue - where the message was found
- * @param vhost - the queue's virtual host; an address in another virtual host gives no origin
+ * @param vhost - the queue's virtual host on RabbitMQ; an address in another virtual host gives no origin
  */
 export function frameworkFailure(
   message: RawMessage,
   queue: string,
-  vhost: string,
+  vhost?: string,
 ): Failure | undefined {
   const { headers } = message;
   if (headers["NServiceBus.FailedQ"] !== undefined) return nServiceBusFailure(headers);
@@ -43,7 +43,7 @@ function nServiceBusFailure(headers: RawMessage["headers"]): Failure {
   };
 }
 
-function massTransitFailure({ headers, body }: RawMessage, queue: string, vhost: string): Failure {
+function massTransitFailure({ headers, body }: RawMessage, queue: string, vhost?: string): Failure {
   const envelope = bodyJson(body);
   const field = (pointer: string) => textOf(valueAt(envelope, pointer));
   const address = headers["MT-Fault-InputAddress"];
@@ -51,7 +51,7 @@ function massTransitFailure({ headers, body }: RawMessage, queue: string, vhost:
   return {
     origin:
       address === undefined
-        ? /^(.+)_(error|skipped)$/.exec(queue)?.[1]
+        ? /^(.+)_(?:error|skipped)(\.fifo)?$/.exec(queue)?.slice(1).join("")
         : queueOfAddress(address, vhost),
     error: {
       name: headers["MT-Fault-ExceptionType"] ?? "DeadLettered",
@@ -70,14 +70,14 @@ function massTransitFailure({ headers, body }: RawMessage, queue: string, vhost:
 }
 
 /**
- * The queue in `rabbitmq://host/vhost/queue`. The host is ignored, since a replay only ever goes to the source's own
+ * The queue in `rabbitmq://host/vhost/queue` or `amazonsqs://region/queue`. The host is ignored, since a replay only ever goes to the source's own
  * broker.
  */
-function queueOfAddress(address: string, vhost: string): string | undefined {
+function queueOfAddress(address: string, vhost?: string): string | undefined {
   try {
     const parts = new URL(address).pathname.split("/").filter(Boolean).map(decodeURIComponent);
     const queue = parts.pop();
-    return (parts.join("/") || "/") === vhost ? queue : undefined;
+    return vhost === undefined || (parts.join("/") || "/") === vhost ? queue : undefined;
   } catch {
     return undefined;
   }

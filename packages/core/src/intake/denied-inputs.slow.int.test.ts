@@ -95,3 +95,16 @@ it.skipIf(isRedisMissing)(
     );
   },
 );
+
+it.skipIf(isRedisMissing)(
+  `an intake on Redis is reading although it may not ping${skipReason(isRedisMissing, "redis-server")}`,
+  async (context) => {
+    const server = await startOwnServer("redis-server", ({ port, folder }) => [
+      ...["--bind", "127.0.0.1", "--port", String(port), "--dir", folder],
+      ...["--user", "default", "on", "nopass", "~*", "+@all", "-ping"],
+    ]);
+    context.onTestFinished(() => server.stop());
+    const broker = redisStreamsBroker({ url: `redis://127.0.0.1:${server.port}` });
+    await watchedInputs(context).startIntake({ broker, from: "in" }).reports({ state: "reading" });
+  },
+);

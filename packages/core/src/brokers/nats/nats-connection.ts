@@ -3,7 +3,8 @@ import type { MsgHdrs, NatsConnection, NodeConnectionOptions } from "@nats-io/tr
 import type { RawHeaders } from "../../envelope/messages/raw-message.ts";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
-import { BrokerAddressMissingError } from "../errors.ts";
+import { errorMessage } from "../../kernel/thrown.ts";
+import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { apiPrefixOf, domainOf } from "./nats-domain.ts";
 import { classifyNatsError, isDenied, isNotFound, NAME } from "./nats-errors.ts";
@@ -71,7 +72,13 @@ export function jetStreamConnection(options: Settings): JetStreamConnection {
     publish: (subject, body, rawHeaders) =>
       use(async ({ client }) => {
         const headers = (await import("@nats-io/transport-node")).headers();
-        for (const [name, value] of rawHeaders) headers.append(name, String(value));
+        for (const [name, value] of rawHeaders) {
+          try {
+            headers.append(name, String(value));
+          } catch (error) {
+            throw new BrokerRefusedError(NAME, `header '${name}': ${errorMessage(error)}`);
+          }
+        }
         await client().publish(subject, body, { headers, timeout, retries: 1 });
       }),
     close: connections.close,

@@ -72,6 +72,37 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS dead-letter source",
     };
   }
 
+  it("plans only a replay that fits the stream's size limit, and leaves out a marker that does not", async (context) => {
+    const { manager, queue, stream, subject, count } = await start(context);
+    await manager.streams.update(stream, { max_msg_size: 1_000 });
+    await manager.consumers.delete(stream, "billing");
+    const plan = (bytes: number) =>
+      queue.planReplay(
+        { body: Buffer.alloc(bytes), headers: {}, rawHeaders: [], properties: {} },
+        subject,
+        "m",
+      );
+    const headerBytes = "NATS/1.0\r\nsagascope-replay: m\r\n\r\n".length;
+    const plans = await Promise.all([1_000 - headerBytes, 1_001 - headerBytes, 1_000].map(plan));
+    expect(plans.map(({ message }) => message.rawHeaders.length)).toEqual([1, 0, 0]);
+    for (const { send } of plans) await send();
+    expect(await count(stream)).toBe(3);
+    await expect(plan(1_001)).rejects.toThrow("has 1001 bytes");
+  });
+
+  it("attributes a header that NATS cannot send to the message, not to an outage", async (context) => {
+    const { queue, manager, stream, subject } = await start(context);
+    await manager.consumers.delete(stream, "billing");
+    const message = {
+      body: Buffer.from("{}"),
+      headers: {},
+      rawHeaders: [["note", "two\nlines"] as const],
+      properties: {},
+    };
+    const { send } = await queue.planReplay(message, subject, "m");
+    await expect(send()).rejects.toMatchObject({ code: "BROKER_REFUSED" });
+  });
+
   it.for(["recreated", "purged"])(
     "does not import an unrelated message with the same sequence number from a stream that was %s",
     async (how, context) => {

@@ -7,7 +7,7 @@ import type {
   FailedMessage,
   Redelivery,
 } from "../dead-letter-queue.ts";
-import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
+import { BrokerAddressMissingError, BrokerDeniedError, BrokerRefusedError } from "../errors.ts";
 import { textOf, withMarker } from "../raw-headers.ts";
 import { failedMessageOf, identifyNatsMessage } from "./nats-advisory.ts";
 import type { NatsOptions } from "./nats-broker.ts";
@@ -162,13 +162,29 @@ async function planReplay(
   const isRead = (await Promise.all(own.map(isActive))).includes(true);
   const others = receivers.filter(({ name }) => name !== failed).map(({ name }) => `'${name}'`);
   const also = others.length === 0 ? "" : `, including ${others.join(", ")}`;
-  const message = { ...withMarker(stored, marker, PUBLISH_DIRECTIVES), properties: { subject } };
+  const messageOf = (mark?: string) => ({
+    ...withMarker(stored, mark, PUBLISH_DIRECTIVES),
+    properties: { subject },
+  });
+  const limit = await sizeLimitOf(nats, stream);
+  const hasRoom = sizeOf(messageOf(marker)) <= limit;
+  const message = messageOf(hasRoom ? marker : undefined);
+  if (sizeOf(message) > limit)
+    throw new BrokerRefusedError(
+      NAME,
+      `the message has ${sizeOf(message)} bytes with its headers, and stream '${stream}' accepts ${limit}`,
+    );
   return {
     destination: `subject '${subject}' of stream '${stream}'`,
     // Other consumers do not count while the one that failed is stopped: a canary would pass without being tried.
     consumers: isRead ? receivers.length : 0,
     warnings: [
       `NATS cannot address one consumer: every subscriber of the subject gets it again${also}`,
+      ...(hasRoom
+        ? []
+        : [
+            "the message is too close to the size limit for a marker, so another failure becomes a separate dead letter",
+          ]),
       ...(failed !== undefined && own.length === 0
         ? [`consumer '${failed}' no longer reads this subject`]
         : []),
@@ -188,4 +204,22 @@ async function planReplay(
           : error;
       }),
   };
+}
+
+/** The lower of the server's and the stream's limit on a message, as far as the account may read them. */
+async function sizeLimitOf(nats: JetStreamConnection, stream: string): Promise<number> {
+  const server = await nats.use(async ({ connection }) => connection.info?.max_payload);
+  const info = await nats.streamInfo(stream).catch((error: unknown) => {
+    if (!(error instanceof BrokerDeniedError)) throw error;
+  });
+  return Math.min(
+    ...[server, info?.config.max_msg_size].map((max = 0) => (max > 0 ? max : Infinity)),
+  );
+}
+
+/** The size that those limits apply to, which includes the headers as the client writes them. */
+function sizeOf({ body, rawHeaders }: RawMessage): number {
+  const lines = rawHeaders.map(([name, value]) => `${name}: ${String(value).trim()}\r\n`);
+  const head = lines.length === 0 ? "" : `NATS/1.0\r\n${lines.join("")}\r\n`;
+  return Buffer.byteLength(head) + body.byteLength;
 }

@@ -8,7 +8,7 @@ import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import type { BrokerSubscription } from "../broker.ts";
+import type { BrokerDelivery, BrokerSubscription } from "../broker.ts";
 import { consume, envelopeOf, numberOf, takeOne } from "../contract/contract-bench.ts";
 import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 
@@ -204,6 +204,26 @@ describe.skipIf(isMissing)(
         });
       },
     );
+
+    it("reports no stall while a reader holds the first message of its batch and acknowledges the others", async () => {
+      const busy = open({ prefetch: 200, leaseMs: 5_000 }).broker;
+      for (let n = 0; n < 200; n += 1) await busy.publish("busy", envelopeOf(`s-${n}`, n));
+      const subscription = busy.subscribe("busy");
+      const held: BrokerDelivery[] = [];
+      while (held.length < 200) held.push(...(await subscription.take(200)));
+      await held.splice(1, 1)[0]?.ack();
+      // Acknowledge a message whenever the standby reads the stream, so that the count falls during its search.
+      const reads = client.subscribe("$JS.API.STREAM.MSG.GET.sagascope_busy", {
+        callback: () => void (held.length > 2 && held.splice(1, 1)[0]?.ack()),
+      });
+      const { broker, reports } = open({ leaseMs: 5_000 });
+      broker.subscribe("busy");
+      await eventually("a search", async () => reads.getReceived() > 0);
+      const checks = client.subscribe("$JS.API.CONSUMER.INFO.sagascope_busy.shard-0");
+      await eventually("its end", async () => checks.getReceived() > 4);
+      expect(held.length).toBeLessThan(199);
+      expect(reports).toEqual([]);
+    });
 
     it("reports a consumer that is past the end of its stream, and recreates it if it owns the topic", async () => {
       const first = open({ prefetch: 8 }).broker;

@@ -80,11 +80,20 @@ export function createStallWatch({ leaseMs, mayRecreate, health }: StallSettings
   const examine = async (nats: StallRequests, state: ConsumerInfo, period: Standstill) => {
     const { manager } = nats;
     const { stream_name: stream, name, config, ack_floor, delivered } = state;
-    const hasAcked = await ackDeleted(nats, state, period);
-    const next = await findNext(manager, stream, config.filter_subject, ack_floor.stream_seq);
+    const deleted = await findDeleted(manager, state, period);
+    const findHead = () => findNext(manager, stream, config.filter_subject, ack_floor.stream_seq);
+    const next = await findHead();
+    const before = await manager.consumers.info(stream, name);
+    if (floorOf(before) !== floorOf(state)) return false; // a reader has made progress
+    await ackAll(nats.connection, state, deleted.sequences);
+    period.searchedTo = deleted.searchedTo;
     const now = await manager.consumers.info(stream, name);
-    if (hasAcked && now.num_ack_pending < state.num_ack_pending) {
-      const gone = plural(state.num_ack_pending - now.num_ack_pending, "deleted message");
+    // A reader's acks lower the count too. These acks ended a stall only if they moved the floor, and the first stored
+    // message, whose ack would do the same, is still there.
+    const freed = deleted.sequences.length > 0 ? before.num_ack_pending - now.num_ack_pending : 0;
+    const hasMoved = floorOf(now) !== floorOf(before) || now.num_ack_pending === 0;
+    if (freed > 0 && hasMoved && (await findHead()) === next) {
+      const gone = plural(freed, "deleted message");
       report(state, `it waited for the ack of ${gone}; that ack has now been sent`);
       clear();
       return true;
@@ -119,7 +128,7 @@ export function createStallWatch({ leaseMs, mayRecreate, health }: StallSettings
           return replace(nats, state, "it is past the end of the stream, and skips new messages");
         verifiedOn = server;
       }
-      const floor = `${state.created} ${state.ack_floor.consumer_seq}`;
+      const floor = floorOf(state);
       const isIdle = state.paused || state.num_pending + state.num_ack_pending === 0;
       if (isIdle || still?.floor !== floor) {
         const started = { floor, samples: 1, examinedAtMs: performance.now(), searchedTo: 0 };
@@ -146,17 +155,16 @@ export function createStallWatch({ leaseMs, mayRecreate, health }: StallSettings
 }
 
 /**
- * Acknowledge the delivered sequences that the stream no longer stores. The server does not list the messages that a
- * consumer waits for, but ignores the ack of any other deleted message.
- *
- * @returns whether any ack was sent
+ * Find the delivered sequences that the stream no longer stores. The server does not list the messages that a consumer
+ * waits for, but ignores the ack of any other deleted message.
  */
-async function ackDeleted(
-  { connection, manager }: StallRequests,
-  { stream_name: stream, name, config, ack_floor, delivered, num_ack_pending }: ConsumerInfo,
-  period: Standstill,
-): Promise<boolean> {
-  if (num_ack_pending === 0 || config.ack_policy !== "explicit") return false;
+async function findDeleted(
+  manager: JetStreamManager,
+  { stream_name: stream, config, ack_floor, delivered, num_ack_pending }: ConsumerInfo,
+  period: Readonly<Standstill>,
+): Promise<{ readonly sequences: readonly number[]; readonly searchedTo: number }> {
+  if (num_ack_pending === 0 || config.ack_policy !== "explicit")
+    return { sequences: [], searchedTo: period.searchedTo };
   const last = delivered.stream_seq;
   const isSingle = config.max_ack_pending === 1 && num_ack_pending === 1;
   let after = isSingle
@@ -175,12 +183,18 @@ async function ackDeleted(
     if (deleted.length === SEARCH_ACKS_MAX) break;
     after = Math.min(stored, last);
   }
-  const subjects = deleted.map((sequence) => `$JS.ACK.${stream}.${name}.1.${sequence}.0.0.0`);
+  return { sequences: deleted, searchedTo: after };
+}
+
+async function ackAll(
+  connection: NatsConnection,
+  { stream_name: stream, name }: ConsumerInfo,
+  sequences: readonly number[],
+): Promise<void> {
+  const subjects = sequences.map((sequence) => `$JS.ACK.${stream}.${name}.1.${sequence}.0.0.0`);
   const confirmed = subjects.pop();
   for (const subject of subjects) connection.publish(subject, "+ACK");
   if (confirmed !== undefined) await connection.request(confirmed, "+ACK", { timeout: STILL_MS });
-  period.searchedTo = after;
-  return confirmed !== undefined;
 }
 
 /** The sequence of the first stored message of a subject after `sequence`. */
@@ -230,6 +244,10 @@ async function recreate(
   }
   await add();
   return true;
+}
+
+function floorOf({ created, ack_floor }: ConsumerInfo): string {
+  return `${created} ${ack_floor.consumer_seq}`;
 }
 
 function positionOf({ created, delivered, num_ack_pending }: ConsumerInfo): string {

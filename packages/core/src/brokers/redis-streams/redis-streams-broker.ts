@@ -5,7 +5,7 @@ import type { BrokerDriver } from "../broker-driver.ts";
 import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole, shardMismatch } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
-import { BrokerNotReadyError } from "../errors.ts";
+import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
@@ -96,7 +96,10 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
       for (const name of names) await topics.ensure(name);
     },
     async ping() {
-      await send(["PING"]);
+      await send(["PING"]).catch((error: unknown) => {
+        // This answer proves that the server accepts the credentials. Reading and publishing need no `PING`.
+        if (!(error instanceof BrokerDeniedError && error.message.includes("NOPERM"))) throw error;
+      });
       if (client !== undefined) return;
       const cluster = await send(["CLUSTER", "INFO"]).catch(() => ""); // a standalone server answers with an error
       if (Number(/cluster_size:(\d+)/.exec(String(cluster))?.[1]) > 1)

@@ -7,9 +7,11 @@ import type { BrokerOptions } from "../broker-options.ts";
 import { checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { type SqsParts, sqsConnection } from "./sqs-connection.ts";
-import { isQueueMissing, NAME } from "./sqs-errors.ts";
+import { isQueueMissing, isUnauthorized, NAME } from "./sqs-errors.ts";
 import { sqsExisting } from "./sqs-existing.ts";
+import { checkSqsInput } from "./sqs-permissions.ts";
 import { ensureQueue } from "./sqs-queue.ts";
+import { NOT_XML, sendMessage } from "./sqs-send.ts";
 import { createSqsSource } from "./sqs-source.ts";
 
 /** Amazon SQS, FIFO queues. */
@@ -27,6 +29,11 @@ export interface SqsOptions extends BrokerOptions {
   readonly timeoutMs?: number;
   /** Whether missing queues are created; default true. */
   readonly createsTopics?: boolean;
+  /**
+   * Whether a message for an existing standard queue gets its subject as its message group, which makes that a fair
+   * queue; default false.
+   */
+  readonly fairQueues?: boolean;
 }
 
 const LEASE_MS = 30_000;
@@ -34,8 +41,8 @@ const TIMEOUT_MS = 5_000;
 const QUEUE_NAME_MAX = 80;
 
 /**
- * A broker on SQS FIFO queues: one queue per topic and one message group per subject. Each publish has its own
- * deduplication id, because with the envelope's id SQS would drop a deliberate republish within five minutes.
+ * A broker on SQS FIFO queues: one queue per topic and one message group per subject. A publish without a
+ * `deduplicationId` gets a new one, because with the envelope's id SQS would drop a deliberate republish within five minutes.
  *
  * @throws {InvalidConfigError} if a setting is invalid
  */
@@ -76,19 +83,14 @@ function sqsDriver(options: Settings): BrokerDriver {
       countsRedeliveries: true,
       survivesRestart: true,
     },
-    async publish({ topic, subject, body }) {
-      const url = await urlOf(topic);
-      await use(({ sdk, client }) =>
-        client.send(
-          new sdk.SendMessageCommand({
-            QueueUrl: url,
-            MessageGroupId: groupOf(subject),
-            MessageDeduplicationId: newId(),
-            ...bodyOf(body),
-          }),
-          { abortSignal: AbortSignal.timeout(timeoutMs) },
-        ),
-      );
+    async publish({ topic, subject, body, deduplicationId = newId() }) {
+      const request = {
+        QueueUrl: await urlOf(topic),
+        MessageGroupId: groupOf(subject),
+        MessageDeduplicationId: hash(deduplicationId),
+        ...bodyOf(body),
+      };
+      await sendMessage(use, request, timeoutMs);
     },
     open: (topic, inflow) =>
       createSqsSource(inflow, { use, leaseMs, timeoutMs, url: () => urlOf(topic) }),
@@ -96,8 +98,16 @@ function sqsDriver(options: Settings): BrokerDriver {
     createTopics: async (topics) => {
       for (const topic of topics) await urlOf(topic);
     },
+    checkPermissions: (topic) =>
+      checkSqsInput(
+        sqs,
+        { name: queueName(prefix, topic) },
+        { timeoutMs, mayBeMissing: options.createsTopics !== false },
+      ),
     async ping() {
-      const name = queueName(prefix, "nothing");
+      // Prefer a queue that is in use, which a policy that names its queues allows.
+      const [topic = "nothing"] = urls.keys();
+      const name = queueName(prefix, topic);
       try {
         await use(({ sdk, client }) =>
           client.send(new sdk.GetQueueUrlCommand({ QueueName: name }), {
@@ -105,7 +115,8 @@ function sqsDriver(options: Settings): BrokerDriver {
           }),
         );
       } catch (error) {
-        if (!isQueueMissing(error)) throw error; // a "queue does not exist" response proves connectivity
+        // Both of these answers prove that SQS is reachable and accepts the credentials.
+        if (!isQueueMissing(error) && !isUnauthorized(error)) throw error;
       }
     },
     existing: sqsExisting(sqs, options),
@@ -135,11 +146,7 @@ function hash(text: string): string {
   return createHash("sha256").update(text, "utf8").digest("hex");
 }
 
-/**
- * SQS rejects characters that XML 1.0 does not allow. Such a body is sent in base64, marked by an `encoding` attribute.
- */
-const NOT_XML = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/u;
-
+/** A body with characters that SQS rejects is sent in base64, marked by an `encoding` attribute. */
 function bodyOf(body: Uint8Array) {
   const text = Buffer.from(body).toString("utf8");
   if (!NOT_XML.test(text)) return { MessageBody: text };

@@ -1,18 +1,12 @@
 import type { Message } from "@aws-sdk/client-sqs";
 import type { DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
-import { BrokerNotReadyError } from "../errors.ts";
 import type { SqsConnection } from "./sqs-connection.ts";
-import { NAME } from "./sqs-errors.ts";
+import { createDeleter } from "./sqs-delete.ts";
 import { sqsFailure } from "./sqs-failure.ts";
-import { LONG_POLL_S, receiveMessages } from "./sqs-receive.ts";
+import { LONG_POLL_S, PER_REQUEST, receiveMessages } from "./sqs-receive.ts";
 import { detailsOf, headersOf } from "./sqs-source.ts";
 
-/** SQS's limit on the messages in one request. */
-const BATCH_MAX = 10;
-/**
- * The visibility timeout; short, so that an aborted poll hides messages only briefly. It is renewed while a batch waits
- * to be stored.
- */
+/** The visibility timeout. It is renewed while a batch waits to be stored. */
 const VISIBILITY_S = 10;
 const RENEW_MS = 3_000;
 
@@ -33,6 +27,8 @@ export function createSqsReader(
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs) });
   let batch: readonly { readonly Id: string; readonly ReceiptHandle: string | undefined }[] = [];
   let renewal: NodeJS.Timeout | undefined;
+  let stop: AbortSignal | undefined;
+  const deleteMessage = createDeleter({ use: sqs.use, url: async () => url, timeoutMs });
   const hide = async (entries: typeof batch, VisibilityTimeout: number): Promise<void> => {
     if (entries.length === 0) return;
     const Entries = entries.map((entry) => ({ ...entry, VisibilityTimeout }));
@@ -47,10 +43,12 @@ export function createSqsReader(
     return entries;
   };
   return {
-    async read(interrupt) {
+    async read(signal) {
       takeBatch();
-      const poll = { url, max: BATCH_MAX, waitS: LONG_POLL_S, visibleS: VISIBILITY_S };
-      const messages = await receiveMessages(sqs.use, { ...poll, timeoutMs, interrupt });
+      if (signal.aborted) return [];
+      stop = signal;
+      const poll = { url, max: PER_REQUEST, waitS: LONG_POLL_S, visibleS: VISIBILITY_S };
+      const messages = await receiveMessages(sqs.use, { ...poll, timeoutMs });
       batch = messages.map(({ ReceiptHandle }, at) => ({ Id: String(at), ReceiptHandle }));
       // Ignore a failed renewal: the message is then redelivered, and recognised by its id.
       const renew = () => hide(batch, VISIBILITY_S).catch(() => undefined);
@@ -58,13 +56,13 @@ export function createSqsReader(
       return messages.map((message) => failedMessageOf(message, queue, onlySource));
     },
     async ack() {
-      const Entries = takeBatch();
-      if (Entries.length === 0) return;
-      const { Failed = [] } = await sqs.use(({ sdk, client }) =>
-        client.send(new sdk.DeleteMessageBatchCommand({ QueueUrl: url, Entries }), limit()),
+      const endMs = performance.now() + VISIBILITY_S * 1_000;
+      const mayRepeat = () => performance.now() < endMs && !stop?.aborted;
+      // The batch's renewal continues until it is deleted.
+      const deletes = batch.map(({ ReceiptHandle = "" }) =>
+        deleteMessage(ReceiptHandle, mayRepeat),
       );
-      if (Failed.length > 0)
-        throw new BrokerNotReadyError(NAME, `messages were not deleted: ${Failed[0]?.Code}`);
+      await Promise.all(deletes).finally(takeBatch);
     },
     close: () => hide(takeBatch(), 0),
   };

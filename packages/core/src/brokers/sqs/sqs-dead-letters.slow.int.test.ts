@@ -101,7 +101,7 @@ it("an SQS replay sends the edited body, and putting a message back in the dead-
   expect(await receive(dlq)).toMatchObject([{ Body: "{}", MessageAttributes: LAMBDA }]);
 });
 
-it("an SQS dead-letter reader renews the visibility timeout of unacked messages, and ends its long poll immediately when aborted", async () => {
+it("an SQS dead-letter reader renews the visibility timeout of unacked messages, and returns what its last poll receives after an abort", async () => {
   const { queue, send, requests } = await setup();
   const reader = closedAfterTest(await queue.open());
   await send();
@@ -112,12 +112,15 @@ it("an SQS dead-letter reader renews the visibility timeout of unacked messages,
   const stop = new AbortController();
   const reading = reader.read(stop.signal);
   expect(await eventually("a poll", async () => requests("ReceiveMessage")[1])).toMatchObject({
-    WaitTimeSeconds: 20,
+    WaitTimeSeconds: 3,
     VisibilityTimeout: 10,
   });
   stop.abort();
-  await send(); // a poll that was still open would return this message
-  expect(await reading).toEqual([]);
+  await send();
+  expect(await reading).toHaveLength(1);
+  await reader.ack();
+  expect(await reader.read(stop.signal)).toEqual([]);
+  expect(requests("ReceiveMessage")).toHaveLength(2);
 });
 
 it("checkPermissions lists each denied SQS action without sending or receiving a message", async () => {

@@ -1,51 +1,45 @@
-import type {
-  MessageAttributeValue,
-  QueueAttributeName,
-  SendMessageRequest,
-} from "@aws-sdk/client-sqs";
-import type { HeaderValue, RawMessage } from "../../envelope/messages/raw-message.ts";
-import { newId } from "../../kernel/ids.ts";
-import type { DeadLetterAdapter, Redelivery } from "../dead-letter-queue.ts";
+import type { QueueAttributeName } from "@aws-sdk/client-sqs";
+import type { DeadLetterAdapter } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
-import { textOf, withMarker } from "../raw-headers.ts";
+import { type SqsAddress, sqsAddressOf } from "./sqs-address.ts";
 import type { SqsOptions } from "./sqs-broker.ts";
 import { sqsConnection } from "./sqs-connection.ts";
 import { createSqsReader } from "./sqs-dead-letter-reader.ts";
 import { NAME } from "./sqs-errors.ts";
 import {
   admitsServices,
+  putBackMarker,
+  recordedFailure,
   recordedSource,
-  SERVICE_FAILURE_ATTRIBUTES,
-  serviceFailure,
+  withoutFailure,
 } from "./sqs-failure.ts";
-import { checkSqsPermissions } from "./sqs-permissions.ts";
+import { checkSqsSource } from "./sqs-permissions.ts";
+import { planSqsRedelivery } from "./sqs-redelivery.ts";
 
 /** A standard or FIFO dead-letter queue. */
 export interface SqsDeadLetterOptions extends Pick<SqsOptions, "client" | "timeoutMs"> {
-  /** The queue's name. */
+  /** The queue's name, URL or ARN. A destination that is only a name is in the same account. */
   readonly queue: string;
 }
-
-/** SQS's limit on a message's attributes. */
-const ATTRIBUTES_MAX = 10;
 
 /**
  * A dead-letter adapter for SQS. It imports by receiving and deleting messages. A replay sends a new message to the
  * source queue.
  */
 export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter {
-  const { queue, timeoutMs = 5_000 } = options;
+  const { timeoutMs = 5_000 } = options;
+  const queue = sqsAddressOf(options.queue);
+  const { name } = queue;
+  const addressOf = (destination: string): SqsAddress => {
+    const address = sqsAddressOf(destination);
+    return { ...address, account: address.account ?? queue.account };
+  };
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs) });
   return () => {
     const sqs = sqsConnection(options.client, timeoutMs);
 
-    const attribute = async (name: QueueAttributeName): Promise<string | undefined> => {
-      const request = { QueueUrl: await sqs.urlOf(queue), AttributeNames: [name] };
-      const { Attributes } = await sqs.use(({ sdk, client }) =>
-        client.send(new sdk.GetQueueAttributesCommand(request), limit()),
-      );
-      return Attributes?.[name];
-    };
+    const attribute = async (key: QueueAttributeName): Promise<string | undefined> =>
+      sqs.attributeOf(await sqs.urlOf(queue), key);
     const isShared = async () => admitsServices(await attribute("Policy"));
 
     /**
@@ -61,84 +55,43 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
         : queueUrls[0]?.split("/").at(-1);
     };
 
-    const plan = async (to: string, stored: RawMessage, marker: string): Promise<Redelivery> => {
-      const QueueUrl = await sqs.urlOf(to);
-      if (to.endsWith(".fifo") && textOf(stored.properties.MessageGroupId) === undefined)
-        throw new BrokerRefusedError(
-          NAME,
-          `FIFO queue '${to}' needs a message group, and the message has none`,
-        );
-      const hasRoom = withMarker(stored, undefined).rawHeaders.length < ATTRIBUTES_MAX;
-      const { MessageGroupId, AWSTraceHeader } = stored.properties;
-      const message = {
-        ...withMarker(stored, hasRoom ? { type: "String", value: marker } : undefined),
-        properties: { MessageGroupId, AWSTraceHeader },
-      };
-      return {
-        destination: `queue '${to}'`,
-        warnings: hasRoom
-          ? []
-          : ["the message has 10 attributes, so another failure becomes a separate dead letter"],
-        message,
-        async send() {
-          const request = requestOf(QueueUrl, message);
-          await sqs.use(({ sdk, client }) =>
-            client.send(new sdk.SendMessageCommand(request), limit()),
-          );
-        },
-      };
-    };
-
     return {
       kind: NAME,
-      name: queue,
-      ownDestination: queue,
+      name,
+      ownDestination: name,
       importEffect: "removes messages from the queue",
       inspect: async () => ({
         messages: Number((await attribute("ApproximateNumberOfMessages")) ?? 0),
       }),
       checkPermissions: (destinations) =>
-        checkSqsPermissions(sqs, { queue, timeoutMs }, destinations),
+        checkSqsSource(sqs, { queue, timeoutMs }, destinations.map(addressOf)),
       async open() {
         const url = await sqs.urlOf(queue);
         const onlySource = await findOnlySource(url).catch(() => undefined);
-        return createSqsReader(sqs, { queue, url, timeoutMs, onlySource });
+        return createSqsReader(sqs, { queue: name, url, timeoutMs, onlySource });
       },
+      // A stored origin that SQS did not record may have been assumed at the import, perhaps by an earlier release.
       doubtsOrigin: async (message) =>
         recordedSource(message) === undefined &&
-        (serviceFailure(message) !== undefined || (await isShared())),
-      planReplay(message, to, marker) {
-        const removed = serviceFailure(message) && SERVICE_FAILURE_ATTRIBUTES;
-        return plan(to, withMarker(message, undefined, removed), marker);
+        (recordedFailure(message, name) !== undefined || (await isShared())),
+      findOrigin: async (message) => recordedFailure(message, name)?.origin,
+      async planReplay(message, destination, value) {
+        const address = addressOf(destination);
+        const url = await sqs.urlOf(address);
+        if (address.name === name && url === (await sqs.urlOf(queue)))
+          throw new BrokerRefusedError(
+            NAME,
+            `'${name}' is the dead-letter queue, so a replay would be imported again`,
+          );
+        const replay = { stored: withoutFailure(message), marker: { type: "String", value } };
+        return planSqsRedelivery(sqs, { name: address.name, url }, replay, timeoutMs);
       },
-      planPutBack: (message, marker) => plan(queue, message, marker),
+      async planPutBack(stored, value) {
+        const url = await sqs.urlOf(queue);
+        const marker = putBackMarker(stored, value);
+        return planSqsRedelivery(sqs, { name, url }, { stored, marker }, timeoutMs);
+      },
       close: sqs.close,
     };
   };
-}
-
-function requestOf(QueueUrl: string, message: RawMessage): SendMessageRequest {
-  const isFifo = QueueUrl.endsWith(".fifo");
-  const trace = textOf(message.properties.AWSTraceHeader);
-  return {
-    QueueUrl,
-    MessageBody: Buffer.from(message.body).toString(),
-    MessageAttributes: Object.fromEntries(
-      message.rawHeaders.map(([name, value]) => [name, attributeOf(value)]),
-    ),
-    MessageGroupId: textOf(message.properties.MessageGroupId),
-    // Use a new deduplication id, because SQS silently drops a message whose id it saw in the last five minutes.
-    MessageDeduplicationId: isFifo ? newId() : undefined,
-    MessageSystemAttributes:
-      trace === undefined
-        ? undefined
-        : { AWSTraceHeader: { DataType: "String", StringValue: trace } },
-  };
-}
-
-function attributeOf(header: HeaderValue): MessageAttributeValue {
-  const { type, value } = header as { readonly type: string; readonly value: string | Uint8Array };
-  return typeof value === "string"
-    ? { DataType: type, StringValue: value }
-    : { DataType: type, BinaryValue: value };
 }

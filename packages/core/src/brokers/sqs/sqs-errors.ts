@@ -1,3 +1,4 @@
+import type { SendMessageRequest } from "@aws-sdk/client-sqs";
 import { isError } from "../../kernel/realm.ts";
 import {
   BrokerDeniedError,
@@ -14,18 +15,43 @@ export function isQueueMissing(error: unknown): boolean {
   return /QueueDoesNotExist|NonExistentQueue/.test(String(error));
 }
 
-/** Convert an SDK error to the common broker errors. Only size and character errors are attributed to the message. */
+/** Whether SQS accepted the credentials, but no policy allows the action. */
+export function isUnauthorized(error: unknown): boolean {
+  return (
+    isError(error) && isError(error.cause) && /^AccessDenied(Exception)?$/.test(error.cause.name)
+  );
+}
+
+/**
+ * Attribute an invalid parameter of `SendMessage` to the message, since its other parameters are valid by construction.
+ * The exception is a server that has no fair queues, and so rejects the group of every message.
+ */
+export function classifySendError(error: unknown, { MessageGroupId }: SendMessageRequest): unknown {
+  if (!isError(error)) return error;
+  const isInvalid = /^Invalid(MessageContents|(Parameter|Attribute)(Value|Name))/.test(error.name);
+  const isOfQueue =
+    /QueueUrl|ContentBasedDeduplication/.test(error.message) ||
+    (MessageGroupId !== undefined && /MessageGroupId/.test(error.message));
+  return isInvalid && !isOfQueue
+    ? new BrokerRefusedError(NAME, `${error.name}: ${error.message}`, { cause: error })
+    : error;
+}
+
+/** The HTTP status of an SDK error; 0 if there was no answer. */
+export function statusOf(error: unknown): number {
+  const { $metadata } = (error ?? {}) as {
+    readonly $metadata?: { readonly httpStatusCode?: number };
+  };
+  return $metadata?.httpStatusCode ?? 0;
+}
+
+/** Convert an SDK error to the common broker errors; see also {@link classifySendError}. */
 export function classifySqsError(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
-  const { $metadata } = error as { readonly $metadata?: { readonly httpStatusCode?: number } };
-  const status = $metadata?.httpStatusCode ?? 0;
+  const status = statusOf(error);
   const problem = `${error.name}: ${error.message}`;
   const options = { cause: error };
-  if (
-    status === 413 ||
-    /^InvalidMessageContents|^InvalidParameterValue.*must be shorter/.test(problem)
-  )
-    return new BrokerRefusedError(NAME, problem, options);
+  if (status === 413) return new BrokerRefusedError(NAME, problem, options);
   const isThrottled = status === 429 || /Throttl|TooMany|OverLimit/.test(error.name);
   if (isThrottled) return new BrokerUnavailableError(NAME, problem, options);
   if (status === 401 || status === 403 || /AccessDenied|CredentialsProviderError/.test(error.name))

@@ -1,80 +1,83 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { newId } from "../../kernel/ids.ts";
-import { checkAddress } from "../broker-address.ts";
+import { type BrokerAddress, checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { withContentType } from "../existing-endpoints.ts";
+import { sqsAddressOf } from "./sqs-address.ts";
 import type { SqsConnection } from "./sqs-connection.ts";
 import { NAME } from "./sqs-errors.ts";
+import { checkSqsInput } from "./sqs-permissions.ts";
+import { checkMessage, sendMessage } from "./sqs-send.ts";
 import { createSqsSource } from "./sqs-source.ts";
 
-/** Matches a valid SQS message group id. */
-const GROUP = /^[!-~]{1,128}$/;
+/** Matches a valid SQS message group or deduplication id. */
+const VALID_ID = /^[!-~]{1,128}$/;
+
+interface ExistingSettings {
+  readonly leaseMs: number;
+  readonly timeoutMs: number;
+  readonly fairQueues?: boolean;
+}
 
 /** The driver for existing queues, standard or FIFO. Their attributes are never changed. */
 export function sqsExisting(
   sqs: SqsConnection,
-  { leaseMs, timeoutMs }: { readonly leaseMs: number; readonly timeoutMs: number },
+  { leaseMs, timeoutMs, fairQueues = false }: ExistingSettings,
 ): ExistingDriver {
-  const urls = new Map<string, string>();
-  const urlOf = async (queue: string): Promise<string> => {
-    const url = urls.get(queue) ?? (await sqs.urlOf(queue));
-    urls.set(queue, url);
-    return url;
+  const queueOf = ({ queue = "" }: BrokerAddress) => {
+    const address = sqsAddressOf(queue);
+    let known: string | undefined;
+    const url = async (): Promise<string> => {
+      known ??= await sqs.urlOf(address);
+      return known;
+    };
+    const endpoint = {
+      layout: { protocol: "sqs" as const, addresses: [address.name] },
+      check: async () => void (await sqs.urlOf(address)),
+    };
+    return { address, url, endpoint };
   };
-  const endpointOf = (queue: string) => ({
-    layout: { protocol: "sqs" as const, addresses: [queue] },
-    check: async () => void (await sqs.urlOf(queue)),
-  });
   return {
     namesakes: (queue) => [{ queue }],
-    input(address) {
-      checkAddress(NAME, address, [[["queue"], ["dedicated"]]]);
-      const { queue = "" } = address;
+    input(given) {
+      checkAddress(NAME, given, [[["queue"], ["dedicated"]]]);
+      const { address, url, endpoint } = queueOf(given);
       return {
-        ...endpointOf(queue),
+        ...endpoint,
         effect: "takes messages from the queue, competing with any other consumer",
-        async depth() {
-          const request = {
-            QueueUrl: await urlOf(queue),
-            AttributeNames: ["ApproximateNumberOfMessages" as const],
-          };
-          const abortSignal = AbortSignal.timeout(timeoutMs);
-          const { Attributes } = await sqs.use(({ sdk, client }) =>
-            client.send(new sdk.GetQueueAttributesCommand(request), { abortSignal }),
-          );
-          return Number(Attributes?.ApproximateNumberOfMessages ?? 0);
-        },
-        open: (inflow) =>
-          createSqsSource(inflow, { use: sqs.use, leaseMs, timeoutMs, url: () => urlOf(queue) }),
+        checkPermissions: () => checkSqsInput(sqs, address, { timeoutMs }),
+        depth: async () =>
+          Number((await sqs.attributeOf(await url(), "ApproximateNumberOfMessages")) ?? 0),
+        open: (inflow) => createSqsSource(inflow, { use: sqs.use, leaseMs, timeoutMs, url }),
       };
     },
-    output(address) {
-      checkAddress(NAME, address, [[["queue"]]]);
-      const { queue = "" } = address;
+    output(given) {
+      checkAddress(NAME, given, [[["queue"]]]);
+      const { address, url, endpoint } = queueOf(given);
+      const isFifo = address.name.endsWith(".fifo");
       return {
-        ...endpointOf(queue),
+        ...endpoint,
         async publish(message) {
-          if (message.body.byteLength === 0 || !isUtf8(message.body))
+          const { body, subject, deduplicationId = newId() } = message;
+          if (body.byteLength === 0 || !isUtf8(body))
             throw new BrokerRefusedError(NAME, "a body must be non-empty UTF-8 text");
           const attributes = withContentType(message).map(
             ([name, StringValue]) => [name, { DataType: "String", StringValue }] as const,
           );
-          const request = {
-            QueueUrl: await urlOf(queue),
-            MessageBody: Buffer.from(message.body).toString(),
+          const content = {
+            MessageBody: Buffer.from(body).toString(),
             MessageAttributes: Object.fromEntries(attributes),
-            ...(queue.endsWith(".fifo") && {
-              MessageGroupId: groupOf(message.subject),
-              MessageDeduplicationId: newId(),
-            }),
           };
-          await sqs.use(({ sdk, client }) =>
-            client.send(new sdk.SendMessageCommand(request), {
-              abortSignal: AbortSignal.timeout(timeoutMs),
-            }),
-          );
+          checkMessage(content);
+          const request = {
+            ...content,
+            QueueUrl: await url(),
+            ...((isFifo || fairQueues) && { MessageGroupId: validId(subject) }),
+            ...(isFifo && { MessageDeduplicationId: validId(deduplicationId) }),
+          };
+          await sendMessage(sqs.use, request, timeoutMs);
         },
       };
     },
@@ -82,9 +85,9 @@ export function sqsExisting(
 }
 
 /**
- * The message group id of a subject: the subject itself if it is valid, so that the queue's other producers use the
- * same group; otherwise its hash.
+ * A message group or deduplication id: the text itself if it is valid, so that the queue's other producers use the same
+ * group for a subject; otherwise its hash.
  */
-function groupOf(subject: string): string {
-  return GROUP.test(subject) ? subject : createHash("sha256").update(subject).digest("hex");
+function validId(text: string): string {
+  return VALID_ID.test(text) ? text : createHash("sha256").update(text).digest("hex");
 }

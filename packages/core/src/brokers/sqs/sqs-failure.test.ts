@@ -77,3 +77,18 @@ it.each([
     expect(admitsServices(policy)).toBe(expected);
   },
 );
+
+it.each([
+  ["orders_error.fifo", {}, "orders.fifo"],
+  [
+    "faults",
+    { "MT-Fault-InputAddress": "amazonsqs://us-east-1/shop/orders?durable=true" },
+    "orders",
+  ],
+])("sqsFailure finds the origin of a MassTransit fault in %s with %j", (queue, more, origin) => {
+  const rawHeaders = Object.entries({ "MT-Reason": "fault", ...more }).map(
+    ([name, value]) => [name, { type: "String", value }] as const,
+  );
+  const message = { body: Buffer.from("{}"), headers: {}, rawHeaders, properties: {} };
+  expect(sqsFailure(message, queue, "emails").origin).toBe(origin);
+});

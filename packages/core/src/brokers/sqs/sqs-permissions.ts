@@ -1,4 +1,6 @@
+import { InvalidConfigError } from "../../kernel/errors.ts";
 import { BrokerAddressMissingError, BrokerDeniedError, isOutage } from "../errors.ts";
+import type { SqsAddress } from "./sqs-address.ts";
 import type { SqsConnection, SqsParts } from "./sqs-connection.ts";
 
 type Probe = (
@@ -30,37 +32,72 @@ const PROBES = {
     client.send(new sdk.SendMessageBatchCommand({ QueueUrl, Entries: [] }), options),
 } satisfies Record<string, Probe>;
 
+/** An action that is needed on a queue, and what for. */
+type Need = readonly [purpose: string, action: keyof typeof PROBES, queue: SqsAddress];
+
+interface CheckSettings {
+  readonly timeoutMs: number;
+  /** Whether a queue that does not exist is created on first use. */
+  readonly mayBeMissing?: boolean;
+}
+
 /**
  * Report the permissions that the account lacks for importing from a queue, putting messages back, and replaying to
  * other queues.
  */
-export async function checkSqsPermissions(
+export function checkSqsSource(
   sqs: SqsConnection,
-  { queue, timeoutMs }: { readonly queue: string; readonly timeoutMs: number },
-  destinations: readonly string[],
+  { queue, timeoutMs }: { readonly queue: SqsAddress; readonly timeoutMs: number },
+  destinations: readonly SqsAddress[],
 ): Promise<readonly string[]> {
-  const problems: string[] = [];
-  const need = async (purpose: string, action: keyof typeof PROBES, name: string) => {
+  return checkNeeds(sqs, { timeoutMs }, [
+    ...readingNeeds("import", queue),
+    ["put back", "SendMessage", queue],
+    ...destinations.map((destination): Need => ["replay", "SendMessage", destination]),
+  ]);
+}
+
+/** Report the permissions that the account lacks for reading a queue as an intake. */
+export function checkSqsInput(
+  sqs: SqsConnection,
+  queue: SqsAddress,
+  settings: CheckSettings,
+): Promise<readonly string[]> {
+  return checkNeeds(sqs, settings, readingNeeds("read", queue));
+}
+
+function readingNeeds(purpose: string, queue: SqsAddress): readonly Need[] {
+  return [
+    [purpose, "ReceiveMessage", queue],
+    [purpose, "DeleteMessage", queue],
+    ["keep a batch hidden while it is stored", "ChangeMessageVisibility", queue],
+  ];
+}
+
+async function checkNeeds(
+  sqs: SqsConnection,
+  { timeoutMs, mayBeMissing = false }: CheckSettings,
+  needs: readonly Need[],
+): Promise<readonly string[]> {
+  const problems = new Set<string>();
+  for (const [purpose, action, queue] of needs) {
+    const { name } = queue;
     let step = "GetQueueUrl";
     try {
-      const url = await sqs.urlOf(name);
+      const url = await sqs.urlOf(queue);
       step = action;
       const options = { abortSignal: AbortSignal.timeout(timeoutMs) };
       await sqs.use<unknown>((parts) => PROBES[action](parts, url, options));
     } catch (error) {
       if (isOutage(error)) throw error;
-      if (error instanceof BrokerAddressMissingError)
-        problems.push(
+      if (error instanceof InvalidConfigError) problems.add(`cannot ${purpose}: ${error.message}`);
+      if (error instanceof BrokerAddressMissingError && !mayBeMissing)
+        problems.add(
           `cannot ${purpose}: queue '${name}' does not exist, or the account lacks sqs:GetQueueUrl on it`,
         );
       if (error instanceof BrokerDeniedError)
-        problems.push(`cannot ${purpose}: the account lacks sqs:${step} on queue '${name}'`);
+        problems.add(`cannot ${purpose}: the account lacks sqs:${step} on queue '${name}'`);
     }
-  };
-  await need("import", "ReceiveMessage", queue);
-  await need("import", "DeleteMessage", queue);
-  await need("keep a batch hidden while it is stored", "ChangeMessageVisibility", queue);
-  await need("put back", "SendMessage", queue);
-  for (const destination of destinations) await need("replay", "SendMessage", destination);
-  return [...new Set(problems)];
+  }
+  return [...problems];
 }

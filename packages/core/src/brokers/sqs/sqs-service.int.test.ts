@@ -42,6 +42,9 @@ describe("Amazon SQS", () => {
     ["SomethingNew", "no", "infrastructure"],
     ["InvalidMessageContents", "no", "message"],
     ["InvalidParameterValue", "Message must be shorter than 1024 bytes.", "message"],
+    ["InvalidParameterValue", "Number of message attributes [11] exceeds the maximum.", "message"],
+    ["InvalidAttributeValue", "no", "message"],
+    ["InvalidParameterValue", "MessageGroupId is not valid for this queue type.", "infrastructure"],
   ])("classifies %s (%s) as a fault of the %s", async (name, message, fault) => {
     const { answers, open } = await startSqs();
     answers.set("SendMessage", [400, { __type: `com.amazonaws.sqs#${name}`, message }]);
@@ -51,25 +54,14 @@ describe("Amazon SQS", () => {
     });
   });
 
-  it("long-polls with a short visibility timeout, extends the timeout once a message arrives, and ends the poll immediately on close", async () => {
+  it("long-polls an idle queue with the whole lease as the visibility timeout", async () => {
     const { open, requests } = await startSqs();
-    const broker = open({ leaseMs: 600_000 });
-    const subscription = broker.subscribe("t");
-    const longPolls = () =>
-      requests("ReceiveMessage").filter(({ WaitTimeSeconds }) => WaitTimeSeconds === 20);
-    expect(await eventually("a long poll", async () => longPolls()[0])).toMatchObject({
-      VisibilityTimeout: 5,
-    });
-    await broker.publish("t", envelopeOf("a", 1));
-    const [delivery] = await subscription.take(1);
-    expect(requests("ChangeMessageVisibilityBatch")).toMatchObject([
-      { Entries: [{ VisibilityTimeout: 600 }] },
+    open({ leaseMs: 600_000 }).subscribe("t");
+    await eventually("a second poll", async () => requests("ReceiveMessage")[1]);
+    expect(requests("ReceiveMessage")).toMatchObject([
+      { WaitTimeSeconds: 1, VisibilityTimeout: 600 },
+      { WaitTimeSeconds: 3, VisibilityTimeout: 600 },
     ]);
-    await delivery?.ack();
-    await eventually("another long poll", async () => longPolls()[1]);
-    const startedMs = performance.now();
-    await subscription.close();
-    expect(performance.now() - startedMs).toBeLessThan(15_000);
   });
 
   it("recreates a deleted queue", async () => {

@@ -1,11 +1,12 @@
 import type { Message } from "@aws-sdk/client-sqs";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
-import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import { BrokerNotReadyError } from "../errors.ts";
 import { createPullSource, type PullSource } from "../pull-source.ts";
 import type { SqsParts } from "./sqs-connection.ts";
+import { createDeleter, repeated } from "./sqs-delete.ts";
 import { NAME } from "./sqs-errors.ts";
-import { LONG_POLL_S, receiveMessages } from "./sqs-receive.ts";
+import { LONG_POLL_S, PER_REQUEST, receiveMessages } from "./sqs-receive.ts";
 
 export interface SqsSourceParts {
   readonly use: <Result>(act: (parts: SqsParts) => Promise<Result>) => Promise<Result>;
@@ -14,15 +15,10 @@ export interface SqsSourceParts {
   readonly timeoutMs: number;
 }
 
-/** SQS's limit on the messages in one receive or batch request. */
-const PER_REQUEST = 10;
-/**
- * How long a poll waits while the queue is busy. Such a short poll is never aborted. After one that finds nothing, the
- * source switches to long polls.
- */
+/** How long a poll waits while the queue is busy. After one that finds nothing, the source switches to long polls. */
 const WAIT_S = 1;
-/** The visibility timeout of a long poll, which limits how long an aborted poll can hide a message. */
-const LONG_POLL_VISIBLE_S = 5;
+/** How long after a stop a failed delete or release is still repeated; less than a worker's default time to stop. */
+const STOPPING_MS = 7_000;
 
 /**
  * Receives a queue's messages. A nacked message stays in the local buffer, invisible to other consumers. Making it
@@ -31,11 +27,13 @@ const LONG_POLL_VISIBLE_S = 5;
 export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSource {
   const { use, leaseMs, timeoutMs } = parts;
   const visibleS = Math.ceil(leaseMs / 1_000);
-  let longPollVisibleS = Math.min(visibleS, LONG_POLL_VISIBLE_S);
   let isIdle = false;
+  let stoppedAtMs = Number.POSITIVE_INFINITY;
   const receipts = new Map<Arrival, string>();
   const groups = new WeakMap<Arrival, string | undefined>();
+  const renewedAtMs = new WeakMap<Arrival, number>();
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs + WAIT_S * 1_000) });
+  const deleteMessage = createDeleter(parts);
 
   const makeVisible = async (receipt: string): Promise<void> => {
     const QueueUrl = await parts.url();
@@ -54,6 +52,10 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   const toArrival = (message: Message): Arrival => {
     const { ReceiptHandle: receipt = "", Attributes = {} } = message;
     let redeliveries = Math.max(0, Number(Attributes.ApproximateReceiveCount ?? 1) - 1);
+    // An unsettled message would block its group for the rest of its lease, so settling is repeated for that long.
+    const mayRepeat = (): boolean =>
+      performance.now() <
+      Math.min((renewedAtMs.get(arrival) ?? 0) + leaseMs, stoppedAtMs + STOPPING_MS);
     const arrival: Arrival = {
       body: bodyOf(message),
       headers: headersOf(message),
@@ -61,10 +63,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
       redeliveries,
       async ack() {
         receipts.delete(arrival);
-        const QueueUrl = await parts.url();
-        await use(({ sdk, client }) =>
-          client.send(new sdk.DeleteMessageCommand({ QueueUrl, ReceiptHandle: receipt }), limit()),
-        );
+        await deleteMessage(receipt, mayRepeat);
       },
       async requeue() {
         redeliveries += 1;
@@ -72,11 +71,12 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
       },
       async release() {
         receipts.delete(arrival);
-        await makeVisible(receipt);
+        await repeated(() => makeVisible(receipt), mayRepeat);
       },
     };
     receipts.set(arrival, receipt);
     groups.set(arrival, Attributes.MessageGroupId);
+    renewedAtMs.set(arrival, performance.now());
     return arrival;
   };
 
@@ -86,40 +86,22 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     for (const arrival of [...arrivals].reverse()) await arrival.release(false);
   };
 
-  /** Turn the short visibility timeout of a long poll into a full lease. */
-  const extend = async (arrivals: readonly Arrival[]): Promise<void> => {
-    const startedMs = performance.now();
-    try {
-      await renew(arrivals);
-      // Fail if the short visibility timeout has already expired, because another consumer may have received the
-      // messages meanwhile.
-      if (performance.now() - startedMs > longPollVisibleS * 1_000)
-        throw new BrokerNotReadyError(NAME, "lease renewal came too late");
-    } catch (error) {
-      if (error instanceof BrokerDeniedError) longPollVisibleS = visibleS;
-      await releaseAll(arrivals).catch(() => undefined);
-      throw error;
-    }
-  };
-
   const pull: PullSource["pull"] = async (room, signal, hurry) => {
-    const request = { url: await parts.url(), max: Math.min(PER_REQUEST, room), timeoutMs };
-    const isLong = isIdle && !hurry?.aborted;
+    const request = {
+      url: await parts.url(),
+      max: Math.min(PER_REQUEST, room),
+      timeoutMs,
+      visibleS,
+    };
+    if (signal.aborted) return [];
+    const waitS = isIdle && receipts.size === 0 && !hurry?.aborted ? LONG_POLL_S : WAIT_S;
     isIdle = false;
-    const messages = await receiveMessages(
-      use,
-      isLong
-        ? { ...request, waitS: LONG_POLL_S, visibleS: longPollVisibleS, interrupt: hurry }
-        : { ...request, waitS: WAIT_S, visibleS },
-    );
-    isIdle = messages.length === 0 && !hurry?.aborted;
-    const arrivals = messages.map(toArrival);
-    if (signal.aborted) {
-      await releaseAll(arrivals);
-      return [];
-    }
-    if (isLong && longPollVisibleS < visibleS && arrivals.length > 0) await extend(arrivals);
-    return arrivals;
+    const arrivals = (await receiveMessages(use, { ...request, waitS })).map(toArrival);
+    isIdle = arrivals.length === 0;
+    // A consumer that has only stopped fetching still has room, and settles what the last poll received.
+    if (!signal.aborted || inflow.room() > 0) return arrivals;
+    await releaseAll(arrivals);
+    return [];
   };
 
   /**
@@ -135,6 +117,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   };
 
   const renew = async (arrivals: readonly Arrival[]): Promise<void> => {
+    const startedMs = performance.now();
     const QueueUrl = await parts.url();
     const entries = arrivals
       .map((arrival, index) => ({
@@ -159,15 +142,24 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     }
     if (codes.size > 0)
       throw new BrokerNotReadyError(NAME, `lease renewal failed: ${[...codes].join(", ")}`);
+    for (const arrival of arrivals) renewedAtMs.set(arrival, startedMs);
   };
 
-  return createPullSource(inflow, {
+  const source = createPullSource(inflow, {
     leaseMs,
     pull,
     renew,
     idleMs: 0,
     close: async () => undefined,
   });
+  return {
+    ...source,
+    isReleaseFailure: true, // every receive counts towards a redrive policy's `maxReceiveCount`
+    pause() {
+      stoppedAtMs = Math.min(stoppedAtMs, performance.now());
+      return source.pause();
+    },
+  };
 }
 
 function bodyOf({ Body = "", MessageAttributes = {} }: Message): Uint8Array {
