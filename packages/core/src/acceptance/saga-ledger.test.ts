@@ -118,7 +118,11 @@ describe("a saga's ledger", () => {
     await saga.act({ kind: "rewind", revision: 1 });
     await saga.advance(HOUR_MS);
     expect(await saga.ledger()).toEqual(["charge applied earlier", "charge undone"]);
-    expect(await saga.restart()).toMatchObject({ refusals: ["step 'charge' was not compensated"] });
+    expect(await saga.restart()).toMatchObject({
+      refusals: [
+        "step 'charge' was not compensated: undo it in its service, and start a new saga under another subject",
+      ],
+    });
   });
 });
 

@@ -123,7 +123,9 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       await ops.start({ adapter });
       const [{ id }] = await ops.letters(1);
       const { refusals } = await ops.act(id, false, "replay", ORDER_43);
-      context.expect(refusals).toEqual(["rabbitmq cannot replay an edited body"]);
+      context
+        .expect(refusals)
+        .toEqual(["rabbitmq cannot replay an edited body: replay the body unchanged"]);
       context
         .expect(await service.channel.checkQueue(service.origin))
         .toMatchObject({ messageCount: 0 });

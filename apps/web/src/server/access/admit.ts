@@ -48,7 +48,8 @@ export async function admitToken(
   reach?: Reach,
 ): Promise<Admitted | Refusal> {
   const may = accessOf(path);
-  if (may?.kind !== "token") return refused(403, "API tokens cannot access this");
+  if (may?.kind !== "token")
+    return refused(403, "API tokens cannot access this: sign in to the console instead");
   const token = bearerOf(headers);
   if (token === undefined) return refused(401, "a bearer token is required");
   const grant = await findTokenGrant(sql, token);

@@ -103,7 +103,9 @@ describe("operator actions on an instance", () => {
     const order = { ...keyOf("o-4"), dryRun: false, reason: REASON };
     expect(await caller().send({ ...order, event: "PAY" })).toMatchObject({
       status: "refused",
-      report: { refusals: ["the instance has finished"] },
+      report: {
+        refusals: ["the instance has finished: diagnose it to see what can still be done"],
+      },
     });
     shop.cardIsDown = true;
     expect(await caller().rewind({ ...order, revision: 1 })).toMatchObject({

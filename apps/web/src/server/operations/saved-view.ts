@@ -47,7 +47,9 @@ export async function saveView(
       select: { id: true, ownerId: true, query: true },
     });
     if (existing && !mayChange(actor, existing)) {
-      throw new SavedViewRefusedError(`another user shares a view called '${name}'`);
+      throw new SavedViewRefusedError(
+        `another user shares a view called '${name}': choose another name`,
+      );
     }
     if (!existing && !shared) await refuseTooMany(tx, actor, page);
     const owner = { ownerId: actor.id, ownerName: actor.name };

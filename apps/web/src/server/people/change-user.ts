@@ -67,14 +67,18 @@ async function applyChange(
   const isSelf = id === actor.id;
   switch (change.kind) {
     case "role": {
-      if (isSelf) throw new AccessRefusedError("you cannot change your own role");
+      if (isSelf)
+        throw new AccessRefusedError("you cannot change your own role: ask another administrator");
       const grant = await findRole(tx, change.role);
       if (grant === undefined) throw new AccessRefusedError(`there is no role '${change.role}'`);
       await tx.user.update({ where: { id }, data: { role: change.role } });
       return requireAdmin(tx);
     }
     case "disable":
-      if (isSelf) throw new AccessRefusedError("you cannot disable your own account");
+      if (isSelf)
+        throw new AccessRefusedError(
+          "you cannot disable your own account: ask another administrator",
+        );
       await tx.user.update({ where: { id }, data: { banned: true } });
       await signOutEverywhere(tx, id);
       return requireAdmin(tx);
@@ -93,5 +97,8 @@ async function applyChange(
 
 /** @throws {AccessRefusedError} if no admin remains */
 export async function requireAdmin(tx: Prisma.TransactionClient): Promise<void> {
-  if (!(await hasAdmin(tx))) throw new AccessRefusedError("at least one administrator must remain");
+  if (!(await hasAdmin(tx)))
+    throw new AccessRefusedError(
+      "at least one administrator must remain: first give another user that role",
+    );
 }

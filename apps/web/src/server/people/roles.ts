@@ -132,7 +132,10 @@ export async function removeRole(prisma: PrismaClient, actor: Actor, name: strin
   await audited(prisma, actor, async (tx) => {
     await tx.$executeRaw`LOCK TABLE sagascope.role IN SHARE ROW EXCLUSIVE MODE`;
     const people = await tx.user.count({ where: { role: name } });
-    if (people > 0) throw new AccessRefusedError(`${people} people still have the role '${name}'`);
+    if (people > 0)
+      throw new AccessRefusedError(
+        `${people} people still have the role '${name}': give them another role first`,
+      );
     const { count } = await tx.role.deleteMany({ where: { name } });
     if (count === 0) throw new AccessNotFoundError(`role '${name}'`);
     return [undefined, { action: "role.remove", target: `role:${name}` }];

@@ -86,7 +86,11 @@ const READS: readonly Case[] = [
   [
     "instances compensate $waiting --abandon-pivot",
     2,
-    { refusals: ["the saga is not paused at a pivot"] },
+    {
+      refusals: [
+        "the saga is not paused at a pivot: to undo its steps, cancel it without abandoning the pivot",
+      ],
+    },
   ],
   ["instances migrate $waiting --to 9", 2, failsWith("no version '9'")],
   ["instances select terminate --machine nothing", 2],

@@ -263,7 +263,8 @@ describe("the command line with a token", () => {
       const run = await cli(token, "dlq", "list");
       expect(run).toMatchObject({
         code: 2,
-        stderr: "sagascope: the console rejected the token",
+        stderr:
+          "sagascope: the console rejected the token: check that SAGASCOPE_TOKEN is for this console, and has not expired or been revoked",
       });
     }
   });

@@ -34,7 +34,12 @@ const failure = (message: string, data: object = {}) =>
   JSON.stringify({ error: { json: { message, code: -32600, data } } });
 
 it.each([
-  [401, failure("no"), UsageError, "the console rejected the token"],
+  [
+    401,
+    failure("no"),
+    UsageError,
+    "the console rejected the token: check that SAGASCOPE_TOKEN is for this console, and has not expired or been revoked",
+  ],
   [403, failure("this token may not replay"), UsageError, "this token may not replay"],
   [400, failure('[{"path":["id"],"message":"too long"}]'), UsageError, "id: too long"],
   [429, failure("too many requests"), CommandFailedError, "too many requests"],

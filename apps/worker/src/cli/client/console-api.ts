@@ -90,7 +90,10 @@ function toCliError(
     if (cause instanceof CommandFailedError) return cause;
     return new CommandFailedError(`the console at ${url.origin} cannot be reached`, { cause });
   }
-  if (status === 401) return new UsageError("the console rejected the token");
+  if (status === 401)
+    return new UsageError(
+      "the console rejected the token: check that SAGASCOPE_TOKEN is for this console, and has not expired or been revoked",
+    );
   if (!error.shape) return new CommandFailedError(`${url.origin} answered ${status}`);
   if (isUnknownProcedure(error))
     return new UsageError(`the console is too old for this command: upgrade it (${error.message})`);

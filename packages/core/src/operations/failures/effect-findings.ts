@@ -25,9 +25,13 @@ const REMAINDERS = {
   readonly [string, string]
 >;
 
+/** The remedy for a saga that can never be restarted. */
+export const START_ANOTHER = "start a new saga under another subject";
+
 const ADVICE: Partial<Record<Remainder, string>> = {
+  outstanding: `: undo it in its service, and ${START_ANOTHER}`,
   resolved: ": resolve that dead letter again with an answer, or force a replay of it",
-  skipped: ", and gave no answer: start a new saga under another subject",
+  skipped: `, and gave no answer: ${START_ANOTHER}`,
 };
 
 /**
@@ -63,7 +67,7 @@ function findingsOf(
   const label = `step '${steps.join(" › ")}'`;
   if (entry.isReadOnly) return [];
   if (entry.isChildMissing && remainsInEffect(entry) && !awaitsOperator(entry)) {
-    const why = `${label} ${REMAINDERS.missing[1]}, so nothing shows what remains of it: start a new saga under another subject`;
+    const why = `${label} ${REMAINDERS.missing[1]}, so nothing shows what remains of it: ${START_ANOTHER}`;
     return [finding("Child", "refusal", why)];
   }
   if (child === undefined) return ownFindings(entry, label, mayRepeat, path.length > 0);
@@ -82,7 +86,11 @@ function findingsOf(
   if (below.some(({ weight }) => weight === "refusal")) return below;
   const isExplained = child.ledger.some(remainsInEffect);
   if (standingOf(entry) === "in-effect" && !isExplained)
-    return [refuse("would run again, although an operator supplied its result and that stays")];
+    return [
+      refuse(
+        `would run again, although the result that an operator supplied is still in effect: ${START_ANOTHER}`,
+      ),
+    ];
   const isOwn =
     (standingOf(entry) === "unanswered" && !isExplained) ||
     awaitsOperator(entry) ||
@@ -100,7 +108,13 @@ function ownFindings(
   const [name, predicate] = textsOf(entry) ?? [];
   if (isInChild && awaitsOperator(entry)) return [openLetterFinding(label)];
   if (isInChild && entry.isPending)
-    return [finding("Running call", "refusal", `${label} of the failed run has not finished`)];
+    return [
+      finding(
+        "Running call",
+        "refusal",
+        `${label} of the failed run has not finished: wait for it`,
+      ),
+    ];
   if (name === undefined) return [];
   const fact = `${label} ${predicate}`;
   if (entry.isIrreversible && entry.child?.phase !== "completed")

@@ -25,7 +25,7 @@ import { contextOf } from "../ledger/saga-progress.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { childVersionFindings } from "./child-restart.ts";
 import { consumersOf, parentFinding } from "./restart-consumers.ts";
-import { restartFindings } from "./restart-findings.ts";
+import { NOT_A_SAGA, restartFindings } from "./restart-findings.ts";
 import { failureIn } from "./step-failure.ts";
 
 type Restart = ActionContext<RestartAction>;
@@ -70,7 +70,7 @@ export function planRestart(
     ...(lookup.kind === "missing"
       ? []
       : lookup.runtime.saga === undefined
-        ? [finding("Saga", "refusal", "only a saga can be restarted")]
+        ? [finding("Saga", "refusal", NOT_A_SAGA)]
         : [
             ...restartFindings(situation, lookup.runtime, past, ofConsumers),
             ...ofChildren,

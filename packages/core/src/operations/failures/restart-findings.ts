@@ -11,9 +11,11 @@ import type { RestartAction } from "../instances/instance-action.ts";
 import { ledgerOf } from "../ledger/ledger-of.ts";
 import { summarizeLedger } from "../ledger/ledger-summary.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import { effectFindings } from "./effect-findings.ts";
+import { effectFindings, START_ANOTHER } from "./effect-findings.ts";
 
 type Restart = ActionContext<RestartAction>;
+
+export const NOT_A_SAGA = "only a saga can be restarted: resume or rewind this instance instead";
 
 const refuse = (name: CheckName, why: string): Finding => finding(name, "refusal", why);
 
@@ -27,20 +29,14 @@ export function restartFindings(
   const { instance, action } = situation;
   const notFailed = whyNotFailed(instance);
   if (notFailed !== undefined) return [refuse("Saga", notFailed)];
-  if (past === undefined) return [refuse("Store", "this store cannot list a saga's earlier calls")];
-  if (saga === undefined) return [refuse("Saga", "only a saga can be restarted")];
+  if (past === undefined)
+    return [refuse("Store", `this store cannot list a saga's earlier calls: ${START_ANOTHER}`)];
+  if (saga === undefined) return [refuse("Saga", NOT_A_SAGA)];
   const ledger = ledgerOf(saga, instance, past);
   const { repeat = [] } = action;
-  const mayRepeat = (name: string): boolean =>
-    saga.steps.some(
-      (step) =>
-        step.name === name && (isIrreversible(step) || step.isReadOnly || step.child !== undefined),
-    );
-  const cancelled = "a cancellation was requested for this subject";
+  const cancelled = `a cancellation was requested for this subject: ${START_ANOTHER}`;
   return [
-    ...repeat
-      .filter((step) => !mayRepeat(step))
-      .map((step) => refuse("Repeat", `'${step}' is not a step without a compensation`)),
+    ...repeat.flatMap((step) => repeatFindings(saga, step)),
     ...(past.isCancelRequested ? [refuse("Cancellation", cancelled)] : []),
     compensationFinding(ledger),
     ...effectFindings(saga, ledger, repeat),
@@ -61,10 +57,26 @@ export function restartFindings(
  * allow that it is.
  */
 function whyNotFailed({ status, phase }: InstanceRecord): string | undefined {
-  if (status === "active") return "it is running";
-  if (status === "cancelled") return "it was cancelled or terminated";
+  if (status === "active")
+    return "the saga is still running: restart it only once it has failed and compensated";
+  if (status === "cancelled") return `the saga was cancelled or terminated: ${START_ANOTHER}`;
   if (phase === "failed") return "its compensation is incomplete: resume it first";
-  return phase === "completed" ? "it has completed" : undefined;
+  return phase === "completed"
+    ? `the saga has completed: to repeat its work, ${START_ANOTHER}`
+    : undefined;
+}
+
+/** Refuse `repeat` for a step that does not exist, or for which it would change nothing. */
+function repeatFindings({ steps }: SagaModel, name: string): readonly Finding[] {
+  const repeatable = steps
+    .filter((step) => isIrreversible(step) || step.isReadOnly || step.child !== undefined)
+    .map((step) => step.name);
+  if (repeatable.includes(name)) return [];
+  const remove = "remove it from the steps to repeat";
+  if (steps.some((step) => step.name === name))
+    return [refuse("Repeat", `step '${name}' needs no permission to run again: ${remove}`)];
+  const choose = repeatable.length === 0 ? "" : `, or choose from '${repeatable.join("', '")}'`;
+  return [refuse("Repeat", `the saga has no step '${name}': ${remove}${choose}`)];
 }
 
 function compensationFinding(ledger: readonly LedgerEntry[]): Finding {
@@ -99,7 +111,10 @@ function openWorkFindings(
     ...work.calls
       .filter(({ status }) => status === "pending")
       .map(({ src }) =>
-        refuse("Running call", `'${callLabel(src)}' of the failed run has not finished`),
+        refuse(
+          "Running call",
+          `'${callLabel(src)}' of the failed run has not finished: wait for it`,
+        ),
       ),
   ];
 }

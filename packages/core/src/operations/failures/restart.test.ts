@@ -91,7 +91,9 @@ describe("restarting a failed saga", () => {
     expect(await restart({}, true)).toMatchObject({ outcome: "processed", refusals: [] });
     expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
     await restart();
-    expect((await restart()).refusals).toEqual(["it has completed"]);
+    expect((await restart()).refusals).toEqual([
+      "the saga has completed: to repeat its work, start a new saga under another subject",
+    ]);
 
     expect([bank.held.size, carrier.held.size, await phase()]).toEqual([1, 1, "completed"]);
     expect(inputs).toEqual([{ total: 5 }, { total: 5 }]);
@@ -110,7 +112,9 @@ describe("restarting a failed saga", () => {
   it("is refused while the restarted saga is running", async () => {
     const { bench } = await failed(carrierDown);
     await bench.act(RESTART);
-    expect(await bench.act(RESTART)).toMatchObject({ refusals: ["it is running"] });
+    expect(await bench.act(RESTART)).toMatchObject({
+      refusals: ["the saga is still running: restart it only once it has failed and compensated"],
+    });
   });
 
   it("is refused until a failed compensation has been resumed", async () => {
@@ -199,6 +203,13 @@ describe("restarting a failed saga", () => {
     ]);
   });
 
+  it("refuses `repeat` for a step that has a compensation, and says to leave it out", async () => {
+    const { restart } = await failed(carrierDown);
+    expect((await restart({ repeat: ["charge"] })).refusals).toEqual([
+      "step 'charge' needs no permission to run again: remove it from the steps to repeat",
+    ]);
+  });
+
   it("repeats a completed step that has no compensation only if the step is listed in `repeat`", async () => {
     const { bank, carrier, inputs, restart } = await failed(
       carrierDown,
@@ -209,7 +220,7 @@ describe("restarting a failed saga", () => {
       expect.stringMatching(/^step 'charge' took effect and has no compensation/),
     ]);
     expect((await restart({ repeat: ["charge", "chrage"] })).refusals).toEqual([
-      "'chrage' is not a step without a compensation",
+      "the saga has no step 'chrage': remove it from the steps to repeat, or choose from 'charge', 'ship'",
     ]);
     expect(bank.held.size).toBe(1);
     expect((await restart({ repeat: ["charge"] })).warnings).toContain(
@@ -222,7 +233,9 @@ describe("restarting a failed saga", () => {
     const { bench, restart } = await failed(carrierDown);
     await bench.client.cancel("order", "o-1");
     await bench.runUntilQuiet();
-    expect((await restart()).refusals).toEqual(["a cancellation was requested for this subject"]);
+    expect((await restart()).refusals).toEqual([
+      "a cancellation was requested for this subject: start a new saga under another subject",
+    ]);
   });
 
   it("reruns every item of a forEach step, and is refused if any item was left uncompensated", async () => {

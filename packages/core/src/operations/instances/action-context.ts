@@ -92,7 +92,11 @@ export function activeFinding(situation: ActionContext): Finding {
   const { status, states } = situation.instance;
   return status === "active"
     ? finding("Instance", "fine", `the instance is in ${statesText(situation, states)}`)
-    : finding("Instance", "refusal", statusText(status));
+    : finding(
+        "Instance",
+        "refusal",
+        `${statusText(status)}: diagnose it to see what can still be done`,
+      );
 }
 
 /** Check that this worker has the chart version. */

@@ -59,7 +59,13 @@ export function planAbandonPivot(
     versionFinding(lookup),
     ...(read
       ? abandonFindings(read, answer)
-      : [finding("Pivot", "refusal", "the saga is not paused at a pivot")]),
+      : [
+          finding(
+            "Pivot",
+            "refusal",
+            "the saga is not paused at a pivot: to undo its steps, cancel it without abandoning the pivot",
+          ),
+        ]),
     ...orphanFindings(situation.family, work.calls, "refusal"),
   ]);
   if (report.refusals.length > 0 || runtime === undefined) return refusedPlan(command, report);

@@ -44,7 +44,14 @@ function cancelFindings(situation: ActionContext, records: SagaRecords): readonl
       : [finding("Event", "refusal", why)];
   }
   const tooLate = whyTooLate(saga, instance.snapshot);
-  if (tooLate !== undefined) return [finding("Pivot", "refusal", `it is too late: ${tooLate}`)];
+  if (tooLate !== undefined)
+    return [
+      finding(
+        "Pivot",
+        "refusal",
+        `it is too late: ${tooLate}; handle the cancellation outside the saga, for example as a return`,
+      ),
+    ];
   const pivot = saga.pivot && progressOf(saga.pivot, instance).isAtStep ? saga.pivot : undefined;
   if (instance.phase === "compensating" || isCancelling(runtime.compiled, instance.snapshot)) {
     const state = instance.phase === "compensating" ? "compensating" : "being cancelled";

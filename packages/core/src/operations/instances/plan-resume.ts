@@ -212,7 +212,7 @@ function planReturn(
   try {
     const standing = activeWorkOf(runtime.compiled, record.snapshot);
     if (standing.status === "done") {
-      const why = `revision ${wanted} is final: the instance cannot resume from it`;
+      const why = `revision ${wanted} is final, so the instance cannot resume from it: choose an earlier one`;
       return refusedPlan(command, { ...base, refusals: [why] });
     }
     const target = { revision: wanted, standing, earlier: earlier?.calls ?? [] };
@@ -307,8 +307,8 @@ function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): 
     if (timer === undefined || work.timers.some((open) => open.ref === ref)) {
       const why =
         timer === undefined
-          ? `the state that set timer '${letter.eventType}' has since been exited`
-          : `timer '${letter.eventType}' has since been set again`;
+          ? `the state that set timer '${letter.eventType}' has since been exited: resolve the dead letter instead`
+          : `timer '${letter.eventType}' has since been set again: resolve the dead letter instead`;
       return refusedPlan(command, { ...base, refusals: [why] });
     }
     const restoration = {

@@ -49,7 +49,7 @@ export function planRetry(situation: ActionContext): InstancePlan {
     (hasMoved || backoffs.length === 0)
   ) {
     const why = hasMoved
-      ? "the instance has taken a transition since it was selected"
+      ? "the instance has taken a transition since it was selected: select it again"
       : whyNothingWaits(situation);
     const report = reportOf(situation, [finding("Retry", "warning", why)]);
     return donePlan(command, { ...report, outcome: "ignored" }, settleOnly(instance, []));
@@ -122,7 +122,8 @@ function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): F
 function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionContext): string {
   const steps = lookup.kind === "found" ? lookup.runtime.saga?.steps : undefined;
   const exhausted = steps?.find(({ retryTimer }) => timers.some(({ ref }) => ref === retryTimer));
-  if (exhausted !== undefined) return `step '${exhausted.name}' has no attempt left`;
+  if (exhausted !== undefined)
+    return `step '${exhausted.name}' has no attempt left: wait until it fails or pauses`;
   const dead = calls.find(({ status }) => status === "dead");
   if (dead !== undefined)
     return `'${callLabel(dead.ref)}' has stopped retrying: resume the instance`;
@@ -133,6 +134,6 @@ function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionCo
     return `it waits for the child saga '${child.machineId}': retry that instead`;
   const pending = calls.find(({ kind }) => kind === "invoke");
   return pending === undefined
-    ? "no call is waiting for a retry"
-    : `'${callLabel(pending.ref)}' is already running or due`;
+    ? "no call is waiting for a retry: diagnose the instance to see what would help"
+    : `'${callLabel(pending.ref)}' is already running or due: wait for it`;
 }

@@ -83,7 +83,8 @@ export function revisionFinding(
   if (wanted >= instance.revision) {
     return refuse(`the instance is at revision ${instance.revision}: choose an earlier one`);
   }
-  if (record === undefined) return refuse(`revision ${wanted} is no longer kept`);
+  if (record === undefined)
+    return refuse(`revision ${wanted} is no longer kept: choose a later one`);
   if (record.phase === "cancelled") {
     return refuse(`the instance was cancelled at revision ${wanted}: choose an earlier one`);
   }

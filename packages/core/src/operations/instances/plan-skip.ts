@@ -176,7 +176,7 @@ function failedCallFinding(
       "no service call has failed: to skip a compensating command, give an answer, or resume the saga and send it the success reply",
     );
   if (ref !== call.ref)
-    return refusal(`the compensation that failed is '${call.ref}', not '${ref}'`);
+    return refusal(`the compensation that failed is '${call.ref}', not '${ref}': skip that one`);
   if (answer !== undefined && answer !== "kept")
     return finding("Service call", "fine", `'${callLabel(ref)}' has failed`);
   return finding(

@@ -37,7 +37,10 @@ export function resumeTarget(situation: ActionContext<ResumeAction>): ResumeTarg
     return targetOfCall(work.calls, ref);
   }
   const letter = work.letters.find(({ id }) => id === letterId);
-  if (letter === undefined) return none(`the instance has no open dead letter '${letterId}'`);
+  if (letter === undefined)
+    return none(
+      `the instance has no open dead letter '${letterId}': diagnose it to see what is still open`,
+    );
   return targetOfLetter(situation, letter);
 }
 
@@ -91,8 +94,8 @@ function targetOfCall(calls: readonly OpenCall[], ref: string): ResumeTarget {
   if (dead !== undefined) return { kind: "call", call: dead };
   return none(
     open.length > 0
-      ? `call '${ref}' has not failed: it is still pending`
-      : `the instance has no open call '${ref}'`,
+      ? `call '${ref}' has not failed: it is still pending, so wait for it`
+      : `the instance has no open call '${ref}': diagnose it to see what is still open`,
   );
 }
 
@@ -106,7 +109,10 @@ function targetOfLetter(
   }
   if (source === "effect") {
     const call = work.calls.find((one) => one.id === letter.effectId && one.status === "dead");
-    if (call === undefined) return none(`the call of dead letter '${id}' is no longer open`);
+    if (call === undefined)
+      return none(
+        `the call of dead letter '${id}' is no longer open: resolve the dead letter instead`,
+      );
     return { kind: "call", call };
   }
   if (source !== "state") return none(`dead letter '${id}' holds an envelope: replay it instead`);
@@ -118,7 +124,10 @@ function targetOfLetter(
       `the instance moved on to revision ${instance.revision} since it failed at ${captured}: resume this instance with 'From revision' on its dead letter, or with --revision`,
     );
   }
-  if (captured < 2) return none("it failed at its first step: there is no earlier revision");
+  if (captured < 2)
+    return none(
+      "it failed in its first transition, so there is no earlier revision to resume from: start a new instance under another subject",
+    );
   return { kind: "revision", revision: captured - 1, letter };
 }
 

@@ -56,10 +56,10 @@ describe("resuming a dead-lettered call", () => {
       "the instance has no failure to resume from; to return to an earlier revision, rewind it",
     ]);
     expect((await operate(engine, { kind: "resume", call: "charge" })).refusals).toEqual([
-      "call 'charge' has not failed: it is still pending",
+      "call 'charge' has not failed: it is still pending, so wait for it",
     ]);
     expect((await operate(engine, { kind: "resume", letterId: "l-9" })).refusals).toEqual([
-      "the instance has no open dead letter 'l-9'",
+      "the instance has no open dead letter 'l-9': diagnose it to see what is still open",
     ]);
   });
 

@@ -141,12 +141,12 @@ describe("rewinding an instance", () => {
     ]);
   });
 
-  it("is refused for a revision that is no longer kept", async () => {
+  it("is refused for a revision that is no longer kept: choose a later one", async () => {
     const { engine } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     engine.database.history.remove(["order", "o-1", 1].join("\0"));
     expect((await operate(engine, { kind: "rewind", revision: 1 })).refusals).toEqual([
-      "revision 1 is no longer kept",
+      "revision 1 is no longer kept: choose a later one",
     ]);
   });
 });

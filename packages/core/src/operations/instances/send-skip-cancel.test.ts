@@ -114,7 +114,9 @@ describe("sending an event to an instance", () => {
     ]);
     await engine.handle(orderEvent("SHIPPED"));
     const send = { kind: "send", event: "SHIPPED" } as const;
-    expect((await operate(engine, send)).refusals).toEqual(["the instance has finished"]);
+    expect((await operate(engine, send)).refusals).toEqual([
+      "the instance has finished: diagnose it to see what can still be done",
+    ]);
     expect((await operate(engine, send, { subject: "o-9" })).refusals).toEqual([
       "machine 'order' has no instance 'o-9'",
     ]);
@@ -239,7 +241,7 @@ describe("cancelling an instance", () => {
     expect(clock.count()).toBe(0);
     expect(await engine.handle(orderEvent("SHIPPED"))).toBe("dead_lettered:instance_done");
     expect((await operate(engine, { kind: "cancel" })).refusals).toEqual([
-      "the instance is cancelled",
+      "the instance is cancelled: diagnose it to see what can still be done",
     ]);
   });
 

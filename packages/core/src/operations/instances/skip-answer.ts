@@ -32,7 +32,7 @@ export function checkSkipAnswer(
   if (read && owner && !owner.isCompensation && findStep(read.saga, owner.step)?.isAfterPivot)
     return checkStep(read, owner.step, itemIndexOf(ref), answer);
   return refuse(
-    `only the compensation of a whole step, or a step after the pivot, takes an answer, and '${ref}' is neither`,
+    `only the compensation of a whole step, or a step after the pivot, takes an answer, and '${ref}' is neither: skip it without an answer`,
   );
 }
 

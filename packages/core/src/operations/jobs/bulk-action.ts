@@ -43,7 +43,9 @@ export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction
     (name) => name in parameters,
   );
   if (single !== undefined)
-    throw new OperationRefusedError(`${kind}: '${single}' applies to a single instance`);
+    throw new OperationRefusedError(
+      `${kind}: '${single}' applies to a single instance: leave it out of a bulk action`,
+    );
   return parseInstanceAction(kind, parameters) as BulkAction;
 }
 

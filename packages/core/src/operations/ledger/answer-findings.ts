@@ -29,7 +29,8 @@ export function answerFindings(
   meaning: string = MEANINGS[answer],
 ): readonly Finding[] {
   const [first] = entries;
-  if (first === undefined) return [finding("Answer", "refusal", "no effect is left to answer for")];
+  if (first === undefined)
+    return [finding("Answer", "refusal", "no effect is left to answer for: leave out the answer")];
   const keys = entries.flatMap(({ key }) => key ?? []);
   const more = keys.length > NAMED_MAX ? ` and ${keys.length - NAMED_MAX} more` : "";
   const named = `the answer is for '${keys.slice(0, NAMED_MAX).join("', '")}'${more}`;
@@ -47,7 +48,7 @@ function contradiction(entry: LedgerEntry, answer: Answer): Finding | undefined 
   const refusal = (why: string): Finding => finding("Evidence", "refusal", why);
   if (answer !== "no-effect")
     return entry.state === "refused"
-      ? refusal(`its service refused step '${entry.step}', so it had no effect`)
+      ? refusal(`its service refused step '${entry.step}', so it had no effect: answer no-effect`)
       : undefined;
   const confirmed = leavesOf([entry]).find(
     (one) => !one.entry.isReadOnly && isConfirmed(one.entry),

@@ -109,7 +109,12 @@ export function compensationReplayFindings(
   isRunning: boolean,
 ): readonly Finding[] {
   return [
-    isRunning && finding("Dead letter", "refusal", "another replay is running the compensation"),
+    isRunning &&
+      finding(
+        "Dead letter",
+        "refusal",
+        "another replay is running the compensation: wait for its result",
+      ),
     letter.resolvedAt !== undefined &&
       finding(
         "Dead letter",

@@ -115,8 +115,8 @@ function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {
       waits,
       `'${callLabel(effect?.src ?? "")}' has stopped retrying and is still open`,
       effect === undefined
-        ? "the service call no longer exists"
-        : `the service call is ${effect.status}`,
+        ? "the service call no longer exists: resolve the dead letter instead"
+        : `the service call is ${effect.status}: ${effect.status === "pending" ? "wait for it" : "resolve the dead letter instead"}`,
     ),
     check(
       "Instance",

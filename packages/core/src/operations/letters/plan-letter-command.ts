@@ -93,13 +93,17 @@ async function planReplay(
   letter: LetterRecord,
 ): Promise<Proposal> {
   if (command.kind === "put-back" && letter.source !== "external")
-    return refuse("only an imported dead letter can be put back");
+    return refuse("only an imported dead letter can be put back: replay or resolve this one");
   if (command.kind === "lookup") return planLookup(deps, command, letter);
   if (letter.source !== "effect" && command.parameters.answer !== undefined)
-    return refuse("only the replay of a service call takes an answer");
+    return refuse(
+      "only the replay of a service call takes an answer: replay this one without an answer",
+    );
   if (letter.source === "effect") {
     if (command.parameters.edit !== undefined) {
-      return refuse("a service call has no envelope of its own to edit");
+      return refuse(
+        "a service call has no envelope of its own to edit: replay it unchanged, or skip the call and supply its result",
+      );
     }
     if (pausedRequestIdOf(letter) !== undefined)
       return planPausedRequestReplay(deps, command, letter);
@@ -124,7 +128,7 @@ async function planReplay(
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (["relay", "feed", "intake"].includes(letter.source)) {
-    const why = `dead letters of source '${letter.source}' cannot be edited`;
+    const why = `dead letters of source '${letter.source}' cannot be edited: replay this one unchanged, or resolve it`;
     return command.parameters.edit === undefined
       ? planDestinationReplay(deps, command, letter)
       : refuse(why);
@@ -245,7 +249,10 @@ function targetOf(letter: LetterRecord, deps: ReplayDependencies): ReplayTarget 
   if (letter.consumer !== deps.env.project) return { kind: "machine", machine: letter.consumer };
   const [only, ...others] = routes;
   if (only === undefined)
-    return { kind: "none", why: `no machine handles type '${letter.eventType}'` };
+    return {
+      kind: "none",
+      why: `no machine handles type '${letter.eventType}': deploy a route for it, or resolve the dead letter`,
+    };
   if (others.length > 0) {
     const names = routes.map(({ machine }) => `'${machine}'`).join(", ");
     return {

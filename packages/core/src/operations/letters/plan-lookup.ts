@@ -16,7 +16,7 @@ import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { letterEntryOf } from "./letter-entry.ts";
 
 const NOT_ASKABLE =
-  "only the open dead letter of a saga's paused step, or of a call with an unknown outcome, can be looked up";
+  "only the open dead letter of a saga's paused step, or of a call with an unknown outcome, can be looked up: replay or resolve this one";
 
 /** The key that a lookup of a dead letter asks about. */
 export interface Askable {
@@ -44,7 +44,7 @@ export function findAskable(read: SagaLedger, letterId: string): Askable | strin
   if (call.child !== undefined)
     return `step '${entry.step}' runs a child saga: look up the dead letters of that saga`;
   if (keyHistoryOf(calls)?.hasSucceeded || letter.errorName === LATE_COMPENSATION)
-    return `its service has already reported what became of step '${entry.step}'`;
+    return `its service has already reported what became of step '${entry.step}': diagnose the saga to see what is left to do`;
   if (!isPaused && entry.isPending)
     return `a call of step '${entry.step}' has not ended: wait for it`;
   return { entry, call, isPaused };

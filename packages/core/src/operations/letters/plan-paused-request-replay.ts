@@ -29,7 +29,8 @@ export async function planPausedRequestReplay(
     facts: key,
   });
   const instance = (await lanes.load([key], [])).instance(key);
-  if (instance === undefined) return refuse("Instance", "the instance no longer exists");
+  if (instance === undefined)
+    return refuse("Instance", "the instance no longer exists: resolve the dead letter instead");
   if (instance.status !== "active") return refuse("Instance", statusText(instance.status));
   await prepareCharts([instance.chartId]);
   const lookup = env.machines.version(key.machineId, instance.chartId);
@@ -37,7 +38,10 @@ export async function planPausedRequestReplay(
   const { runtime } = lookup;
   const paused = findPausedRequest(runtime, instance);
   if (paused === undefined || paused.requestId !== pausedRequestIdOf(letter))
-    return refuse("Request", "the saga is no longer paused at this request");
+    return refuse(
+      "Request",
+      "the saga is no longer paused at this request: resolve the dead letter instead",
+    );
   const { request } = paused;
   const parent = await loadParent(deps, instance);
   const cause: StepCause = {
@@ -68,7 +72,10 @@ export async function planPausedRequestReplay(
     });
   } catch (error) {
     const why = failureOf({ env, command, instance }, error)?.message;
-    return refuse("Request", `the data of '${request.command}' could not be computed (${why})`);
+    return refuse(
+      "Request",
+      `the data of '${request.command}' could not be computed (${why}): deploy a fix, then replay`,
+    );
   }
 }
 

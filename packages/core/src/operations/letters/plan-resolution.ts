@@ -76,7 +76,7 @@ function checkAnswer(
 ): readonly Finding[] {
   if (!isOfStep)
     return refuse(
-      "only the dead letter of an unknown outcome takes an answer: resolve this one without",
+      "only the dead letter of an unknown outcome takes an answer: resolve this one without an answer",
     );
   if (letter.resolvedAt !== undefined && !MANUAL_RESOLUTIONS.includes(letter.resolution ?? ""))
     return refuse(`the dead letter is settled already (${letter.resolution})`);
@@ -94,7 +94,9 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
   const { letter, entry, step, ledger } = found;
   if (letter.errorName === LATE_COMPENSATION) {
     const fact = `its service has confirmed the compensation of step '${entry.step}'`;
-    return [finding("Evidence", answer === "undone" ? "fine" : "refusal", fact)];
+    return answer === "undone"
+      ? [finding("Evidence", "fine", fact)]
+      : [finding("Evidence", "refusal", `${fact}: answer that it was undone`)];
   }
   if (entry.isPending) return refuse(`a call of step '${entry.step}' has not ended: wait for it`);
   const owed = whyOwed(found);
@@ -102,7 +104,7 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
     return refuse(`the saga has yet to compensate '${entry.step}' itself: ${owed}`);
   if (answer !== "kept" && reliesOnKeptKey(found))
     return refuse(
-      `the saga was restarted with the kept key of step '${entry.step}', so this answer can no longer change`,
+      `the saga was restarted with the kept key of step '${entry.step}', so this answer can no longer change: correct any difference in the service`,
     );
   const earlier = answerOfResolution(letter.resolution);
   if (answer === earlier && entry.declared === "undone" && (entry.answer ?? answer) !== answer)

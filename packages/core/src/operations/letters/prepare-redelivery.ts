@@ -35,13 +35,18 @@ export async function prepareRedelivery(
   letter: LetterRecord,
 ): Promise<PreparedRedelivery> {
   const open = findSource?.(letter.consumer);
-  if (open === undefined) refuse(`dead-letter source '${letter.consumer}' is no longer declared`);
+  if (open === undefined)
+    refuse(
+      `dead-letter source '${letter.consumer}' is no longer declared: declare it again under that name`,
+    );
   const { source, queue } = open;
   if (letter.sealed === undefined || keys === undefined)
-    refuse("the message cannot be unsealed without SAGASCOPE_SEAL_KEYS");
+    refuse("the message cannot be unsealed without SAGASCOPE_SEAL_KEYS: set it on the workers");
   const { origin, message: stored } = unpackMessage(unseal(keys, letter.sealed, letter.id));
   if (origin.broker !== queue.kind)
-    refuse(`the message came from ${origin.broker}, but the source is now ${queue.kind}`);
+    refuse(
+      `the message came from ${origin.broker}, but the source is now ${queue.kind}: restore the source's former broker, or resolve the dead letter`,
+    );
   if (command.kind === "put-back")
     return { stored, redelivery: await planPutBack(open, stored, markerOf(letter)) };
 
@@ -97,7 +102,9 @@ export function destinationOf(
   const loop = problemOfLoop(source, queue, to);
   if (loop !== undefined) refuse(loop);
   if (replayTo === undefined && origin !== undefined && !allowsDestination(source, to))
-    refuse(`'${to}' is not in the allowedDestinations of source '${source.name}'`);
+    refuse(
+      `'${to}' is not in the allowedDestinations of source '${source.name}': add it there if you trust it, or resolve the dead letter`,
+    );
   if (origin === to) return { to, warnings: [] };
   if (origin !== undefined) {
     const warning = `it failed in '${origin}', but 'replayTo' sends it to '${to}' instead; 'replayFallback' would apply only to messages without an origin`;
@@ -118,9 +125,11 @@ function requireEditSent(
   kind: string,
 ): void {
   const isStored = ({ body }: RawMessage): boolean => Buffer.compare(body, stored.body) === 0;
-  if (isStored(sent) && !isStored(message)) refuse(`${kind} cannot replay an edited body`);
+  if (isStored(sent) && !isStored(message))
+    refuse(`${kind} cannot replay an edited body: replay the body unchanged`);
   const kept = sent.rawHeaders.find(([name]) => removedHeaders.includes(name));
-  if (kept !== undefined) refuse(`${kind} needs the header '${kept[0]}' for a replay`);
+  if (kept !== undefined)
+    refuse(`${kind} needs the header '${kept[0]}' for a replay: do not remove it`);
 }
 
 function refuse(why: string): never {

@@ -211,7 +211,7 @@ describe("a retrying saga", () => {
       const job = JSON.parse((await cli("database", ...argv)).stdout);
       expect(job).toMatchObject({ state: "done", succeeded: 0, failed: 0, skipped: 1 });
       expect(await api().replayJobs.items({ id: job.id, which: "skipped" })).toMatchObject([
-        { why: "step 'pay' has no attempt left" },
+        { why: "step 'pay' has no attempt left: wait until it fails or pauses" },
       ]);
     }
   });

@@ -88,7 +88,10 @@ async function locate(
   await lockTopic(sql, topic);
   const stream = await findStream(sql, topic);
   if (stream?.state !== "open") {
-    throw new FeedOperationRefusedError(feed, `topic '${topic}' is still being sequenced`);
+    throw new FeedOperationRefusedError(
+      feed,
+      `topic '${topic}' is still being sequenced: try again shortly`,
+    );
   }
   const position = await locateStart(sql, stream, to);
   if (position !== null && BigInt(position) > BigInt(stream.lastPosition)) {

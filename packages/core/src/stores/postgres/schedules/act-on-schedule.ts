@@ -58,7 +58,9 @@ function planAction(
   };
   if (action === "run") {
     if (facts.isRunning && state.schedule.overlap !== "allow")
-      refuse(`does not allow overlapping runs, and '${state.lastSubject}' is still active`);
+      refuse(
+        `does not allow overlapping runs, and '${state.lastSubject}' is still active: wait for that run, or cancel it`,
+      );
     const plan = planManualRun(state, facts);
     return plan.state.lastSubject === state.lastSubject ? refuse("was run just now") : plan;
   }
