@@ -2,10 +2,11 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createClient, defineProject, sagaBuilder, silentLogger } from "@sagascope/core";
+import { endAbandonedSessions } from "@sagascope/core/internal";
 import { fromPgPool, openPool } from "@sagascope/core/postgres";
 import { createTestDatabase } from "@sagascope/core/testing";
 import { MIGRATIONS_DIR, migrate } from "@sagascope/database/migrate";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { compactPartition } from "../../../../packages/core/src/stores/postgres/retention/compact-partition.ts";
 import { runOnce } from "../index.ts";
 import { checkDatabaseState } from "../services/doctor/check-database-state.ts";
@@ -172,4 +173,24 @@ it("a member that migrates first gives its objects to the schema's owner, except
 
   expect((await cli("worker", "migrate")).code).toBe(0);
   expect(await notOwned()).toEqual([{ name: "invoice" }, { name: "total" }]);
+});
+
+it("a worker ends another role's abandoned session only with the documented grants", async () => {
+  const { roleOf, urlOf, admin } = await provision();
+  const theirs = openPool(urlOf("operator"), { name: "sagascope-worker" });
+  const ours = openPool(urlOf("worker"));
+  const abandoned = await theirs.connect();
+  onTestFinished(async () => {
+    abandoned.release(true);
+    await Promise.all([theirs.end(), ours.end()]);
+  });
+  const { connection } = abandoned;
+  // A statement whose Sync message never follows, and that sends no result before it.
+  connection.parse({ name: "", text: "SET jit = off", types: [] }, true);
+  const sweep = () => endAbandonedSessions(fromPgPool(ours), 0);
+
+  await admin(`GRANT pg_read_all_stats TO ${roleOf("worker")}`);
+  expect(await sweep()).toEqual([]);
+  await admin(`GRANT pg_signal_backend TO ${roleOf("worker")}`);
+  await vi.waitFor(async () => expect(await sweep()).toHaveLength(1), { timeout: 20_000 });
 });

@@ -50,6 +50,12 @@ export class StoreClosedError extends StoreUnavailableError {}
 export class ReleaseTooOldError extends StoreClosedError {
   // The cast keeps the released type of `StoreUnavailableError.code`.
   override readonly code = "RELEASE_TOO_OLD" as never;
+
+  /** @param message - the server's, which is the same for every operation */
+  constructor(message: string, options: ErrorOptions & { readonly sqlState: string }) {
+    super("", options);
+    this.message = message;
+  }
 }
 
 /** A setting or argument is invalid. */

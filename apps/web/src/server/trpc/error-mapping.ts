@@ -45,7 +45,7 @@ export function toTRPCError(error: TRPCError): TRPCError {
   if (narrowed) return fromSagascopeError(narrowed);
   if (cause instanceof SagascopeError) return fromSagascopeError(cause);
   if (error.code !== "INTERNAL_SERVER_ERROR") return error; // an input validation error
-  const tooOld = releaseTooOldOf("use the database", cause);
+  const tooOld = releaseTooOldOf(cause);
   if (tooOld) return fromSagascopeError(tooOld);
   if (isDatabaseUnavailable(cause)) {
     return new TRPCError({

@@ -62,7 +62,7 @@ export async function prepareSchema(
       hasFiles ? "The worker does not migrate because 'migrate' is false" : BUNDLED_ADVICE,
     );
   } catch (error) {
-    throw releaseTooOldOf("start the worker", error) ?? error;
+    throw releaseTooOldOf(error) ?? error;
   } finally {
     await pool.end();
   }

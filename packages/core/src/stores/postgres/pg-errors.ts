@@ -36,7 +36,7 @@ const SQLSTATE = /^(?!E|P[1-9])[0-9A-Z]{5}$/;
  */
 export function translatePgError(operation: string, error: unknown): unknown {
   if (error instanceof SagascopeError) return error;
-  const tooOld = releaseTooOldOf(operation, error);
+  const tooOld = releaseTooOldOf(error);
   if (tooOld !== undefined) return tooOld;
   if (isCausedByData(error)) return error;
   if (isError(error) && error.message.startsWith("Cannot use a pool after")) {
@@ -55,11 +55,11 @@ export function translatePgError(operation: string, error: unknown): unknown {
 const TOO_OLD_SQLSTATE = "SG426";
 
 /** Our error for a driver error that says that the database refuses this release; undefined for any other. */
-export function releaseTooOldOf(operation: string, error: unknown): ReleaseTooOldError | undefined {
+export function releaseTooOldOf(error: unknown): ReleaseTooOldError | undefined {
   if (driverCodeOf(error) !== TOO_OLD_SQLSTATE) return undefined;
   const { meta, message } = error as DriverErrorShape;
   const problem = String(meta?.driverAdapterError?.cause?.originalMessage ?? message);
-  return new ReleaseTooOldError(operation, { cause: error, problem, sqlState: TOO_OLD_SQLSTATE });
+  return new ReleaseTooOldError(problem, { cause: error, sqlState: TOO_OLD_SQLSTATE });
 }
 
 /** The SQLSTATE or system error code of a driver error, whether or not it was translated. */

@@ -1,5 +1,4 @@
 import type pg from "pg";
-import type { ReleaseTooOldError } from "../../../kernel/errors.ts";
 import { RELEASE } from "../../../kernel/release.ts";
 import { releaseTooOldOf } from "../pg-errors.ts";
 import { prefixTransactions } from "./prefix-transactions.ts";
@@ -36,13 +35,13 @@ export async function checkReleaseInTransactions(
 }
 
 /**
- * A signal that aborts, with a {@link ReleaseTooOldError}, when the database first refuses this release on one of the
+ * A signal that aborts, with a `ReleaseTooOldError`, when the database first refuses this release on one of the
  * pools, whoever sent the statement. Call it before the pools connect.
  */
 export function whenReleaseIsRefused(...pools: readonly pg.Pool[]): AbortSignal {
   const refused = new AbortController();
   const onError = (error: unknown): void => {
-    const tooOld: ReleaseTooOldError | undefined = releaseTooOldOf("use the database", error);
+    const tooOld = releaseTooOldOf(error);
     if (tooOld !== undefined) refused.abort(tooOld);
   };
   for (const pool of pools)
