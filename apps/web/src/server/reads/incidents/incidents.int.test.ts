@@ -154,9 +154,11 @@ describe("incidents", () => {
     const start = async (canary: number) => {
       const { id: selectionId, hash } = await api().replayJobs.preview(await lettersAt("charge"));
       const dryRun = await ended(await api().replayJobs.rehearse({ selectionId, hash }));
-      expect((await api().replayJobs.summary(dryRun)).calls).toEqual([
-        { name: "charge", count: 3 },
-      ]);
+      await database.pool.query("UPDATE sagascope.worker SET release = NULL");
+      const { calls, warnings } = await api().replayJobs.summary(dryRun);
+      await database.pool.query("UPDATE sagascope.worker SET release = '0.6.0'");
+      expect(calls).toEqual([{ name: "charge", count: 3 }]);
+      expect(warnings[0]).toEqual({ text: expect.stringContaining("would ignore"), count: 3 });
       return ended(
         await api().replayJobs.start({ selectionId, hash, canary, reason: "the bank is back" }),
       );
