@@ -414,8 +414,12 @@ export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/li
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { claimShare } from "./stores/postgres/shares/claim-share.ts";
-export { findShare } from "./stores/postgres/shares/find-share.ts";
-export { findPartitions } from "./stores/postgres/shares/topic-partitions.ts";
+export {
+  type DatabaseIdentity,
+  findShare,
+  identifyDatabase,
+} from "./stores/postgres/shares/find-share.ts";
+export { listTopicPartitions } from "./stores/postgres/shares/topic-partitions.ts";
 export {
   diagnoseSubject,
   type SubjectReport,

@@ -1,10 +1,12 @@
 "use client";
 
+import { useQuery } from "@tanstack/react-query";
 import { chartRangeOf } from "@/lib/chart-range.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
+import { useTRPC } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -12,6 +14,7 @@ import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { ActivityCard } from "./components/activity-card.tsx";
 import { IncidentList } from "./incidents/incident-list.tsx";
+import { SiblingList } from "./incidents/sibling-list.tsx";
 import { listRows, type Row } from "./list-rows.ts";
 import type { Situation } from "./overview.ts";
 import { ExampleTour } from "./start/example-tour.tsx";
@@ -34,6 +37,8 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
   const ended =
     chartRangeOf(url.get("ended"), undefined) ?? (unfolds === "history" ? "all" : undefined);
   const query = useSituation(REFRESH_MS, ended && { ended });
+  const siblings = useQuery(useTRPC().search.siblings.queryOptions()).data ?? [];
+  const emptyTitle = `Nothing needs a person${siblings.length > 0 ? " in this database" : ""}.`;
   const unfinished = query.data?.jobs.length ?? 0;
   const quietRows = ({ quiet }: Situation): readonly Row[] =>
     quiet
@@ -71,10 +76,11 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
             <IncidentList query={query} rowsOf={listRows} shownMax={ROWS_SHOWN}>
               {(rows) => (
                 <Card label="Needs a person" className="overflow-clip">
-                  {rows ?? <EmptyState title="Nothing needs a person." checkedAt={at} />}
+                  {rows ?? <EmptyState title={emptyTitle} checkedAt={at} />}
                 </Card>
               )}
             </IncidentList>
+            {siblings.length > 0 && <SiblingList names={siblings} />}
             <IncidentList
               query={query}
               rowsOf={quietRows}

@@ -67,6 +67,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   call_permit: "machine_id = ANY($M)",
   service_limit: "machine_id = ANY($M)",
   lane_shard: "true", // needed to report stalled work; the rows name no machine
+  share: "true", // names no machine
   setting: "key IN ('asyncapi.public', 'approval.required')",
   letter_selection: OWN_SELECTION,
   approval: `target_id IN (SELECT id FROM sagascope.letter_selection WHERE ${OWN_SELECTION})`,

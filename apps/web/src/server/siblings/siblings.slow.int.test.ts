@@ -5,7 +5,7 @@ import { freePort } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Actor } from "../access/actor.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
-import { seedChart, seedInstance } from "../testing/seed-rows.ts";
+import { seedChart, seedInstance, seedLetter } from "../testing/seed-rows.ts";
 import { serveTRPC } from "../trpc/serve-trpc.ts";
 import { actorAs, callerAs } from "../trpc/testing/caller-as.ts";
 import { askSibling, type SiblingAnswer } from "./ask-sibling.ts";
@@ -193,5 +193,55 @@ describe("searching a sibling console", () => {
     });
     const down = { name: "eu", origin: `http://127.0.0.1:${await freePort()}`, token };
     expect(await askSibling(down, SEARCH)).toEqual({ failed: "it could not be reached" });
+  });
+});
+
+describe("a sibling console's incidents", () => {
+  const askAs = (actor: Partial<Actor>, name = "eu") =>
+    callerAs("viewer", {
+      pool: database.pool,
+      actor: { ...actorAs("viewer"), ...actor },
+    }).incidents.sibling({ name });
+
+  beforeAll(async () => {
+    for (const machineId of ["credit", "parcel"])
+      await seedLetter(database.prisma, {
+        id: machineId,
+        consumer: machineId,
+        machineId,
+        subject: "other",
+        eventType: "paid",
+        fingerprint: machineId,
+      });
+  });
+
+  it("are counted for the machines that both roles and the token allow", async () => {
+    expect(await askAs({})).toEqual({
+      incidents: 2,
+      failingInputs: 0,
+      isStalled: false,
+      hasWorker: false,
+      href: `${origin}/`,
+    });
+    expect(await askAs({ machines: ["credit"] })).toMatchObject({ incidents: 1 });
+    await setAccount({ role: "finance" });
+    expect(await askAs({})).toMatchObject({ incidents: 1 });
+    expect(await askAs({}, "limited")).toMatchObject({ incidents: 0 });
+  });
+
+  it("are not revealed to a user without access there", async () => {
+    await setAccount({ role: "auditor" });
+    expect(await askAs({})).toEqual({ failed: "your account has no access there" });
+  });
+});
+
+it("a console reports its share to a limited token, as doctor asks for it", async () => {
+  await database.pool.query("INSERT INTO sagascope.share (name) VALUES ('2/4')");
+  await setAccount({ role: "admin" });
+  const { tokens } = callerAs("admin", database);
+  const limited = await tokens.create({ name: "doctor", scopes: ["read"], machines: ["parcel"] });
+  const headers = { authorization: `Bearer ${limited.token}` };
+  expect(await (await fetch(`${origin}/api/trpc/shares.own`, { headers })).json()).toMatchObject({
+    result: { data: { json: { share: "2/4", databaseId: expect.any(String) } } },
   });
 });

@@ -25,6 +25,7 @@ import { rolesRouter } from "./routers/roles.ts";
 import { searchRouter } from "./routers/search.ts";
 import { sessionRouter } from "./routers/session.ts";
 import { settingsRouter } from "./routers/settings.ts";
+import { sharesRouter } from "./routers/shares.ts";
 import { shellRouter } from "./routers/shell.ts";
 import { subjectsRouter } from "./routers/subjects.ts";
 import { tokensRouter } from "./routers/tokens.ts";
@@ -59,6 +60,7 @@ export const appRouter = router({
   search: searchRouter,
   session: sessionRouter,
   settings: settingsRouter,
+  shares: sharesRouter,
   shell: shellRouter,
   subjects: subjectsRouter,
   tokens: tokensRouter,

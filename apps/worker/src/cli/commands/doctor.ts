@@ -15,7 +15,7 @@ const MARKS = { ok: "ok     ", warning: "warning", problem: "PROBLEM" } as const
 /** Exits with 1 if there is a problem. Warnings alone exit with 0. */
 export const doctor = defineCommand({
   summary:
-    "Check permissions, keys, database, clock, schema, held instances, console, sign-in, trace collector and brokers, and suggest fixes.",
+    "Check permissions, keys, database, clock, schema, held instances, shares, console, sign-in, trace collector and brokers, and suggest fixes.",
   run: async (invocation) => {
     const findings = await runChecks(invocation);
     const count = (state: Finding["state"]) =>
@@ -53,6 +53,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
   const { checkDatabaseState } = await import("../../services/doctor/check-database-state.ts");
   const { checkConsole } = await import("../../services/doctor/check-console.ts");
   const { checkCollector, checkIssuer } = await import("../../services/doctor/check-reachable.ts");
+  const { checkShares } = await import("../../services/doctor/check-shares.ts");
   const { problem } = await import("../../services/doctor/finding.ts");
   const { env, variables } = invocation;
   const databaseUrl = findDatabaseUrl(invocation);
@@ -69,12 +70,23 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
         ]
       : await checkDatabaseState(databaseUrl, env.directDatabaseUrl, ring);
   const issuer = variables.SAGASCOPE_OIDC_ISSUER || undefined;
+  const tokensFile = variables.SAGASCOPE_SIBLING_TOKENS_FILE;
+  const siblings = {
+    urls: variables.SAGASCOPE_SIBLINGS,
+    tokens: tokensFile ? readSecretFile(tokensFile) : variables.SAGASCOPE_SIBLING_TOKENS,
+  };
+  const shares = databaseUrl ? await checkShares(databaseUrl, env.share, siblings) : [];
   const services = await Promise.all([
     ...(address === undefined ? [] : [checkConsole(address)]),
     ...(issuer === undefined ? [] : [checkIssuer(issuer)]),
     ...(env.otlpEndpoint === undefined ? [] : [checkCollector(env.otlpEndpoint)]),
   ]);
-  return [...database, ...services, ...(await checkProjectBrokers(invocation, databaseUrl))];
+  return [
+    ...database,
+    ...shares,
+    ...services,
+    ...(await checkProjectBrokers(invocation, databaseUrl)),
+  ];
 }
 
 /** Check the brokers of the project that a worker started in this folder would run. */

@@ -10,9 +10,14 @@ import { tableText } from "../table-text.ts";
 export const schedulesList = defineCommand({
   summary: "List recurring schedules with their next and last runs.",
   run: async (invocation) => {
-    const { listSchedules } = await import("@sagascope/core/internal");
-    const schedules = await withDatabase(invocation, listSchedules);
-    invocation.output.result({ schedules }, schedulesText(schedules));
+    const { findShare, listSchedules } = await import("@sagascope/core/internal");
+    const { isFirstShare } = await import("@sagascope/core/internal/share");
+    const { schedules, isFirst } = await withDatabase(invocation, async (sql) => ({
+      schedules: await listSchedules(sql),
+      isFirst: isFirstShare(await findShare(sql)),
+    }));
+    const text = isFirst ? schedulesText(schedules) : "schedules run in the database of share 1";
+    invocation.output.result({ schedules }, text);
   },
 });
 

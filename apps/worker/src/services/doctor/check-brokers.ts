@@ -5,6 +5,8 @@ import {
   brokerUsesOf,
   type ConnectionCheck,
   connectionChecksOf,
+  intakesOfShare,
+  projectOfShare,
   undeclaredSourcesOf,
 } from "@sagascope/core/internal";
 import { plural } from "../plural.ts";
@@ -44,8 +46,11 @@ export async function checkBrokers(
   const project = await loadProjectOrFinding(file, limits.loadMs);
   if (isFinding(project)) return [project];
   const state = databaseUrl ? await readSourceState(databaseUrl, project.name) : undefined;
+  const intakes = intakesOfShare(project, state?.share, async (topic, found, replaces) =>
+    replaces ? found : (state?.partitions?.get(topic) ?? found),
+  );
   const named = await Promise.all(
-    connectionChecksOf(project).map(async (check) => {
+    connectionChecksOf({ ...projectOfShare(project, state?.share), intakes }).map(async (check) => {
       const findings = await runCheck(check, limits);
       if (check.checkPermissions !== undefined) return examineIntake(check, findings, limits);
       const [first, ...leftovers] = findings;

@@ -1,16 +1,22 @@
 import {
+  findShare,
   type InputStatus,
   listInputs,
   listOpenImports,
+  listTopicPartitions,
   type OpenImports,
   openCheckedPool,
 } from "@sagascope/core/internal";
+import type { Share } from "@sagascope/core/internal/share";
 import { fromPg } from "@sagascope/core/postgres";
 
 /** The stored state of a project's dead-letter sources and intakes. */
 export interface SourceState {
   readonly imports: readonly OpenImports[];
   readonly inputs: readonly InputStatus[];
+  readonly share?: Share | undefined;
+  /** The number of partitions with which the share reads each Kafka topic. */
+  readonly partitions?: ReadonlyMap<string, number>;
 }
 
 /**
@@ -25,7 +31,14 @@ export async function readSourceState(
   try {
     const imports = await listOpenImports(fromPg(pool), project);
     const inputs = await listInputs(fromPg(pool));
-    return { imports, inputs: inputs.filter((input) => input.project === project) };
+    const share = await findShare(fromPg(pool));
+    const partitions = share && (await listTopicPartitions(fromPg(pool), project));
+    return {
+      imports,
+      inputs: inputs.filter((input) => input.project === project),
+      share,
+      partitions,
+    };
   } catch {
     return undefined;
   } finally {

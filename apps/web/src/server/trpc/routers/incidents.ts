@@ -9,9 +9,12 @@ import { shareLateWork } from "../../reads/overview/list-late-work.ts";
 import { measureQueue } from "../../reads/overview/measure-queue.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { countWorkersAlive } from "../../reads/workers/count-workers-alive.ts";
-import { readProcedure, router } from "../init.ts";
+import { askForIncidents, summarizeIncidents } from "../../siblings/sibling-incidents.ts";
+import { onBehalfOf, siblingUserSchema, viewOfUser } from "../../siblings/sibling-user.ts";
+import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const JOBS_MAX = 100;
+const SUMMARY_REUSE_MS = 5_000; // every open incident list of every sibling asks
 const STUCK_REUSE_MS = 15_000; // the query reads every active instance, and most stuck ones are listed by their dead letters
 
 export const incidentsRouter = router({
@@ -45,5 +48,23 @@ export const incidentsRouter = router({
           : await prisma.alert.count({ where: { recoveredAt: null } }),
         isExample: process.env.SAGASCOPE_EXAMPLE === "1",
       };
+    }),
+
+  /** Whether one sibling console needs a person, as far as the signed-in user may know. */
+  sibling: protectedProcedure("view")
+    .input(z.object({ name: z.string().max(40) }))
+    .query(({ ctx, input }) => onBehalfOf(ctx.actor, input.name, askForIncidents)),
+
+  /** The summary that a sibling console requests on behalf of its user. */
+  forUser: protectedProcedure("view")
+    .input(siblingUserSchema)
+    .query(async ({ ctx, input }) => {
+      const view = await viewOfUser(ctx.actor, input);
+      if (view === null) return null;
+      return ctx.reads.share(
+        `${JSON.stringify(view.machines ?? "all")} incident summary`,
+        () => summarizeIncidents(view, view.machines !== undefined),
+        { reuseMs: SUMMARY_REUSE_MS },
+      );
     }),
 });

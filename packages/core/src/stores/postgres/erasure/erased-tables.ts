@@ -183,6 +183,8 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   lane_shard: "a lease",
   revision_lease: "a lease",
   setting: "configuration",
+  share: "configuration",
+  share_topic: "configuration",
   account: STAFF,
   api_token: STAFF,
   rate_limit: STAFF,

@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-const FIND = "SELECT partitions FROM sagascope.share_topic WHERE project = $1 AND topic = $2";
+const LIST = "SELECT topic, partitions FROM sagascope.share_topic WHERE project = $1";
 
 const KEEP = `
   INSERT INTO sagascope.share_topic AS t (project, topic, partitions) VALUES ($1, $2, $3)
@@ -9,14 +9,15 @@ const KEEP = `
 
 type Row = { readonly partitions: number };
 
-/** The number of partitions with which this share reads a Kafka topic; undefined if it has never read it. */
-export async function findPartitions(
+/** The number of partitions with which this share reads each Kafka topic. */
+export async function listTopicPartitions(
   sql: Sql,
   project: string,
-  topic: string,
-): Promise<number | undefined> {
-  const [row] = await sql.query<Row>("find partitions of a topic", FIND, [project, topic]);
-  return row?.partitions;
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await sql.query<Row & { topic: string }>("list partitions of topics", LIST, [
+    project,
+  ]);
+  return new Map(rows.map(({ topic, partitions }) => [topic, partitions]));
 }
 
 /** See `IntakeStore.keepPartitions`. */

@@ -1,0 +1,55 @@
+import { listInputs, listStalledWork } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
+import { z } from "zod";
+import type { DatabaseHandles } from "../access/narrow-database.ts";
+import { listIncidents } from "../reads/incidents/list-incidents.ts";
+import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
+import { callSibling, type SiblingFailure } from "./call-sibling.ts";
+import type { Sibling } from "./sibling-settings.ts";
+import type { SiblingUser } from "./sibling-user.ts";
+
+const count = z.number().int().nonnegative();
+const summary = z.object({
+  incidents: count,
+  /** Intakes and dead-letter sources that cannot be read. */
+  failingInputs: count,
+  isStalled: z.boolean(),
+  hasWorker: z.boolean(),
+});
+
+/** What a console tells its siblings about its first screen. */
+export type IncidentSummary = z.infer<typeof summary>;
+
+/** The summary with the address of the sibling's incident list, or why there is none. */
+export type SiblingIncidents = (IncidentSummary & { readonly href: string }) | SiblingFailure;
+
+/** Count the open incidents, and what stops work without causing one. */
+export async function summarizeIncidents(
+  db: DatabaseHandles,
+  isLimitedRole: boolean,
+): Promise<IncidentSummary> {
+  const sql = fromPg(db.pool);
+  const { incidents, unlisted } = await listIncidents(db, "7d", new Date());
+  const inputs = await listInputs(sql, { declaredOnly: isLimitedRole });
+  return {
+    incidents: incidents.length + unlisted,
+    failingInputs: inputs.filter(({ failingMs }) => failingMs !== null).length,
+    isStalled: (await listStalledWork(sql)).length > 0,
+    hasWorker: (await countWorkersAlive(db.prisma)) > 0,
+  };
+}
+
+/** Ask a sibling console for its summary on behalf of a user. Never throws. */
+export async function askForIncidents(
+  sibling: Sibling,
+  input: SiblingUser,
+): Promise<SiblingIncidents> {
+  const problem = "a sibling console's incidents could not be read";
+  const found = await callSibling(sibling, {
+    path: "incidents.forUser",
+    input,
+    answer: summary,
+    problem,
+  });
+  return "failed" in found ? found : { ...found, href: `${sibling.origin}/` };
+}
