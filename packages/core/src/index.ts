@@ -28,8 +28,8 @@ export type {
   DecodeMessage,
   EncodeMessage,
   NackOptions,
-  PublishOptions,
   OnUndecodable,
+  PublishOptions,
   SubscribeOptions as BrokerSubscribeOptions,
   UndecodableMessage,
 } from "./brokers/broker.ts";

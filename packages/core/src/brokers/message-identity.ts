@@ -7,7 +7,7 @@ import { textOf } from "./raw-headers.ts";
 /** Identifies a broker's message across its deliveries. */
 export interface MessageIdentity {
   readonly id: string;
-  /** Whether this is certainly no redelivery, so that an earlier message with this id was another one. */
+  /** Whether an earlier message with this id was another one, because the id may repeat and this is no redelivery. */
   readonly isFirst: boolean;
 }
 
@@ -17,8 +17,10 @@ interface Delivered {
   readonly isLost: boolean;
 }
 
-/** The properties that identify a message, on SQS, RabbitMQ, Redis or an outbox table, NATS and Kafka. */
-const IDS = ["MessageId", "messageId", "id", "sequence", "offset"];
+/** The unique ids that SQS, Redis or an outbox table, NATS and Kafka assign. */
+const ASSIGNED_IDS = ["MessageId", "id", "sequence", "offset"];
+/** RabbitMQ's id is the producer's, which may send it again. */
+const IDS = [...ASSIGNED_IDS, "messageId"];
 /** The properties that distinguish equal positions, also after a stream or topic was recreated. */
 const SCOPES = ["stream", "topic", "partition", "timestamp"];
 /** The headers that RabbitMQ changes on a redelivery. */
@@ -44,6 +46,11 @@ export function findMessageId(raw: RawMessage): string | undefined {
   return hasId ? messageDigest(raw) : undefined;
 }
 
+/** Whether only a redelivery has this message's id, even if the broker does not count that delivery. */
+export function hasUniqueId({ properties }: RawMessage): boolean {
+  return ASSIGNED_IDS.some((name) => textOf(properties[name]) !== undefined);
+}
+
 /** Identifies one subscription's undecodable messages. */
 export interface MessageIdentities {
   of(held: Delivered, raw: RawMessage): MessageIdentity;
@@ -66,7 +73,7 @@ export function createMessageIdentities(): MessageIdentities {
     of(held, raw) {
       const known = unacked.get(held);
       if (known !== undefined) return { id: known.id, isFirst: false };
-      const isFirst = held.arrival.redeliveries === 0;
+      const isFirst = held.arrival.redeliveries === 0 && !hasUniqueId(raw);
       const digest = messageDigest(raw);
       const id = findMessageId(raw) ?? (isFirst ? undefined : takeLostId(digest)) ?? newId();
       unacked.set(held, { id, digest });

@@ -1,6 +1,11 @@
 import type { Broker, BrokerDelivery, BrokerSubscription } from "../brokers/broker.ts";
 import { findUndecodableSubject } from "../brokers/json-mapping.ts";
-import { findMessageId, type MessageIdentity, messageDigest } from "../brokers/message-identity.ts";
+import {
+  findMessageId,
+  hasUniqueId,
+  type MessageIdentity,
+  messageDigest,
+} from "../brokers/message-identity.ts";
 import { rawMessageOf } from "../brokers/read-arrival.ts";
 import type { IntakeSubscribeOptions, IntakeSubscription } from "../brokers/subscription.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
@@ -162,7 +167,7 @@ export function createIntake(options: IntakeOptions): Intake {
       const raw = only.raw?.() ?? rawMessageOf({ body: only.body, headers: {} });
       const identity = {
         id: `${messageDigest(raw)} ${only.envelope.id}`,
-        isFirst: only.attempt === 0,
+        isFirst: only.attempt === 0 && !hasUniqueId(raw),
       };
       await deadLetter(error, raw, identity, only.envelope.subject ?? "");
     }
