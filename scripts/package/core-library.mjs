@@ -28,6 +28,7 @@ export async function packCore(destination) {
     writeNotices(dist, listBundledFolders(VENDORED, "apps/worker"));
     const manifest = libraryManifest(root, targets, writeEntries(stage, root.version, targets));
     cpSync(fromRoot("LICENSE"), path.join(stage, "LICENSE"));
+    cpSync(fromRoot("packages/core/README.md"), path.join(stage, "README.md"));
     writeFileSync(path.join(stage, "package.json"), JSON.stringify(manifest, null, 2));
     return await npm([
       "pack",
@@ -52,7 +53,7 @@ function libraryManifest(root, targets, entries) {
     name: core.name,
     version: core.version,
     description:
-      "Sagascope for applications: sagas, clients, the worker, the outbox and the test kit",
+      "Durable sagas on PostgreSQL: the saga builder, clients, worker, outbox and test kit of Sagascope",
     license: core.license,
     engines: root.engines,
     main: entries["."],
@@ -63,6 +64,8 @@ function libraryManifest(root, targets, entries) {
       Object.entries(root.dependencies).filter(([name]) => needed.includes(name)),
     ),
     peerDependencies: root.peerDependencies,
-    peerDependenciesMeta: root.peerDependenciesMeta,
+    // pnpm links a peer that is declared only here, so that the entry files find it. npm needs no link, and with an entry in
+    // `peerDependencies` it would install a development dependency on `sagascope` in spite of `--omit=dev`.
+    peerDependenciesMeta: { ...root.peerDependenciesMeta, [root.name]: { optional: true } },
   };
 }

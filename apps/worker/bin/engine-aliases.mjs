@@ -1,6 +1,8 @@
 // Resolves `sagascope` and `@sagascope/core` to the copy of the engine that this CLI runs. If a project loaded a second
 // copy, `instanceof` checks on errors would fail, and a broker outage would use up a message's attempts.
 import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { refuseNewerVersion } from "./engine-versions.mjs";
 
 const ROOT = new URL("../../../", import.meta.url);
 const { exports } = JSON.parse(readFileSync(new URL("package.json", ROOT), "utf8"));
@@ -21,9 +23,14 @@ export function fullKeyOf(coreKey) {
   return SHARED_SUBPATHS.includes(coreKey) ? coreKey : `./core${coreKey.slice(1)}`;
 }
 
-/** The URL of the engine entry point that a specifier names, if any. */
-export function findEngineUrl(specifier) {
+/**
+ * The URL of the engine entry point that a specifier names, if any.
+ *
+ * @param importer - the path of the importing file, whose installed copy must not be newer than this engine
+ */
+export function findEngineUrl(specifier, importer) {
   const [, name, subpath = ""] = /^(sagascope|@sagascope\/core)(\/.+)?$/.exec(specifier) ?? [];
+  if (name && importer) refuseNewerVersion(name, importer);
   const key = `.${subpath}`;
   const target = name && exports[name === "sagascope" ? key : fullKeyOf(key)];
   return target && new URL(isCheckout ? sourceOf(target) : target, ROOT).href;
@@ -31,6 +38,8 @@ export function findEngineUrl(specifier) {
 
 /** Node's module resolution hook. */
 export function resolve(specifier, context, nextResolve) {
-  const url = context.conditions.includes("import") ? findEngineUrl(specifier) : undefined;
+  const { conditions, parentURL } = context;
+  const importer = parentURL?.startsWith("file:") ? fileURLToPath(parentURL) : undefined;
+  const url = conditions.includes("import") ? findEngineUrl(specifier, importer) : undefined;
   return nextResolve(url ?? specifier, context);
 }

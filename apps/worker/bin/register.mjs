@@ -26,7 +26,7 @@ const resolveFilename = Module._resolveFilename;
 if (typeof resolveFilename !== "function" || typeof Module._extensions?.[".js"] !== "function")
   throw new Error(`Node ${node} lacks the CommonJS hooks that load a project: use Node 20 to 24`);
 Module._resolveFilename = (specifier, parent, ...rest) => {
-  const url = engine.findEngineUrl(specifier);
+  const url = engine.findEngineUrl(specifier, parent?.filename);
   if (url) return fileURLToPath(url);
   const aliased = parent?.filename && project.resolveAlias(specifier, parent.filename);
   return resolveFilename.call(Module, aliased || specifier, parent, ...rest);

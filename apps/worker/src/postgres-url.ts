@@ -1,4 +1,5 @@
 import querystring from "node:querystring";
+import { InvalidConfigError } from "@sagascope/core/errors";
 
 /**
  * The accepted URL schemes. `pg` itself ignores the scheme, but any other scheme means that the URL is for another
@@ -41,4 +42,11 @@ export function describeDatabase(text: string): string {
 function parse(text: string): URL | undefined {
   const parsable = [text, text.replace("@/", "@localhost/")].find((each) => URL.canParse(each));
   return parsable === undefined ? undefined : new URL(parsable);
+}
+
+/** @throws {InvalidConfigError} naming the option, unless it is a PostgreSQL URL */
+export function requirePostgresUrl(option: string, url: string | undefined): string {
+  if (!url) throw new InvalidConfigError(option, "is required");
+  if (!isPostgresUrl(url)) throw new InvalidConfigError(option, "must be a postgresql:// URL");
+  return url;
 }

@@ -60,7 +60,11 @@ export type { ApprovalPermission, ApprovalRequester } from "./operations/command
 export { instanceTarget } from "./operations/commands/command-request.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/deploy/check-deploy.ts";
 export type { WorkerRelease } from "./operations/deploy/worker-releases.ts";
-export type { SuggestedAction, SuggestedRequest } from "./operations/diagnosis/advice.ts";
+export {
+  type SuggestedAction,
+  type SuggestedRequest,
+  withAnswer,
+} from "./operations/diagnosis/advice.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
 export type { Link, Problem, ProblemOf } from "./operations/diagnosis/explanation.ts";
@@ -81,12 +85,14 @@ export {
 } from "./operations/erasure/erasure.ts";
 export { effectFindings } from "./operations/failures/effect-findings.ts";
 export { failurePattern } from "./operations/failures/failure-group.ts";
+export { readName } from "./operations/instances/instance-action.ts";
 export {
   appliesToFailed,
   type BulkAction,
   type InstanceTarget,
   SELECTED_INSTANCES_MAX,
 } from "./operations/jobs/bulk-action.ts";
+export { isSuccess } from "./operations/jobs/count-job.ts";
 export {
   JOB_CHANGES,
   type JobChange,

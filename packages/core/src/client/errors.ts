@@ -41,7 +41,7 @@ export interface NoResult {
   readonly reason: NoResultReason;
   /** The active states; empty if the instance does not exist. */
   readonly states: readonly string[];
-  readonly deadLetterId?: string;
+  readonly deadLetterId?: string | undefined;
   /** For a saga that failed or was cancelled: its `context.error`, with the step and the error's code. */
   readonly failure?: SagaFailure;
 }

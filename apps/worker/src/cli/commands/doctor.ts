@@ -89,14 +89,21 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
   ];
 }
 
-/** Check the brokers of the project that a worker started in this folder would run. */
+/** Check the installed versions and the brokers of the project that a worker started in this folder would run. */
 async function checkProjectBrokers(
   { env, cwd }: Invocation,
   databaseUrl: string | undefined,
 ): Promise<readonly Finding[]> {
   const { checkBrokers, LIMITS } = await import("../../services/doctor/check-brokers.ts");
   const file = env.project ?? findConfig(cwd);
-  return file === undefined ? [] : checkBrokers(path.resolve(cwd, file), LIMITS, databaseUrl);
+  if (file === undefined) return [];
+  const { listOtherVersions } = await import("../../services/worker/load-project.ts");
+  const { warning } = await import("../../services/doctor/finding.ts");
+  const others = await listOtherVersions(path.resolve(cwd, file));
+  return [
+    ...others.map(({ found, advice }) => warning("installed versions", found, advice)),
+    ...(await checkBrokers(path.resolve(cwd, file), LIMITS, databaseUrl)),
+  ];
 }
 
 function readSecretFile(file: string): string | undefined {

@@ -5,12 +5,11 @@ export const migrate = defineCommand({
   summary: "Apply pending database migrations.",
   arguments: "ignored",
   run: async (invocation) => {
-    const { checkDatabase } = await import("../../services/up/check-database.ts");
-    const { migrate: applyMigrations } = await import("@sagascope/database/migrate");
+    const { migrate: applyMigrations } = await import("../../services/worker/migrate-database.ts");
     checkIgnoredConsole(invocation);
     const databaseUrl = invocation.env.directDatabaseUrl ?? getDatabaseUrl(invocation);
-    await checkDatabase(databaseUrl);
-    const applied = await applyMigrations(databaseUrl, undefined, {
+    const { applied } = await applyMigrations({
+      databaseUrl,
       onWait: (reason) => invocation.output.note(reason),
     });
     const text = applied.length === 0 ? "nothing to apply" : `applied ${applied.join(", ")}`;

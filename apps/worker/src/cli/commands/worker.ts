@@ -22,9 +22,10 @@ export const worker = defineCommand({
     const project = locateProject({ named: options.project ?? env.project, cwd });
     const { runWorker } = await import("../../services/worker/run-worker.ts");
     const { checkProject } = await import("../../services/worker/check-project.ts");
-    const loaded = await checkProject(project);
+    const { checkProjectForParent } = await import("../../services/worker/report-to-parent.ts");
     const { ANNOUNCE_DRAINS_VARIABLE } = await import("../../services/up/drain-notice.ts");
     const announcesDrains = invocation.variables[ANNOUNCE_DRAINS_VARIABLE] === "1";
+    const loaded = await (announcesDrains ? checkProjectForParent : checkProject)(project);
     await runWorker(loaded, { ...env, databaseUrl, healthPort, announcesDrains }, signal);
   },
 });

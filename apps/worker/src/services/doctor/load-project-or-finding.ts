@@ -1,5 +1,5 @@
 import type { InvalidProjectError, Project } from "@sagascope/core";
-import { loadProject } from "../worker/load-project.ts";
+import { EngineTooOldError, loadProject } from "../worker/load-project.ts";
 import { codeOf, messageOf, nameOf } from "./error-facts.ts";
 import { type Finding, problem } from "./finding.ts";
 import { TIMED_OUT, within } from "./within.ts";
@@ -18,7 +18,8 @@ export async function loadProjectOrFinding(
 ): Promise<Project | Finding> {
   const fix = `'sagascope worker' prints the full error; if the worker starts, run doctor with its settings and packages`;
   try {
-    const project = await within(loadProject(file), loadMs);
+    const loading = loadProject(file, () => {}); // other versions are a separate finding
+    const project = await within(loading, loadMs);
     return project === TIMED_OUT
       ? problem(
           "project",
@@ -27,6 +28,8 @@ export async function loadProjectOrFinding(
         )
       : project;
   } catch (error) {
+    if (error instanceof EngineTooOldError)
+      return problem("project", error.message, "use one version of Sagascope throughout");
     if (DEFINITION_CODES.has(codeOf(error)) || isInvalidSetting(error))
       return problem("project", invalidSettingText(error), "correct the project's settings");
     // An error from project code may contain secrets, so report only its code or class.

@@ -4,7 +4,7 @@ import { type Project, SagascopeError } from "@sagascope/core";
 import { UsageError } from "../../cli/errors.ts";
 import { ROOT } from "../../installation.ts";
 import { compileProject } from "./compile-project.ts";
-import { loadProject } from "./load-project.ts";
+import { loadProject, type OtherVersion } from "./load-project.ts";
 
 const ENGINE_FOLDERS = ["packages", "apps", "dist"].map((name) => path.join(ROOT, name, path.sep));
 
@@ -24,9 +24,12 @@ class ProjectLoadError extends SagascopeError {
  *
  * @throws {SagascopeError} whose one-line message names the cause and, if known, the file and line
  */
-export async function checkProject(file: string): Promise<Project> {
+export async function checkProject(
+  file: string,
+  onOtherVersion?: (other: OtherVersion) => void,
+): Promise<Project> {
   try {
-    const project = await loadProject(file);
+    const project = await loadProject(file, onOtherVersion);
     compileProject(project);
     return project;
   } catch (error) {

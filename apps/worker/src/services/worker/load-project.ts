@@ -1,22 +1,52 @@
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Project } from "@sagascope/core";
+import { SagascopeError } from "@sagascope/core/errors";
 import { UsageError } from "../../cli/errors.ts";
 import { binUrl, IS_CHECKOUT } from "../../installation.ts";
 
 type Exported = Partial<Project> & { readonly default?: Exported };
 
+/** An installed copy of Sagascope whose version differs from this engine's. */
+export interface OtherVersion {
+  readonly found: string;
+  readonly advice: string;
+}
+
+/** The project imports a newer version of Sagascope than this one. */
+export class EngineTooOldError extends SagascopeError {
+  readonly code = "ENGINE_TOO_OLD";
+  readonly fault = "caller";
+}
+
+/** The other versions that are installed for a project file. */
+export async function listOtherVersions(file: string): Promise<readonly OtherVersion[]> {
+  return (await import(binUrl("engine-versions.mjs"))).listOtherVersions(path.resolve(file));
+}
+
+function printWarning({ found, advice }: OtherVersion): void {
+  process.stderr.write(`sagascope: warning: ${found}: ${advice}\n`);
+}
+
 /**
- * Load the user's project from its `sagascope.config.ts`.
+ * Load the user's project from its `sagascope.config.ts`, on this engine.
  *
  * @throws {UsageError} if the file does not exist or exports no project
+ * @throws {EngineTooOldError} if it imports a newer version
  */
-export async function loadProject(file: string | undefined): Promise<Project> {
+export async function loadProject(
+  file: string | undefined,
+  onOtherVersion: (other: OtherVersion) => void = printWarning,
+): Promise<Project> {
   if (file === undefined) {
     throw new UsageError("no project: set SAGASCOPE_PROJECT to a sagascope.config.ts");
   }
   if (!IS_CHECKOUT) await import(binUrl("register.mjs")); // a checkout has already registered its TypeScript loaders
-  const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href);
+  const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href).catch((error) => {
+    // The resolution hook runs in another thread, so its error has only the code.
+    throw error?.code === "ENGINE_TOO_OLD" ? new EngineTooOldError(error.message) : error;
+  });
+  for (const other of await listOtherVersions(file)) onOtherVersion(other);
   // In a CommonJS package, `export default` becomes `module.exports.default`, and `import()` wraps that in another
   // `default`.
   const project = loaded.default?.default ?? loaded.default;

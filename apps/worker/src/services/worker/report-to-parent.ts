@@ -1,7 +1,8 @@
 import process from "node:process";
-import type { Project } from "@sagascope/core";
+import { type Project, SagascopeError } from "@sagascope/core";
 import { openDeadLetterQueue } from "@sagascope/core/internal";
 import type { WorkerReport } from "../up/worker-reports.ts";
+import { checkProject } from "./check-project.ts";
 
 /**
  * Send a report to the parent process (`up` or `dev`) so that the user sees it; under `up` the worker's own log goes to
@@ -16,6 +17,19 @@ export function reportToParent(report: WorkerReport): Promise<void> {
       resolve();
     });
   });
+}
+
+/** {@link checkProject} in a worker of `up` or `dev`, which are sent what it finds about the installed versions. */
+export async function checkProjectForParent(file: string): Promise<Project> {
+  try {
+    return await checkProject(file, ({ found, advice }) => {
+      void reportToParent({ notice: `warning: ${found}: ${advice}` });
+    });
+  } catch (error) {
+    if (error instanceof SagascopeError && error.code === "ENGINE_TOO_OLD")
+      await reportToParent({ refusal: error.message });
+    throw error;
+  }
 }
 
 /** Report the copy queues that the dead-letter sources create, or have left behind, at their brokers. Never rejects. */

@@ -4,7 +4,7 @@ import { InvalidConfigError } from "@sagascope/core/errors";
 import { describeUnknownOptions, fieldsOf } from "@sagascope/core/internal";
 import { readShare, shareProblem } from "@sagascope/core/internal/share";
 import { parseEnv } from "../../env.ts";
-import { isPostgresUrl } from "../../postgres-url.ts";
+import { requirePostgresUrl } from "../../postgres-url.ts";
 import { compileProject } from "./compile-project.ts";
 import type { WorkerLaunch } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
@@ -64,12 +64,9 @@ export function readWorkerOptions(
   if (typeof project?.name !== "string" || !Array.isArray(project.machines)) {
     throw new InvalidConfigError("project", "must be the result of defineProject(…)");
   }
-  const { databaseUrl, directDatabaseUrl, sealKeys, migrate, logger, env } = options ?? {};
-  if (!databaseUrl) throw new InvalidConfigError("databaseUrl", "is required");
-  for (const [name, url] of Object.entries({ databaseUrl, directDatabaseUrl })) {
-    if (url && !isPostgresUrl(url))
-      throw new InvalidConfigError(name, "must be a postgresql:// URL");
-  }
+  const { directDatabaseUrl, sealKeys, migrate, logger, env } = options ?? {};
+  const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
+  if (directDatabaseUrl) requirePostgresUrl("directDatabaseUrl", directDatabaseUrl);
   const share = readShare(options?.share);
   if (share === undefined && options?.share !== undefined && options.share !== "")
     throw new InvalidConfigError("share", shareProblem(options.share));

@@ -1,0 +1,29 @@
+import { InvalidConfigError } from "@sagascope/core/errors";
+import { migrate as applyMigrations, hasMigrationFiles } from "@sagascope/database/migrate";
+import { requirePostgresUrl } from "../../postgres-url.ts";
+import { checkDatabase } from "../up/check-database.ts";
+
+/**
+ * Apply pending migrations. `sagascope migrate` calls this function. Several processes may call it at once.
+ *
+ * @returns the names of the migrations that this call applied
+ * @throws {SagascopeError} if the database cannot be reached, a migration fails, or the package is bundled
+ */
+export async function migrate(options: {
+  /** The `pg` connection URL of a role that owns or may create the schema `sagascope`. Required. */
+  readonly databaseUrl: string | undefined;
+  /** Called every few seconds while a migration waits for a lock. */
+  readonly onWait?: ((reason: string) => void) | undefined;
+}): Promise<{ readonly applied: readonly string[] }> {
+  const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
+  // In a bundle, the folder is missing or holds the application's own migrations.
+  if (!hasMigrationFiles()) {
+    throw new InvalidConfigError(
+      "migrate",
+      "has no migration files in a bundle: mark 'sagascope' or '@sagascope/core' as external in the bundler",
+    );
+  }
+  await checkDatabase(databaseUrl);
+  const { onWait = () => {} } = options;
+  return { applied: await applyMigrations(databaseUrl, undefined, { onWait }) };
+}
