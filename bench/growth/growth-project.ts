@@ -68,13 +68,14 @@ function saga(id: string, service: () => Promise<string>) {
   return { chart: builder.build(), logic: { ...builder.logic(), services: { service } } };
 }
 
-/** A saga that keeps a result of 1 MB while it sleeps, and then makes one more call. */
+/** A saga that keeps a result of 1 MB while it sleeps, makes a call, and sleeps again. */
 const large = sagaBuilder("large", { startEvent: "GO" })
   .step("fetch", {
     invoke: async ({ subject }) => ({ text: Buffer.alloc(1e6, `${subject} `).toString() }),
   })
   .sleep("term", { durationMs: 86_400_000 })
   .step("file", { invoke: () => setTimeout(SERVICE_MS, "ok") })
+  .sleep("review", { durationMs: 86_400_000 })
   .machine();
 
 const actors = { item: fromPromise(async ({ input }) => input) };

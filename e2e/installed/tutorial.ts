@@ -83,9 +83,12 @@ export async function followTutorial(
     await dev.waitFor(/reloaded after a change to sagas.booking\.ts/);
   };
 
-  await test.step("send events with the CloudEvents SDK and find the instance", async () => {
-    folder.write("send.mjs", next(SEND_BLOCK));
-    expect(await folder.run(next())).toBe("booking-1 202\nbooking-2 202");
+  // The reader's terminal keeps its token, but each block here runs in a new shell.
+  const withToken = (script: string) => `export TOKEN=$(cat .token)\n${script}`;
+
+  await test.step("start a booking with the client and find the instance", async () => {
+    folder.write("book.ts", next('ts title="book.ts"'));
+    expect(await folder.run(`${next()}echo "$TOKEN" > .token`)).toBe("180 EUR");
     await expect(async () => {
       await page.keyboard.press("Escape");
       await page.keyboard.press("/");
@@ -99,7 +102,16 @@ export async function followTutorial(
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
   });
 
-  await test.step("fix the cause, dry-run and replay the dead letter", async () => {
+  await test.step("add a step, and watch it fail and compensate", async () => {
+    await editSaga();
+    expect(await folder.run(withToken(next()))).toContain("the lock is broken");
+    await dev.waitFor(/refunded \S*booking-13.+released room 13/s);
+    expect(await folder.run(next())).toMatch(/^compensated: .*issueCode.*the lock is broken/);
+  });
+
+  await test.step("send an event, fix the cause of its dead letter, dry-run and replay it", async () => {
+    folder.write("send.mjs", next(SEND_BLOCK));
+    expect(await folder.run(withToken(next()))).toBe("booking-2 202");
     await frame.place("Dead letters").click();
     await lettersPage(page).link("booking-2").click();
     await expect(letter.wrong).toContainText("currency");
@@ -118,25 +130,10 @@ export async function followTutorial(
   await test.step("open the AsyncAPI page and the official viewer", async () => {
     await frame.place("AsyncAPI").click();
     await asyncapi.machine("booking").click();
-    await expect(asyncapi.operation("booking.requested")).toBeVisible();
+    await expect(asyncapi.operation("xsm.booking.sagascope.start")).toBeVisible();
     await expect(asyncapi.valid).toBeVisible();
     await asyncapi.openViewer("machine", "booking");
-    await expect(asyncapi.viewer).toContainText("booking.requested");
-  });
-  await test.step("add a step, and watch it fail and compensate", async () => {
-    await editSaga();
-    // The reader's terminal still has its token, but each block here runs in a new shell.
-    const send = `export TOKEN=$(cat .sagascope/ingest.token)\n${next()}`;
-    expect(await folder.run(send)).toBe("booking-13 202");
-    await dev.waitFor(/refunded \S*booking-13.+released room 13/s);
-    const diagnose = next();
-    await expect(async () => {
-      expect(await folder.run(diagnose)).toMatch(/^compensated: .*issueCode.*the lock is broken/);
-    }).toPass({ timeout: 60_000 });
-  });
-  await test.step("start a booking with the client and await its result", async () => {
-    folder.write("book.ts", next('ts title="book.ts"'));
-    expect(await folder.run(next())).toBe("90 USD");
+    await expect(asyncapi.viewer).toContainText("xsm.booking.sagascope.start");
   });
   await test.step("import an AsyncAPI 2 document, to check that the package includes the version converter", async () => {
     const channels = "channels: { keys: { subscribe: { message: { name: key.issued } } } }";

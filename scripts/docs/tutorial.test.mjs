@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
 import { expect, it, vi } from "vitest";
+import * as zod from "zod";
 import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-engine.ts";
 import * as sagascope from "../../packages/sagascope/src/index.ts";
 import { fromRoot } from "../steps/paths.mjs";
@@ -9,6 +10,7 @@ const page = readFileSync(fromRoot("docs/tutorial.md"), "utf8");
 const starter = readFileSync(fromRoot("templates/starter/sagas/booking.ts"), "utf8");
 const addedStep = page
   .split("## Add a step")[1]
+  .split("\n## ")[0]
   .match(/(?<=^\+).*\n/gm)
   .join("");
 
@@ -24,7 +26,11 @@ it.each([
   const source = starter.replace("  .machine();", (end) => step + end);
   const { code } = transformSync(source, { loader: "ts", format: "cjs" });
   const [module, log] = [{}, vi.fn()];
-  new Function("module", "require", "console", code)(module, () => sagascope, { log });
+  new Function("module", "require", "console", code)(
+    module,
+    (name) => (name === "zod" ? zod : sagascope),
+    { log },
+  );
   const project = sagascope.defineProject({ name: "hotel", machines: [module.exports.booking] });
 
   const engine = createMemoryEngine(project);

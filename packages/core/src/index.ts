@@ -120,6 +120,7 @@ export type {
 } from "./client/client.ts";
 export {
   ClientRequestError,
+  InvalidInputError,
   NoResultError,
   type NoResultReason,
   UnknownMachineError,
@@ -374,6 +375,7 @@ export type { EnvelopeOutcome, HandleOutcome, RunResult } from "./runtime/run-re
 export type { SagaBuilder, SagaMachine, SagaOptions } from "./sagas/builder-types.ts";
 export { fromSaga } from "./sagas/child-saga.ts";
 export type { ForEachOptions, ItemCall } from "./sagas/for-each.ts";
+export { recommendedOptions } from "./sagas/recommended-options.ts";
 export type { RequestOptions } from "./sagas/request-types.ts";
 export { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./sagas/retry-policy.ts";
 export { sagaBuilder } from "./sagas/saga-builder.ts";

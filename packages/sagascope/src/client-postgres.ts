@@ -5,6 +5,7 @@ export {
   type Client,
   ClientRequestError,
   type InstanceState,
+  InvalidInputError,
   NoResultError,
   type NoResultReason,
   type ResultOptions,

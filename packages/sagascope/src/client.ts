@@ -10,6 +10,7 @@ export type {
 } from "../../core/src/client/client.ts";
 export {
   ClientRequestError,
+  InvalidInputError,
   NoResultError,
   type NoResultReason,
   UnknownMachineError,

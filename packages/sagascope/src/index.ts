@@ -31,6 +31,7 @@ export type { CallLimit } from "../../core/src/charts/call-limit.ts";
 export { InvalidChartError } from "../../core/src/charts/errors.ts";
 export {
   ClientRequestError,
+  InvalidInputError,
   NoResultError,
   UnknownMachineError,
 } from "../../core/src/client/errors.ts";
@@ -52,6 +53,7 @@ export type { XStateTypes } from "../../core/src/projects/machine-types.ts";
 export type { SagaOptions } from "../../core/src/sagas/builder-types.ts";
 export { fromSaga } from "../../core/src/sagas/child-saga.ts";
 export type { ForEachOptions, ItemCall } from "../../core/src/sagas/for-each.ts";
+export { recommendedOptions } from "../../core/src/sagas/recommended-options.ts";
 export type { RequestOptions } from "../../core/src/sagas/request-types.ts";
 export { RetryPolicy } from "../../core/src/sagas/retry-policy.ts";
 export { sagaBuilder } from "../../core/src/sagas/saga-builder.ts";

@@ -1,6 +1,8 @@
-import { describe, expect, expectTypeOf, it } from "vitest";
+import { describe, expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
+import { InvalidInputError } from "../client/errors.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { machineStartsOf } from "../projects/machine-starts.ts";
 import { machineDocumentOf } from "../projects/project-documents.ts";
@@ -131,6 +133,76 @@ describe("an input schema", () => {
     await expect(engine.client.start(saga, "o-1", "text")).rejects.toThrow("is asynchronous");
   });
 
+  it("throws a subclass for bad input, and not for a wrong argument", async () => {
+    const saga = sagaWith(input);
+    const { client } = createMemoryEngine(defineProject({ name: "bank", machines: [saga] }));
+    for (const given of [BAD, { ...GOOD, at: new Date() }]) {
+      const error = await client.start(saga, "o-1", given).catch((thrown) => thrown);
+      expect(error).toBeInstanceOf(InvalidInputError);
+      expect(error).toBeInstanceOf(InvalidConfigError);
+      expect(error.code).toBe("INVALID_CONFIG");
+    }
+    await expect(client.start(saga, " ", GOOD)).rejects.not.toBeInstanceOf(InvalidInputError);
+  });
+
+  const broken = (): never => {
+    throw new RangeError("no such rate");
+  };
+  it.each([
+    [
+      "throws",
+      z.object({ a: z.string().transform(String).refine(broken), b: z.string().refine(broken) }),
+      "threw: no such rate",
+    ],
+    [
+      "throws in another library",
+      { "~standard": { validate: broken } } as never,
+      "threw: no such rate",
+    ],
+    [
+      "rejects",
+      z.object({ a: z.string().refine(() => Promise.reject(new Error("down"))) }),
+      "is asynchronous",
+    ],
+  ])(
+    "shows the cause if it %s, and leaves no rejection unhandled",
+    async (_how, schema, problem) => {
+      const unhandled = vi.fn();
+      process.on("unhandledRejection", unhandled);
+      onTestFinished(() => void process.off("unhandledRejection", unhandled));
+      const saga = sagaWith(schema);
+      const { engine, after } = await startOrder([saga], { a: "1", b: "2" });
+      await after();
+      expect(await lettersOf(engine)).toEqual([expect.stringContaining(problem)]);
+      await expect(engine.client.start(saga, "o-2", { a: "1", b: "2" })).rejects.toThrow(problem);
+      await new Promise((resolve) => setImmediate(resolve));
+      expect(unhandled).not.toHaveBeenCalled();
+    },
+  );
+
+  it.each([
+    [{ from: "a", to: "b", euros: "1" }, []],
+    [
+      { from: "a", to: "b" },
+      [expect.stringMatching(/schedule 'nightly'.*input\.euros is invalid/)],
+    ],
+  ])("is tried on the input %j of a schedule", (given, warnings) => {
+    const schedule = { name: "nightly", cron: "0 3 * * *", input: given };
+    const saga = sagaBuilder("order", { input, startEvent: "START" })
+      .waitFor("go", { event: "GO" })
+      .machine();
+    for (const target of [{ machine: "order" }, { topic: "in", type: "start" }]) {
+      const routes = [{ topic: "in", type: "start", machine: "order", event: "START" }];
+      const project = defineProject({
+        name: "bank",
+        machines: [saga],
+        routes,
+        schedules: [{ ...schedule, ...target }],
+      });
+      expect(projectWarningsOf(project)).toEqual(warnings);
+    }
+  });
+
   it("applies, with a warning, if JSON Schema cannot express it", async () => {
     const saga = sagaWith(z.custom((value) => value === 7));
     const project = defineProject({ name: "bank", machines: [saga] });
@@ -178,4 +250,81 @@ describe("a route with 'parse'", () => {
     const letter = expect.stringMatching(/^corrupt: .*data.to is invalid/);
     expect(await lettersOf(engine)).toEqual([letter, letter]);
   });
+});
+
+describe("a schema that is both a saga's input and its route's 'parse'", () => {
+  const amount = z.object({ amount: z.number().transform((euros) => euros * 100) });
+  const saga = sagaBuilder("order", { input: amount, startEvent: "requested" })
+    .step("charge", { invoke: async ({ context }) => context.input.amount })
+    .machine();
+  const projectWith = (schema: typeof amount) =>
+    defineProject({
+      name: "bank",
+      machines: [saga],
+      schemas: { requested: schema },
+      routes: [{ topic: "in", type: "requested", machine: "order", parse: true }],
+    });
+
+  it("transforms once, for a client and for an event", async () => {
+    const project = projectWith(amount);
+    expect(projectWarningsOf(project)).toEqual([]);
+    const engine = createMemoryEngine(project);
+    await engine.client.start(saga, "o-1", { amount: 5 });
+    await engine.publish(
+      "in",
+      createEnvelope({ type: "requested", subject: "o-2", data: { amount: 5 } }),
+    );
+    for (const subject of ["o-1", "o-2"])
+      expect(await engine.client.result(saga, subject)).toEqual({ charge: 500 });
+  });
+
+  it("is reported if the route has a copy of it", () => {
+    expect(projectWarningsOf(projectWith(amount.extend({})))).toEqual([
+      expect.stringContaining("data.amount of 'requested' is transformed twice"),
+    ]);
+  });
+});
+
+describe("a resume of a paused step in a cancelled saga", () => {
+  it.each([
+    [refusal, "processed", []],
+    [Object.assign(new Error("reset"), { code: "ECONNRESET" }), "failed", ["unknown_outcome"]],
+  ] as const)("that then fails with %s is %s", async (error, outcome, letters) => {
+    const shop = createProviders();
+    shop.errors.set("ship", refusal);
+    const order = sagaBuilder("order")
+      .step("charge", shop.undoable("charge"))
+      .step("ship", { ...shop.undoable("ship"), pauseOn: "any-error" });
+    const { engine, after, operate } = await startOrder([order.machine()]);
+    await after();
+    await engine.client.cancel("order", "o-1");
+    await after();
+    shop.errors.set("ship", error);
+    expect(await operate({ kind: "resume" })).toMatchObject({ result: { outcome } });
+    expect(await after()).toMatchObject({ state: "failed", letters });
+    expect(shop.books()).toEqual([]);
+  });
+
+  it.each(["step", "forEach"] as const)(
+    "has succeeded if the child of a %s cannot start",
+    async (kind) => {
+      const shop = createProviders();
+      const child = sagaBuilder("transfer", { input })
+        .step("book", shop.undoable("book"))
+        .machine();
+      const begun = sagaBuilder("order").step("charge", shop.undoable("charge"));
+      const options = { invoke: child, input: () => BAD };
+      const order =
+        kind === "step"
+          ? begun.step("pay", options)
+          : begun.forEach("pay", { ...options, items: () => [1] });
+      const { engine, after, operate } = await startOrder([order.machine(), child]);
+      await after();
+      await engine.client.cancel("order", "o-1");
+      expect(await after()).toMatchObject({ letters: ["paused"] });
+      expect(await operate({ kind: "resume" })).toMatchObject({ result: { outcome: "processed" } });
+      expect(await after()).toMatchObject({ state: "failed", letters: [] });
+      expect(shop.books()).toEqual([]);
+    },
+  );
 });

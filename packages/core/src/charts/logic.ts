@@ -175,7 +175,7 @@ export interface MachineLogic {
   /** Set by `sagaBuilder`: whether the error of a step's last attempt pauses the saga instead of failing it. */
   readonly pauseOn?: (error: unknown) => boolean;
   /** Set by `sagaBuilder`: a call's error has an unknown outcome unless it shows that the call had no effect. */
-  readonly unrecognizedErrors?: "unknown";
+  readonly unrecognizedErrors?: "unknown" | undefined;
   /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */
   readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
   /** Set by `sagaBuilder`: the options of each step's call, by step name. */

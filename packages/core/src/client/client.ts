@@ -71,7 +71,7 @@ export interface Client {
    * Start the instance of a subject; nothing happens if it exists. Resolves once the request is stored, before a worker runs it.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
-   * @throws {InvalidConfigError} if `machine` is a saga whose schema refuses the input; `setting` names the field
+   * @throws {InvalidInputError} if `machine` is a saga whose schema refuses the input; `setting` names the field
    * @throws {SagascopeError} with the code `START_ERASED` if a start with this subject and input was recently erased
    */
   start<Ref extends MachineRef = string>(

@@ -1,4 +1,4 @@
-import { SagascopeError } from "../kernel/errors.ts";
+import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 
 /** A client named a machine that is not registered. */
@@ -87,3 +87,9 @@ export class ClientRequestError extends SagascopeError {
       status !== undefined && status < 500 && status !== 429 ? "caller" : "infrastructure";
   }
 }
+
+/**
+ * The input of a start, or an event, is not JSON or does not fit the saga's schema. `setting` is the path of the field,
+ * such as `input.cents`. Nothing was stored.
+ */
+export class InvalidInputError extends InvalidConfigError {}

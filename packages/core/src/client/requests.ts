@@ -7,6 +7,7 @@ import { machineIdOf } from "../projects/machine-names.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { parseWith } from "../schemas/standard-schema.ts";
+import { InvalidInputError } from "./errors.ts";
 
 export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
 
@@ -38,7 +39,7 @@ export function requireTimeout(timeoutMs: number): void {
 /**
  * An input as the JSON that the machine will receive.
  *
- * @throws {InvalidConfigError} naming the part that JSON would not preserve, such as a Date
+ * @throws {InvalidInputError} naming the part that JSON would not preserve, such as a Date
  */
 export function inputJson(input: unknown): JsonValue | undefined {
   return jsonOf("input", input);
@@ -48,12 +49,12 @@ export function inputJson(input: unknown): JsonValue | undefined {
  * Like {@link inputJson}, and check it against the saga's schema if the caller has the saga. The input is sent as given,
  * because the worker runs the schema itself.
  *
- * @throws {InvalidConfigError} naming the field that the schema refuses
+ * @throws {InvalidInputError} naming the field that the schema refuses
  */
 export function startInputJson(machine: MachineRef, input: unknown): JsonValue | undefined {
   const json = inputJson(input);
   const schema = (machine as Partial<MachineDefinition> | null)?.logic?.inputSchema;
-  const refuse = (field: string, problem: string): Error => new InvalidConfigError(field, problem);
+  const refuse = (field: string, problem: string): Error => new InvalidInputError(field, problem);
   if (schema !== undefined) parseWith(schema, json, "input", refuse);
   return json;
 }
@@ -87,12 +88,12 @@ function jsonOf(name: string, value: unknown): JsonValue | undefined {
     const [path, kind] = revive.find(([, found]) => found !== "undefined") ?? [];
     if (path === undefined) return (json as JsonObject)[name];
     const found = kind === "number" ? "a number that is not finite" : `of type ${kind}`;
-    throw new InvalidConfigError(
+    throw new InvalidInputError(
       path.join("."),
       `is ${found}, which is not JSON; send it as a string`,
     );
   } catch (error) {
     if (!(error instanceof NotDurableError)) throw error;
-    throw new InvalidConfigError(name, `must be JSON: ${error.message}`);
+    throw new InvalidInputError(name, `must be JSON: ${error.message}`);
   }
 }

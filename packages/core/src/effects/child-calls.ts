@@ -23,9 +23,11 @@ import {
 } from "../ports/child-calls.ts";
 import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
 import { CALL_INTERRUPTED, CommitConflictError, WORKER_DIED } from "../ports/errors.ts";
+import { groupRefOf } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { type EventWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
+import { pausesOnBugs } from "../sagas/error-policies.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import type { CallControl } from "./call-control.ts";
 import { outcomeOfChild } from "./child-outcome.ts";
@@ -191,9 +193,17 @@ async function restart(
 function linkOf({ machines }: PlanEnvironment, effect: EffectRecord): ParentLink {
   const { id, machineId, subject, ref, call } = effect;
   const lookup = versionOf(machines, effect);
-  const policy = lookup.kind === "found" && lookup.runtime.compiled.logic.unrecognizedErrors;
-  const distrusts = policy === "unknown" || call.distrustsErrors;
-  return { machineId, subject, ref, effectIds: [id], ...(distrusts && { distrustsErrors: true }) };
+  const logic = lookup.kind === "found" ? lookup.runtime.compiled.logic : {};
+  const distrusts = logic.unrecognizedErrors === "unknown" || call.distrustsErrors;
+  const pauses = pausesOnBugs(logic, groupRefOf(ref)) || call.pausesOnBugs;
+  return {
+    machineId,
+    subject,
+    ref,
+    effectIds: [id],
+    ...(distrusts && { distrustsErrors: true }),
+    ...(pauses && { pausesOnBugs: true }),
+  };
 }
 
 function parkingOf(

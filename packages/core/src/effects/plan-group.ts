@@ -179,6 +179,7 @@ function itemWrite(
       ...((isRepeated || reusedKey) && { repeatsKey: true }),
       stepIdempotencyKey,
       distrustsErrors: call.distrustsErrors,
+      pausesOnBugs: call.pausesOnBugs,
       traceparent: call.traceparent,
     },
     idempotencyKey: reusedKey ?? itemKeyOf(idempotencyKey, index),

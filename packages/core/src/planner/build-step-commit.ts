@@ -223,6 +223,7 @@ function effectWrite(
       ...(facts.repeatedKeys?.has(effect.ref) && { repeatsKey: true }),
       ...(effect.kind === "invoke" && lookupMarkOf(runtime, effect.ref)),
       ...(parent?.distrustsErrors && { distrustsErrors: true }),
+      ...(parent?.pausesOnBugs && { pausesOnBugs: true }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
     idempotencyKey: facts.repeatedKeys?.get(effect.ref) ?? idempotencyKey,

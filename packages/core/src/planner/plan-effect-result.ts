@@ -3,6 +3,7 @@ import { errorFieldsOf } from "../dead-letters/error-fields.ts";
 import type { DeadLetterReason, ErrorRecord } from "../dead-letters/letter.ts";
 import { LOOKED_UP } from "../dead-letters/lookups.ts";
 import { withErrorMasks } from "../instances/actors/error-masks.ts";
+import { isCancelling } from "../instances/cancel-saga.ts";
 import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
@@ -131,10 +132,15 @@ function failedPlan(
     if (pausesSaga(runtime, { ...effect, errors }, instance, step, error))
       return deadLetterCallPlan(env, work, runtime, instance, error, "paused");
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
+    const unconfirmed = unconfirmedOf(effect, errors);
+    const isPaused = wasPaused(runtime, effect);
+    // The cancellation was waiting for this step to end, so a failure without an effect is what the operator wanted.
+    const isWanted =
+      isPaused && unconfirmed === undefined && isCancelling(runtime.compiled, instance.snapshot);
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
-      ...(wasPaused(runtime, effect) ? resolved(effect) : []),
-      ...concluded(effect, "failed", errors.at(-1)),
+      ...(isPaused ? resolved(effect) : []),
+      ...(isWanted ? concluded(effect, "processed") : concluded(effect, "failed", errors.at(-1))),
     ];
     const commit = buildStepCommit(
       env,
@@ -145,8 +151,8 @@ function failedPlan(
       cause,
       settlements,
       {
-        audit: concludedAudit(effect, "failed"),
-        unconfirmed: unconfirmedOf(effect, errors),
+        audit: concludedAudit(effect, isWanted ? "processed" : "failed"),
+        unconfirmed,
         refusedRef: error instanceof LookupRefusedError ? effect.ref : undefined,
       },
     );

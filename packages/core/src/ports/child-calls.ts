@@ -70,6 +70,8 @@ export type ParentLink = {
   readonly effectIds: readonly string[];
   /** Set if the parent has `unrecognizedErrors: "unknown"`, or inherits it. The child's calls then have it too. */
   readonly distrustsErrors?: true;
+  /** Set if the parent pauses on bugs at this step, or inherits that. The child then does too. */
+  readonly pausesOnBugs?: true;
 };
 
 /** The parent that a snapshot records, if any. */

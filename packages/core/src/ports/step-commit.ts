@@ -246,6 +246,8 @@ export interface EffectCall {
   readonly reusedItemKeys?: readonly string[];
   /** Set if the call's saga inherits `unrecognizedErrors: "unknown"` from its parent. */
   readonly distrustsErrors?: true | undefined;
+  /** Set if the call's saga inherits `pauseOn: "programming-error"` from its parent. */
+  readonly pausesOnBugs?: true | undefined;
   /** Set if a restart carried the call's key over, so that the call finds the failed run's child saga, and restarts it. */
   readonly restartsChild?: true;
   /** Set if an earlier call had this idempotency key, and this call is not merely the next attempt of a step. */

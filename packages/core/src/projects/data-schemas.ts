@@ -2,7 +2,12 @@ import { type DeclaredSchemas, schemaFor } from "../asyncapi/declared-schemas.ts
 import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { compileSchema, type SchemaCheck } from "../schemas/compile-schema.ts";
-import { originalOf, toJsonSchema, unappliedRulesOf } from "../schemas/data-schema.ts";
+import {
+  originalOf,
+  toJsonSchema,
+  transformedFieldsOf,
+  unappliedRulesOf,
+} from "../schemas/data-schema.ts";
 import { DataMismatchError, InvalidSchemaError } from "../schemas/errors.ts";
 import { parseWith, type StandardSchema } from "../schemas/standard-schema.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -55,7 +60,7 @@ export function requireRouteSchemas(
   }
 }
 
-/** Warn of validated types whose zod schema has rules that the route does not apply. */
+/** Warn of zod schemas with rules that a route does not apply, or may apply twice. */
 export function schemaWarningsOf({
   routes,
   machines,
@@ -69,7 +74,22 @@ export function schemaWarningsOf({
       ? []
       : `'${route.type}' is validated as JSON Schema, which does not apply ${rules.join(", ")}; set the route's 'parse' to run the whole schema`;
   });
-  return [...new Set(warnings)];
+  const project = { routes, machines, schemas: schemas as DeclaredSchemas };
+  return [
+    ...new Set([...warnings, ...routes.flatMap((route) => repeatedTransformsOf(route, project))]),
+  ];
+}
+
+/** Two schemas may transform in turn on purpose, but a copy of one schema, such as from `extend`, transforms twice. */
+function repeatedTransformsOf(route: Route, project: CheckedProject): readonly string[] {
+  const [first, second] = [parsedSchemaOf(route, project), inputSchemaOf(route, project.machines)];
+  if (first === undefined || second === undefined || first === second) return [];
+  const ofSaga = transformedFieldsOf(second);
+  const both = transformedFieldsOf(first).filter((field) => ofSaga.includes(field));
+  return both.map(
+    (field) =>
+      `${field} of '${route.type}' is transformed twice, by the route's 'parse' and by the input schema of saga '${route.machine}'; remove 'parse', or use the same schema object for both`,
+  );
 }
 
 /** The parts of a project that declare routes and schemas. */
@@ -106,13 +126,23 @@ export function dataParsersOf(project: CheckedProject): DataParserOf {
   const parsers = new Map<string, ReturnType<DataParserOf>>();
   for (const route of project.routes) {
     const schema = parsedSchemaOf(route, project);
-    if (schema === undefined) continue;
+    // The saga runs its own input schema. A second run would apply its transforms twice.
+    if (schema === undefined || schema === inputSchemaOf(route, project.machines)) continue;
     const refuse = (field: string, problem: string): Error =>
       new DataMismatchError(route.type, field, problem);
     for (const key of keysOf(route, project))
       parsers.set(key, (data) => parseWith(schema, data, "data", refuse));
   }
   return (...names) => (parsers.size === 0 ? undefined : parsers.get(JSON.stringify(names)));
+}
+
+/** The input schema of the saga that a route starts, if it does. */
+export function inputSchemaOf(
+  { machine, type, event = defaultEventName(type) }: Route,
+  machines: readonly MachineDefinition[],
+): StandardSchema | undefined {
+  const logic = machines.find(({ chart }) => (chart as { id?: unknown }).id === machine)?.logic;
+  return event === START_EVENT || event === logic?.startEvent ? logic?.inputSchema : undefined;
 }
 
 function isValidated({ validate, parse }: Route): boolean {

@@ -7,6 +7,7 @@ import { versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 import { requestWarningsOf } from "./request-delivery.ts";
 import { scheduleWarningsOf } from "./schedule.ts";
+import { scheduleInputWarningsOf } from "./schedule-input.ts";
 import { renamedLimitsOf, replacedSettingsOf } from "./shared-settings.ts";
 import { unknownSettingsOf } from "./unknown-settings.ts";
 
@@ -25,6 +26,7 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
     ...ofMachines,
     ...schemaWarningsOf(project),
     ...(project.schedules ?? []).flatMap(scheduleWarningsOf),
+    ...(project.schedules ?? []).flatMap((one) => scheduleInputWarningsOf(project, one)),
   ];
 }
 

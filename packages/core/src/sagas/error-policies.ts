@@ -50,9 +50,16 @@ export function pauseTestOf(step: string, pauseOn: PauseOn | undefined): Machine
 
 /** Convert a saga's `unrecognizedErrors` option to logic. Like `pauseOn`, it also applies to running instances. */
 export function unrecognizedErrorLogic(option: unknown): Pick<MachineLogic, "unrecognizedErrors"> {
-  if (option === undefined || option === "assume-no-effect") return {};
+  if (option === undefined) return {};
+  // The key shows `project check` that the author has chosen.
+  if (option === "assume-no-effect") return { unrecognizedErrors: undefined };
   if (option === "unknown") return { unrecognizedErrors: option };
   throw new InvalidSagaError(
     `unrecognizedErrors must be 'unknown' or 'assume-no-effect', got ${JSON.stringify(option)}`,
   );
+}
+
+/** Whether a step, or its saga, names a policy that pauses on a bug. A function of the error cannot be passed to a child. */
+export function pausesOnBugs({ pauseOn, steps }: MachineLogic, step: string): boolean {
+  return [pauseOn, steps?.[step]?.pauseOn].some(isNamedPauseTest);
 }

@@ -2,11 +2,11 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
+import { localTime } from "../kernel/local-time.ts";
 import { ownSubject, type Share } from "../kernel/share.ts";
 import { directTopicOf } from "../projects/names.ts";
 import { cronOf } from "../projects/schedule.ts";
 import {
-  localTime,
   occurrenceAfter,
   type ScheduleRun,
   type ScheduleState,

@@ -3,14 +3,14 @@ import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
 import { isStandardSchema, type StandardSchema } from "./standard-schema.ts";
-import { type ConvertedPart, unappliedRulesIn } from "./unapplied-rules.ts";
+import { type ConvertedPart, type UnappliedRule, unappliedRulesIn } from "./unapplied-rules.ts";
 
 /** The JSON Schema dialect that schemas are converted to. AsyncAPI's schema format is a superset of it. */
 const DIALECT = "draft-07";
 const SCHEMA_DEPTH_MAX = 64;
 
 /** Kept beside each converted schema, because its JSON is stored, compared and published. */
-const unappliedRules = new WeakMap<object, readonly string[]>();
+const unappliedRules = new WeakMap<object, readonly UnappliedRule[]>();
 const originals = new WeakMap<object, StandardSchema>();
 
 /**
@@ -34,7 +34,7 @@ export interface ConvertibleSchema {
  * @throws {InvalidSchemaError} if it is not a schema, cannot be converted, or has an external `$ref`
  */
 export function toJsonSchema(source: unknown): JsonObject {
-  const unapplied = new Set(unappliedRulesOf(source as JsonObject));
+  const unapplied = [...(unappliedRules.get(source as object) ?? [])];
   const schema = isConvertible(source) ? convert(source, unapplied) : source;
   if (typeof schema !== "object" || schema === null || Array.isArray(schema)) {
     throw new InvalidSchemaError("", `must be a JSON Schema, got ${typeOf(schema)}`);
@@ -45,7 +45,7 @@ export function toJsonSchema(source: unknown): JsonObject {
       throw new InvalidSchemaError(path, `must refer to a part of the same schema, got '${ref}'`);
     }
   }
-  unappliedRules.set(json, [...unapplied].sort());
+  unappliedRules.set(json, unapplied);
   const original = isStandardSchema(source) ? source : originals.get(schema);
   if (original !== undefined) originals.set(json, original);
   return json;
@@ -58,7 +58,21 @@ export function originalOf(schema: JsonObject): StandardSchema | undefined {
 
 /** The rules of a zod schema that its result from {@link toJsonSchema} does not apply, such as refinements. */
 export function unappliedRulesOf(schema: JsonObject): readonly string[] {
-  return unappliedRules.get(schema) ?? [];
+  const texts = unappliedRules
+    .get(schema)
+    ?.map(({ rule, field }) => (field === undefined ? rule : `the ${rule} of ${field}`));
+  return [...new Set(texts)].sort();
+}
+
+/** The fields that a zod schema transforms. Empty for other schemas, and for one that JSON Schema cannot express. */
+export function transformedFieldsOf(schema: StandardSchema): readonly string[] {
+  const rules: UnappliedRule[] = [];
+  try {
+    if (isConvertible(schema)) convert(schema, rules);
+  } catch {
+    return [];
+  }
+  return rules.flatMap(({ rule, field }) => (rule === "transform" && field ? field : []));
 }
 
 /** Every `$ref` in a JSON value, with its path. */
@@ -81,9 +95,9 @@ export function isConvertible(source: unknown): source is ConvertibleSchema {
   return typeof converter === "function";
 }
 
-function convert(source: ConvertibleSchema, unapplied: Set<string>): unknown {
+function convert(source: ConvertibleSchema, unapplied: UnappliedRule[]): unknown {
   const override = (part: ConvertedPart): void => {
-    for (const rule of unappliedRulesIn(part)) unapplied.add(rule);
+    unapplied.push(...unappliedRulesIn(part));
   };
   const options = {
     target: DIALECT,

@@ -1,6 +1,8 @@
 import { SagascopeError } from "../kernel/errors.ts";
+import { ignoringRejections } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
@@ -33,15 +35,17 @@ interface Issue {
 /** Creates the error for data that a schema refuses. `field` is the path of the first invalid field. */
 type Refuse = (field: string, problem: string) => Error;
 
-/** A schema returned a promise, which a step cannot wait for. */
-class AsyncSchemaError extends SagascopeError {
+/** A schema threw, or returned a promise, which a step cannot wait for. */
+class SchemaFailedError extends SagascopeError {
   readonly code = "INVALID_SCHEMA";
   readonly fault = "caller";
 
-  constructor(root: string) {
-    super(
-      `the schema of the ${root} is asynchronous, or one of its functions threw; check asynchronous rules in a step`,
-    );
+  /** @param thrown - absent if the schema is asynchronous */
+  constructor(root: string, thrown?: { readonly cause: unknown }) {
+    const problem = thrown
+      ? `threw: ${shortened(errorMessage(thrown.cause))}`
+      : "is asynchronous; check asynchronous rules in a step";
+    super(`the schema of the ${root} ${problem}`, thrown);
   }
 }
 
@@ -62,12 +66,7 @@ export function parseWith(
   root: string,
   refuse: Refuse,
 ): JsonValue {
-  // A schema may change the value that it is given.
-  const outcome = schema["~standard"].validate(data && cloneJson(data));
-  if (isPromise(outcome)) {
-    outcome.catch(() => undefined); // An unhandled rejection would crash the process.
-    throw new AsyncSchemaError(root);
-  }
+  const outcome = ignoringRejections(() => validate(schema, data, root));
   if (outcome.issues === undefined) return toJsonValue(outcome.value);
   if (data === undefined) return parseWith(schema, {}, root, refuse);
   const [first = { message: "does not fit" }, ...others] = outcome.issues;
@@ -78,6 +77,26 @@ export function parseWith(
       .map((issue) => `${fieldOf(root, issue)} is invalid: ${shortened(issue.message)}`),
   ];
   throw refuse(fieldOf(root, first), problems.join("; "));
+}
+
+function validate(
+  schema: StandardSchema,
+  data: JsonValue | undefined,
+  root: string,
+): Outcome<unknown> {
+  // A schema may change the value that it is given.
+  const copy = (): unknown => data && cloneJson(data);
+  try {
+    const outcome = schema["~standard"].validate(copy());
+    if (!isPromise(outcome)) return outcome as Outcome<unknown>;
+    outcome.catch(() => undefined);
+    // zod also returns a promise if one of the schema's functions throws. Its synchronous method throws that error.
+    (schema as { safeParse?(value: unknown): unknown }).safeParse?.(copy());
+  } catch (cause) {
+    if (Object(cause).constructor?.name !== "$ZodAsyncError")
+      throw new SchemaFailedError(root, { cause });
+  }
+  throw new SchemaFailedError(root);
 }
 
 function fieldOf(root: string, { path = [] }: Issue): string {

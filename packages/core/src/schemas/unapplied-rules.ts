@@ -22,10 +22,21 @@ const RULES = new Map<string | undefined, string>([
   ["catch", "fallback"],
 ]);
 
-/** Describe the rules of one part of a zod schema that validation against its JSON Schema does not apply. */
-export function unappliedRulesIn({ zodSchema, path = [] }: ConvertedPart): readonly string[] {
+/** A rule of a zod schema that validation against its JSON Schema does not apply. */
+export interface UnappliedRule {
+  readonly rule: string;
+  /** Such as `data.amount`. Absent if the rule may be anywhere. */
+  readonly field?: string;
+}
+
+/** The unapplied rules of one part of a zod schema. */
+export function unappliedRulesIn({
+  zodSchema,
+  path = [],
+}: ConvertedPart): readonly UnappliedRule[] {
   const { type, coerce, checks = [] } = zodSchema?._zod?.def ?? {};
-  if (type === undefined) return ["any refinement or transform, which this version of zod hides"];
+  if (type === undefined)
+    return [{ rule: "any refinement or transform, which this version of zod hides" }];
   const rules = [type, ...checks.map(({ _zod }) => _zod?.def?.check)].flatMap(
     (name) => RULES.get(name) ?? [],
   );
@@ -36,5 +47,5 @@ export function unappliedRulesIn({ zodSchema, path = [] }: ConvertedPart): reado
     at += 1;
     fields.push(String(path[at]));
   }
-  return rules.map((rule) => `the ${rule} of ${fields.join(".")}`);
+  return rules.map((rule) => ({ rule, field: fields.join(".") }));
 }

@@ -7,12 +7,15 @@ export const init = defineCommand({
   options: { docker: flag("also create a Dockerfile and a production compose file") },
   ignoresEnv: true,
   run: async ({ options, cwd, output }) => {
-    const { scaffold, STARTER_TEST } = await import("../../services/init/scaffold.ts");
+    const { dependsOn, scaffold, STARTER_TEST } = await import("../../services/init/scaffold.ts");
     const { created, kept } = scaffold(cwd, { docker: options.docker });
     const lines = [
       ...created.map((file) => `created  ${file}`),
       ...kept.map((file) => `kept     ${file} (already exists)`),
       "",
+      ...(created.includes(STARTER_TEST) && !dependsOn(cwd, "zod")
+        ? ["Add zod:  npm install zod"]
+        : []),
       "Run it:   npx sagascope dev",
       ...(created.includes(STARTER_TEST)
         ? [`Test it:  node --import sagascope/register --test ${STARTER_TEST}`]

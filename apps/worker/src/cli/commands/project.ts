@@ -19,6 +19,7 @@ export const projectCheck = defineCommand({
     const file = locateProject({ named: options.project ?? env.project, cwd });
     const {
       checkDeploy,
+      describeUnguardedSagas,
       listOpenImports,
       listSubscriptions,
       listVersionsInUse,
@@ -33,6 +34,8 @@ export const projectCheck = defineCommand({
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
+    const unguarded = describeUnguardedSagas(project);
+    if (unguarded !== undefined) output.note(`sagascope: note: ${unguarded}`);
     const { inUse, ended, deployed, imports, releases, preview } = await withDatabase(
       invocation,
       async (sql) => ({

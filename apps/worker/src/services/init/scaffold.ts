@@ -37,14 +37,17 @@ export function scaffold(
 
 /** The package that a project must import, because a development dependency is missing in production. */
 function libraryOf(folder: string): "sagascope" | "@sagascope/core" {
+  const isSmall = dependsOn(folder, "@sagascope/core") && !dependsOn(folder, "sagascope");
+  return isSmall ? "@sagascope/core" : "sagascope";
+}
+
+/** Whether the folder's package.json lists a package under `dependencies`. */
+export function dependsOn(folder: string, name: string): boolean {
   try {
-    const { dependencies } = JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8"));
-    if ("@sagascope/core" in dependencies && !("sagascope" in dependencies))
-      return "@sagascope/core";
+    return name in JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8")).dependencies;
   } catch {
-    // The folder has no readable package.json, or one without dependencies.
+    return false; // The folder has no readable package.json, or one without dependencies.
   }
-  return "sagascope";
 }
 
 /**

@@ -20,7 +20,9 @@ const TIME_BOUNDED = { attempts: Infinity, retryForMs: 1.5 * TICK_MS } as const;
 /** Add these sagas to a scenario, with `copies` orders for each one that is not a child. */
 export function withForwardSagas(scenario: Scenario, copies: number): Scenario {
   const dice = createDice(scenario.seed, "forward");
-  const roots = buildSagas(dice);
+  // The descendants of these roots inherit the pause.
+  const pausesOnBugs = scenario.seed % 2 === 1;
+  const roots = buildSagas(dice).map((saga) => ({ ...saga, pausesOnBugs }));
   const orders = roots.flatMap((saga) =>
     Array.from({ length: copies }, (_, at) => buildForwardOrder(dice, saga, at)),
   );

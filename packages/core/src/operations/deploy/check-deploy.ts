@@ -4,6 +4,7 @@ import { COMPATIBLE_REMEDY, raiseVersionText } from "../../planner/machines/judg
 import { compileVersion } from "../../planner/machines/machine-catalog.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { ChartRecord } from "../../ports/records.ts";
+import { type DataParserOf, dataParsersOf } from "../../projects/data-schemas.ts";
 import { machineIdOf, type Project } from "../../projects/define-project.ts";
 import { versionsOf } from "../../projects/machine-versions.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
@@ -11,6 +12,7 @@ import type { Subscription } from "../../projects/subscriptions.ts";
 import { findChangedResult } from "../../sagas/missing-results.ts";
 import { checkContext, type SampledInstance } from "./check-context.ts";
 import { checkDelivery, type DeliveryCheck } from "./check-delivery.ts";
+import { checkInput } from "./check-input.ts";
 import { findRenamedFields } from "./renamed-fields.ts";
 
 /** A chart version with unfinished work, and some example subjects. */
@@ -56,6 +58,7 @@ export function checkDeploy(
   versions: readonly VersionInUse[],
   deployed: readonly Subscription[] = [],
 ): readonly VersionVerdict[] {
+  const parserOf = dataParsersOf(project);
   return versions.map((record) => {
     const { id: chartId, machineId, version, instances, examples, states } = record;
     const current = project.machines.find((one) => machineIdOf(one) === machineId);
@@ -74,7 +77,12 @@ export function checkDeploy(
       ...delivery.warnings,
       ...parentWarnings(project, record, current ?? runtime.definition),
     ];
-    const { unchecked, ...objections } = objectionsTo(record, lookup, { ...delivery, warnings });
+    const { unchecked, ...objections } = objectionsTo(
+      record,
+      lookup,
+      { ...delivery, warnings },
+      parserOf,
+    );
     // A definition under `previous` is declared to be the old code, so only proven problems are reported for it.
     // Unverifiable problems are reported only for the current definition.
     const isDoubtful = unchecked !== undefined && runtime.definition === current;
@@ -104,17 +112,17 @@ function objectionsTo(
   record: VersionInUse,
   { runtime, risk, warning, isCompatible }: Extract<MachineLookup, { kind: "found" }>,
   delivery: DeliveryCheck,
+  parserOf: DataParserOf,
 ): Pick<VersionVerdict, "risk" | "warning" | "unchecked"> {
   const { machineId, version, fingerprints, sample } = record;
   const name = `machine '${machineId}' version ${version}`;
   const chart = parseChart(record.chart);
   const { compiled } = runtime;
   const { tree } = compiled.internals;
-  const { lacking = findRenamedFields(chart, runtime, sample), unchecked } = checkContext(
-    compiled,
-    fingerprints,
-    sample,
-  );
+  const { lacking = findRenamedFields(chart, runtime, sample), unchecked } = {
+    ...checkInput(record, runtime, parserOf),
+    ...checkContext(compiled, fingerprints, sample),
+  };
   const ambiguous = tree === undefined ? [] : ambiguousFunctionsOf(chart, tree, fingerprints);
   const texts = {
     risk: [

@@ -5,6 +5,7 @@ import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { pauseRuleOf } from "../../planner/saga/pause-saga.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
+import { parentOf } from "../../ports/child-calls.ts";
 import type { SagaRecords } from "../../ports/records.ts";
 import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
@@ -98,7 +99,8 @@ function planCallAgain(
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
   const cancelling =
     lookup.kind === "missing" ? [] : cancellingFindings(lookup.runtime, instance, call);
-  const pauses = lookup.kind === "missing" ? "never" : pauseRuleOf(lookup.runtime, call);
+  const pauses =
+    lookup.kind === "missing" ? "never" : pauseRuleOf(lookup.runtime, call, call.call.pausesOnBugs);
   const base = reportOf(situation, [
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),
@@ -231,7 +233,13 @@ function planReturn(
     });
     const turnover = { ...changes, starts };
     const only = turnover.starts.length === 1 ? turnover.starts[0] : undefined;
-    const pauses = only ? pauseRuleOf(runtime, { ref: only.ref, errors: [], deaths: 0 }) : "never";
+    const pauses = only
+      ? pauseRuleOf(
+          runtime,
+          { ref: only.ref, errors: [], deaths: 0 },
+          parentOf(record.snapshot)?.pausesOnBugs,
+        )
+      : "never";
     const branches = only ? branchesOf(runtime, only.ref, pauses) : [];
     const checks = [...base.checks, ...summarizeFindings(pauseFindings(pauses), false).checks];
     const restoration = {

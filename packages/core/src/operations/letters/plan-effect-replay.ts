@@ -54,7 +54,7 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Pr
   if (lookup.kind === "missing")
     return { findings: [...checks, finding("Version", "refusal", lookup.why)], facts };
   const cancelling = cancellingFindings(lookup.runtime, instance, effect);
-  const pauses = pauseRuleOf(lookup.runtime, effect);
+  const pauses = pauseRuleOf(lookup.runtime, effect, effect.call.pausesOnBugs);
   const prediction = {
     outcome: "retrying" as const,
     machineVersion: lookup.runtime.version,

@@ -67,12 +67,15 @@ export function parentCommandOf(
   const details = extensions[DETAILS];
   if (typeof details !== "string" || machineOfTopic(topic) === undefined) return undefined;
   try {
-    const { action, ref, effectIds, distrustsErrors } = JSON.parse(details);
+    const { action, ref, effectIds, distrustsErrors, pausesOnBugs } = JSON.parse(details);
     const parent = {
       machineId: source.replace(/^xsm\//, ""),
       subject: String(extensions[PARENT_SUBJECT]),
     };
-    const policy = distrustsErrors === true && { distrustsErrors: true as const };
+    const policy = {
+      ...(distrustsErrors === true && { distrustsErrors: true as const }),
+      ...(pausesOnBugs === true && { pausesOnBugs: true as const }),
+    };
     return { action, parent: { ...parent, ref, effectIds: [...effectIds], ...policy } };
   } catch {
     return undefined;

@@ -1,5 +1,6 @@
 import type { StepResult } from "../../instances/step-result.ts";
 import { isNonRetryable } from "../../kernel/retry-errors.ts";
+import { isProgrammingError } from "../../kernel/unknown-outcome.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
@@ -31,7 +32,7 @@ export function pausesSaga(
   if (declared.isPivot && (unconfirmedBecause(effect) !== undefined || isUndecided(effect, error)))
     return true;
   if (mustStop(runtime, instance, declared.name)) return false;
-  return !willRetry(runtime, declared, step) && matchesPausePolicy(runtime, declared.name, error);
+  return !willRetry(runtime, declared, step) && matchesPausePolicy(runtime, effect, error);
 }
 
 /**
@@ -45,14 +46,19 @@ function isUndecided({ errors }: EffectRecord, error: unknown): boolean {
 }
 
 /**
- * Whether this error pauses a step: by the saga's `pauseOn`, by the step's own, or because it follows the pivot. A bug
+ * Whether this error pauses a step: by the `pauseOn` of the step, its saga or its parent, or because it follows the pivot. A bug
  * in a function that prepares the call always does, as a bug in `when` stops the saga. So does a repair that finds its
  * key expired.
  */
-export function matchesPausePolicy(runtime: MachineRuntime, step: string, error: unknown): boolean {
+export function matchesPausePolicy(
+  runtime: MachineRuntime,
+  { ref, call }: EffectRecord,
+  error: unknown,
+): boolean {
+  if (call.pausesOnBugs && isProgrammingError(error)) return true;
   const isPreparationBug = error instanceof ChildStartError || error instanceof LimitKeyError;
   const needsAnswer = error instanceof KeyExpiredError && error.isOfRepair;
-  return isPreparationBug || needsAnswer || matchesDeclaredPause(runtime, step, error);
+  return isPreparationBug || needsAnswer || matchesDeclaredPause(runtime, groupRefOf(ref), error);
 }
 
 /** The part of {@link matchesPausePolicy} that the saga's author declared. Only the author's functions read the error. */
@@ -78,6 +84,7 @@ export type PauseRule = "pivot-in-doubt" | "any-error" | "some-errors" | "never"
 export function pauseRuleOf(
   { compiled, saga }: MachineRuntime,
   call: Pick<EffectRecord, "ref" | "errors" | "deaths">,
+  inheritsPause = false,
 ): PauseRule {
   const step = saga?.calls.get(groupRefOf(call.ref));
   if (step === undefined) return "never";
@@ -86,7 +93,7 @@ export function pauseRuleOf(
   const own = compiled.logic.steps?.[step.name]?.pauseOn;
   if ((step.isAfterPivot && step.tolerate === undefined) || pausesOnAnyError(own))
     return "any-error";
-  return step.isPivot || own || compiled.logic.pauseOn ? "some-errors" : "never";
+  return step.isPivot || own || compiled.logic.pauseOn || inheritsPause ? "some-errors" : "never";
 }
 
 /** Whether this call is an operator's replay of a saga step that had paused. */

@@ -62,7 +62,7 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
     return { outcome: "processed", commit: settleOnly(effect, settlements) };
   }
   const mayPause = stepOfItem(runtime, effect.ref) !== undefined && !effect.call.forEach?.isStopped;
-  if (mayPause && matchesPausePolicy(runtime, groupRefOf(effect.ref), error))
+  if (mayPause && matchesPausePolicy(runtime, effect, error))
     return deadLetterCallPlan(env, work, runtime, undefined, error, "paused");
   return failedPlan(env, runtime, effect, [...effect.errors, effectError(env, effect, error)]);
 }
@@ -86,10 +86,12 @@ function failedPlan(
     ref: groupRefOf(ref),
     failedMin: effect.call.forEach?.failuresMax,
   };
+  // A stopped group was waiting for this item to end, so a failure without an effect is what the operator wanted.
+  const isWanted = step && effect.call.forEach?.isStopped && !unconfirmedOf(effect, errors);
   const settlements: readonly Settlement[] = [
     { kind: "effect-failed", effectId, token, errors },
     ...resolved(effect),
-    ...concluded(effect, "failed", errors.at(-1)),
+    ...(isWanted ? concluded(effect, "processed") : concluded(effect, "failed", errors.at(-1))),
     ...(step === undefined ? [] : [stop]),
     itemEnded(effect, "failed"),
   ];
@@ -105,7 +107,7 @@ function failedPlan(
         },
       )
     : [];
-  const audit = concludedAudit(effect, "failed");
+  const audit = concludedAudit(effect, isWanted ? "processed" : "failed");
   const commit = settleOnly(effect, settlements, { deadLetters, audit });
   return { outcome: "processed", commit, error: errors.at(-1) };
 }

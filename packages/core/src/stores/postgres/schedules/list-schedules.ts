@@ -1,6 +1,7 @@
 import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import { localTime } from "../../../kernel/local-time.ts";
 import type { Schedule } from "../../../projects/schedule.ts";
-import { localTime, type ScheduleRun } from "../../../schedules/schedule-state.ts";
+import type { ScheduleRun } from "../../../schedules/schedule-state.ts";
 import { readChartTraits } from "../instances/chart-traits.ts";
 import { displayStatusSql } from "../instances/display-status-sql.ts";
 import type { Sql } from "../sql.ts";
