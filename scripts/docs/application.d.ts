@@ -38,3 +38,11 @@ declare module "*/shop.js" {
 declare module "*/order.js" {
   export const order: import("sagascope").MachineDefinition;
 }
+
+declare module "*/providers.js" {
+  export const bank: {
+    charge(cents: number, key: string): Promise<{ id: string }>;
+    refund(chargeKey: string | undefined): Promise<void>;
+  };
+  export const carrier: { ship(address: string, key: string): Promise<{ tracking: string }> };
+}
