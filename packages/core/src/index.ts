@@ -29,7 +29,6 @@ export type {
   EncodeMessage,
   NackOptions,
   OnUndecodable,
-  PublishOptions,
   SubscribeOptions as BrokerSubscribeOptions,
   UndecodableMessage,
 } from "./brokers/broker.ts";
@@ -207,6 +206,7 @@ export { createRedactor, type Redactor, redact } from "./kernel/redaction/redact
 export { NonRetryableError, RetryAfterError } from "./kernel/retry-errors.ts";
 export { saveProgress } from "./kernel/save-progress.ts";
 export { generateSealKey, parseSealKeys, type SealKeyRing } from "./kernel/seal/seal-key-ring.ts";
+export { shareOf } from "./kernel/share.ts";
 export { NotDurableError } from "./kernel/stored-value.ts";
 export { OperationRefusedError, ReplayRefusedError } from "./operations/errors.ts";
 export {

@@ -1,4 +1,5 @@
-import { ReleaseTooOldError, StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { ReleaseTooOldError } from "../kernel/release-too-old.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { HandOver } from "../ports/hand-over.ts";
 import {

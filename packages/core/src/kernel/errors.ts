@@ -43,21 +43,6 @@ export class StoreUnavailableError extends SagascopeError {
 /** This process closed its connections to the store, so retrying is pointless. */
 export class StoreClosedError extends StoreUnavailableError {}
 
-/**
- * The database requires a newer release than this process runs. The engine treats it as an outage that never ends, so
- * it uses no attempts and acknowledges nothing.
- */
-export class ReleaseTooOldError extends StoreClosedError {
-  // The cast keeps the released type of `StoreUnavailableError.code`.
-  override readonly code = "RELEASE_TOO_OLD" as never;
-
-  /** @param message - the server's, which is the same for every operation */
-  constructor(message: string, options: ErrorOptions & { readonly sqlState: string }) {
-    super("", options);
-    this.message = message;
-  }
-}
-
 /** A setting or argument is invalid. */
 export class InvalidConfigError extends SagascopeError {
   readonly code = "INVALID_CONFIG";

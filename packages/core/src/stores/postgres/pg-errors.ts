@@ -1,10 +1,6 @@
-import {
-  ReleaseTooOldError,
-  SagascopeError,
-  StoreClosedError,
-  StoreUnavailableError,
-} from "../../kernel/errors.ts";
+import { SagascopeError, StoreClosedError, StoreUnavailableError } from "../../kernel/errors.ts";
 import { isError } from "../../kernel/realm.ts";
+import { ReleaseTooOldError } from "../../kernel/release-too-old.ts";
 
 /** SQLSTATE prefixes of errors that the data in a statement causes. Retrying the same data cannot help. */
 const DATA_SQLSTATES = [
