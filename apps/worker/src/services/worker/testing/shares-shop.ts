@@ -1,0 +1,60 @@
+import { randomUUID } from "node:crypto";
+import { createEnvelope, kafkaBroker } from "@sagascope/core";
+import { ConfiguredClient } from "@sagascope/core/postgres";
+import { loadTestKafka } from "../../../../../../packages/core/src/testing/fixtures/kafka-installation.ts";
+import type { TestKafka } from "../../../../../../packages/core/src/testing/fixtures/test-kafka.ts";
+import type { OwnCluster } from "./own-cluster.ts";
+import { type SharesBank, startSharesBank } from "./shares-bank.ts";
+import { startWorker, type WorkerProcess } from "./start-worker.ts";
+
+const PROJECT = new URL("./shares-project.ts", import.meta.url);
+const PARTITIONS = 8;
+
+/** `shares-project.ts` with its Kafka topics, its bank and its customers. The caller provides the databases. */
+export interface SharesShop {
+  readonly bank: SharesBank;
+  startWorker(databaseUrl: string, settings: Readonly<Record<string, string>>): WorkerProcess;
+  /** Publish an order's start to the topic of all shares. A refused order compensates its reservation and its payment. */
+  place(order: string, isRefused: boolean): Promise<void>;
+  /** Kill the workers, and disconnect. */
+  close(): Promise<void>;
+}
+
+export async function openSharesShop(kafka: TestKafka): Promise<SharesShop> {
+  const topic = `shop-${randomUUID()}`;
+  await Promise.all([topic, `${topic}.bank`].map((name) => kafka.createTopic(name, PARTITIONS)));
+  const broker = kafkaBroker({ url: kafka.url, client: loadTestKafka(), timeoutMs: 30_000 });
+  const bank = await startSharesBank(broker, topic);
+  const workers: WorkerProcess[] = [];
+  return {
+    bank,
+    startWorker(databaseUrl, settings) {
+      const variables = { ...settings, TEST_KAFKA_URL: kafka.url, TEST_TOPIC: topic };
+      const worker = startWorker(databaseUrl, bank.url, PROJECT, variables);
+      workers.push(worker);
+      return worker;
+    },
+    place(order, isRefused) {
+      const start = { type: "xsm.order.sagascope.start", source: "shop", subject: order };
+      return broker.publish(topic, createEnvelope({ ...start, data: { order, isRefused } }));
+    },
+    async close() {
+      await Promise.all(workers.map((worker) => worker.kill()));
+      await bank.close();
+      await broker.close();
+    },
+  };
+}
+
+export function databaseUrlOn({ url }: OwnCluster, database: string): string {
+  return new URL(`/${database}`, url).href;
+}
+
+/** Run one statement on a connection of its own, which no stopped server can have broken. */
+export async function queryOnce<Row extends object>(
+  connectionString: string,
+  text: string,
+): Promise<Row[]> {
+  const client = await new ConfiguredClient({ connectionString }).connect();
+  return (await client.query<Row>(text).finally(() => client.end())).rows;
+}
