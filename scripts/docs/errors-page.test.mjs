@@ -21,7 +21,7 @@ const GUIDANCE = {
   no_instance:
     "Check the event's subject. If the event only came too early, start the instance, then replay.",
   foreign_subject:
-    "If it came through Kafka, check [its producer's key and partitioner](../how-to/use-several-databases.md#producers).",
+    "If it came through Kafka, check [its producer's key and partitioner](../how-to/use-several-databases.md#send-events).",
   idempotency_mismatch:
     "The first event was processed, and this one was not. If you need both, have the producer send this one with a new id, or a new key if you set `dedupKey`. Then resolve the dead letter.",
   causation_depth:

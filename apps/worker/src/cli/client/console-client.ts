@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
+import { readShare } from "@sagascope/core/internal/share";
 import type { CommandView, LetterSummary } from "@sagascope/core/postgres";
 import { getReport, isOpen } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
@@ -36,6 +37,11 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
     listInstancesOfSubject: (subject) => commandLine.instancesOfSubject.query({ subject }),
     findInstance: async (machineId, subject) =>
       (await commandLine.instance.query({ machineId, subject })) ?? undefined,
+    findShare: () =>
+      api.shares.own.query().then(
+        ({ share }) => readShare(share),
+        () => undefined,
+      ),
     listCharts: (ids) =>
       commandLine.charts.query({ ids: [...ids] }).catch(onOlderConsole(() => [])),
     async diagnoseSubject(subject) {

@@ -40,6 +40,7 @@ import type {
   UnsealRequest,
 } from "@sagascope/core/internal";
 import type { PauseInDoubt } from "@sagascope/core/internal/reasons";
+import type { Share } from "@sagascope/core/internal/share";
 import type { FilterStatus } from "@sagascope/core/internal/status";
 import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
 
@@ -138,6 +139,8 @@ export interface OperatorClient {
   }): Promise<readonly ListedInstance[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
   findInstance(machineId: string, subject: string): Promise<ShownInstance | undefined>;
+  /** Undefined if the database has no share, or cannot report one. */
+  findShare(): Promise<Share | undefined>;
   /** Empty if the console is older than 0.5. */
   listCharts(ids: readonly number[]): Promise<readonly StoredChart[]>;
   diagnoseSubject(subject: string): Promise<SubjectReport>;

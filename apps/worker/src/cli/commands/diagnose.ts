@@ -8,6 +8,7 @@ import {
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
+import { ownerHint } from "../find-key.ts";
 import { suggestionText } from "../request-text.ts";
 import { readStepNamesOfSubject, type StepNames } from "../step-names.ts";
 import { shortened, tableText, timeText } from "../table-text.ts";
@@ -24,7 +25,10 @@ export const diagnose = defineCommand({
       namesOf: await readStepNamesOfSubject(client, subject),
     }));
     if (found.diagnosis === undefined) {
-      throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
+      const hint = await withClient(invocation, (client) => ownerHint(client, subject));
+      throw new NotFoundError(
+        `subject '${subject}' has no instance and no open dead letter${hint}`,
+      );
     }
     const { displayStatus } = found;
     const retries = found.instances.flatMap((one) => one.retries ?? []);

@@ -9,7 +9,7 @@ import { argumentsOf } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
-import { findByKey } from "../find-key.ts";
+import { findByKey, ownerHint } from "../find-key.ts";
 import { ledgerText } from "../ledger-text.ts";
 import { choice, rowLimit, text } from "../options.ts";
 import { readStepNames, type StepNames } from "../step-names.ts";
@@ -44,7 +44,9 @@ export const instancesShow = defineCommand({
           : namesOf(argumentsOf(positionals, ["MACHINE", "SUBJECT"]));
       const instance = await client.findInstance(machineId, subject);
       if (instance === undefined) {
-        throw new NotFoundError(`machine '${machineId}' has no instance '${subject}'`);
+        throw new NotFoundError(
+          `machine '${machineId}' has no instance '${subject}'${await ownerHint(client, subject)}`,
+        );
       }
       const { instances } = await client.diagnoseSubject(subject);
       const names = (await readStepNames(client, [instance]))(instance.chartId);

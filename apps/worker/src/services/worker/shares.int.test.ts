@@ -12,6 +12,7 @@ import { shareOf } from "@sagascope/core/internal/share";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
 import { createTestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { runHere } from "../../cli/testing/run-here.ts";
 import { startWorker, type Worker } from "../../index.ts";
 
 type Database = Awaited<ReturnType<typeof createTestDatabase>>;
@@ -124,6 +125,18 @@ describe("two shares", () => {
       () => client.result(order, subject),
     ])
       await expect(call()).rejects.toMatchObject({ code: "FOREIGN_SUBJECT", owner: "2/2" });
+  });
+
+  it("the CLI names the owner of another share's subject", async () => {
+    const [subject = ""] = subjectsOf(2, "asked");
+    for (const argv of [
+      ["instances", "send", `order/${subject}`, "PING", "--reason", "test"],
+      ["instances", "show", "order", subject],
+      ["diagnose", subject],
+    ]) {
+      const { stderr } = await runHere({ DATABASE_URL: databases[0].url }, argv);
+      expect(stderr).toContain("the subject belongs to share 2/2");
+    }
   });
 
   it("a client of both reports a list in the wrong order", async () => {
