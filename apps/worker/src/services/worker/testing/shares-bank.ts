@@ -54,6 +54,7 @@ export async function startSharesBank(broker: Broker, topic: string): Promise<Sh
         () => response.destroy(),
       );
   });
+  server.keepAliveTimeout = 0; // closing an idle connection could fail a call that has just reused it
   await once(server.listen(0, "127.0.0.1"), "listening");
 
   const answer = async ({ subject, data, extensions }: Envelope): Promise<void> => {
