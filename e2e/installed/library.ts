@@ -27,3 +27,14 @@ export async function checkEntryPoints(folder: Folder, names: readonly string[])
     await folder.run(`node "${tsc}" --strict --noEmit --module node16 --skipDefaultLibCheck`),
   ).toBe("");
 }
+
+/** Our declarations pass `exactOptionalPropertyTypes`. XState's do not, so its errors are ignored. Run after {@link checkEntryPoints}. */
+export async function checkExactOptionals(folder: Folder): Promise<void> {
+  const tsc = path.join(ROOT, "node_modules/typescript/bin/tsc");
+  const errors = await folder.run(
+    `node "${tsc}" --strict --exactOptionalPropertyTypes --noEmit --module node16 --skipDefaultLibCheck || true`,
+  );
+  expect(errors.split("\n").filter((line) => /^(?!node_modules\/xstate\/)\S/.test(line))).toEqual(
+    [],
+  );
+}

@@ -10,7 +10,7 @@ import {
 import { checkDeclarations } from "../installed/declarations.ts";
 import { createDatabase, runComposeFile } from "../installed/deployment.ts";
 import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
-import { checkEntryPoints } from "../installed/library.ts";
+import { checkEntryPoints, checkExactOptionals } from "../installed/library.ts";
 import { checkProjectEnvironment } from "../installed/reloading.ts";
 import { packInto, startTutorialProject, takeInstallation } from "../installed/tutorial.ts";
 import { checkXStateMachine } from "../installed/xstate.ts";
@@ -86,6 +86,7 @@ test.describe("a project that has installed the npm package", () => {
     test("whose entry points load from ESM and CommonJS, and pass a strict tsc", async () => {
       alone.write("tsconfig.json", '{ "compilerOptions": { "types": ["node"] } }');
       await checkEntryPoints(alone, listCoreEntryPoints(alone));
+      await checkExactOptionals(alone);
     });
 
     test("whose sagas and machines can be exported with declarations, at 60 steps too", () =>

@@ -107,7 +107,7 @@ export interface HistoryRow extends Omit<HistoryWrite, "snapshot"> {
 
 export type EffectStatus = "waiting" | "pending" | "done" | "failed" | "cancelled" | "dead";
 
-export interface EffectRow extends Omit<EffectWrite, "call" | "commandId"> {
+export interface EffectRow extends Omit<EffectWrite, "call" | "commandId" | "replay"> {
   readonly id: number;
   readonly project: string;
   readonly shard: number;
