@@ -160,9 +160,16 @@ it.skipIf(isMissing)(
       expect(instances.map(({ subject }) => shareOf(subject, 4))).toEqual(
         Array(orders.length / 2).fill(share),
       );
-      expect(
-        await queryOnce(urlOf(share), "SELECT subject, reason, errors FROM sagascope.dead_letter"),
-      ).toEqual([]);
+      const letters = await queryOnce<{ subject: string; reason: string; step: string }>(
+        urlOf(share),
+        "SELECT subject, reason, errors -> 0 ->> 'source' AS step FROM sagascope.dead_letter",
+      );
+      // If a fault interrupts a call whose repeat is refused, the engine must report that the first may have taken effect.
+      const unexpected = letters.filter(
+        ({ subject, reason, step }) =>
+          !(reason === "unknown_outcome" && step === "ship" && expected.get(subject) === UNDONE),
+      );
+      expect(unexpected).toEqual([]);
     }
   },
 );
