@@ -1,8 +1,13 @@
+import { createRequire } from "node:module";
 import { env } from "node:process";
 import { defineProject, kafkaBroker, type Project, sagaBuilder, toBroker } from "@sagascope/core";
-import { loadTestKafka } from "../../../../../../packages/core/src/testing/fixtures/kafka-installation.ts";
 
-const { TEST_KAFKA_URL = "", TEST_TOPIC = "", TEST_SERVICES_URL = "" } = env;
+const {
+  TEST_KAFKA_URL = "",
+  TEST_KAFKA_CLIENT = "",
+  TEST_TOPIC = "",
+  TEST_SERVICES_URL = "",
+} = env;
 /** Longer than any test, so that only a lost command or reply can leave a saga unfinished. */
 const TIMEOUT_MS = 3_600_000;
 
@@ -48,7 +53,8 @@ const order = sagaBuilder<Order>("order")
   })
   .machine();
 
-const broker = kafkaBroker({ url: TEST_KAFKA_URL, client: loadTestKafka(), leaseMs: 6_000 });
+const client = createRequire(import.meta.url)(TEST_KAFKA_CLIENT);
+const broker = kafkaBroker({ url: TEST_KAFKA_URL, client, leaseMs: 6_000 });
 
 /** Orders whose child saga charges a bank over Kafka. Starts and replies arrive on `TEST_TOPIC`. */
 const project: Project = defineProject({

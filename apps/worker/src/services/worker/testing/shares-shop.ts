@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { createEnvelope, kafkaBroker } from "@sagascope/core";
 import { ConfiguredClient } from "@sagascope/core/postgres";
-import { loadTestKafka } from "../../../../../../packages/core/src/testing/fixtures/kafka-installation.ts";
-import type { TestKafka } from "../../../../../../packages/core/src/testing/fixtures/test-kafka.ts";
+import { loadTestKafka, type TestKafka, testKafkaFile } from "@sagascope/core/testing";
 import type { OwnCluster } from "./own-cluster.ts";
 import { type SharesBank, startSharesBank } from "./shares-bank.ts";
 import { startWorker, type WorkerProcess } from "./start-worker.ts";
@@ -29,7 +28,12 @@ export async function openSharesShop(kafka: TestKafka): Promise<SharesShop> {
   return {
     bank,
     startWorker(databaseUrl, settings) {
-      const variables = { ...settings, TEST_KAFKA_URL: kafka.url, TEST_TOPIC: topic };
+      const variables = {
+        ...settings,
+        TEST_KAFKA_URL: kafka.url,
+        TEST_KAFKA_CLIENT: testKafkaFile(),
+        TEST_TOPIC: topic,
+      };
       const worker = startWorker(databaseUrl, bank.url, PROJECT, variables);
       workers.push(worker);
       return worker;
