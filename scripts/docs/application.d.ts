@@ -42,7 +42,7 @@ declare module "*/order.js" {
 declare module "*/providers.js" {
   export const bank: {
     charge(cents: number, key: string): Promise<{ id: string }>;
-    refund(chargeKey: string | undefined): Promise<void>;
+    refund(chargeKey: string): Promise<void>;
   };
   export const carrier: { ship(address: string, key: string): Promise<{ tracking: string }> };
 }

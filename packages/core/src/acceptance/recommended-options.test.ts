@@ -53,9 +53,13 @@ describe("a bug in a descendant", () => {
     "refunds nothing if %s pauses on bugs, and a resume completes the order",
     async (_who, options, ofStep) => {
       const { shop, machines } = declare(options, ofStep);
-      const { after, operate } = await startOrder(machines);
+      const { engine, after, operate } = await startOrder(machines);
       expect(await after()).toMatchObject({ state: "steps.ship", letters: ["paused"] });
       expect(shop.books()).toEqual(["charge", "pack"]);
+      await expect(engine.client.result("order", "o-1", { timeoutMs: 0 })).rejects.toMatchObject({
+        reason: "stuck",
+        deadLetterId: (await engine.openLetters())[0]?.id,
+      });
       shop.errors.clear();
       await operate({ kind: "resume" });
       expect(await after()).toMatchObject({ state: "completed", letters: [] });
@@ -97,4 +101,22 @@ describe("project check", () => {
     ];
     expect(noteOf(...sagas)).toBeUndefined();
   });
+});
+
+it("a resume that completes the cancellation of a child's read-only step has succeeded, although the bug remains", async () => {
+  const shop = createProviders();
+  shop.errors.set("note", bug);
+  const fee = sagaBuilder("fee")
+    .step("note", { invoke: shop.undoable("note").invoke, readOnly: true })
+    .machine();
+  const order = sagaBuilder("order", recommendedOptions)
+    .step("charge", shop.undoable("charge"))
+    .step("fee", { invoke: fee, input: () => ({}) });
+  const { engine, after, operate } = await startOrder([order.machine(), fee]);
+  await after();
+  await engine.client.cancel("order", "o-1");
+  await after();
+  expect(await operate({ kind: "resume" })).toMatchObject({ result: { outcome: "processed" } });
+  expect(await after()).toMatchObject({ state: "failed", letters: [] });
+  expect(shop.books()).toEqual([]);
 });

@@ -61,7 +61,7 @@ it("an answer is refused if the service has replied since it was offered", async
   const resolve = advice("resolve");
   await work();
   expect((await run(resolve, { answer: "undone" })).refusals[0]).toContain(
-    "its service has answered late",
+    "its service has reported an outcome since",
   );
 });
 

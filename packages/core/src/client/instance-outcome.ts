@@ -78,14 +78,24 @@ export function failureOf(
   });
 }
 
-/** The error for a wait that timed out, which describes what the instance is waiting for. */
+/**
+ * The error for a wait that timed out, which describes what the instance is waiting for.
+ *
+ * @param ledger - that of a saga which waits for a child, to find a descendant that waits for an operator
+ */
 export function timeoutOf(
   key: InstanceKey,
   { instance }: InstanceReading,
   pending: PendingWork,
+  ledger: readonly LedgerEntry[] = [],
 ): NoResultError {
   const { events, calls, timers, letter, hasWorker, heldBecause } = pending;
   const states = instance?.states ?? [];
+  const paused = pausedChildOf(ledger);
+  if (paused !== undefined) {
+    const message = `${nameOf(key)} is stuck in ${quoted(states)}: dead letter ${paused.id} is open for ${nameOf(paused.child)}`;
+    return new NoResultError(message, { reason: "stuck", states, deadLetterId: paused.id });
+  }
   const reasons = [
     ...(hasWorker ? [] : ["no worker is running"]),
     ...(heldBecause === undefined ? [] : [`it is held because ${heldBecause}`]),
@@ -149,6 +159,19 @@ function childLetterOf(
       child?.phase === "failed" && entry.compensation?.error && entry.declared === undefined;
     if (child && entry.deadLetterId && (awaitsOperator(entry) || hasFailedToUndo))
       return { id: entry.deadLetterId, child };
+  }
+  return undefined;
+}
+
+/** A running descendant whose step has stopped with a dead letter. */
+function pausedChildOf(ledger: readonly LedgerEntry[]): ReturnType<typeof childLetterOf> {
+  for (const { child, isPending } of ledger) {
+    if (child === undefined || !isPending) continue;
+    const id = child.ledger.find(
+      (one) => one.isPending && !one.child && one.deadLetterId,
+    )?.deadLetterId;
+    const found = id === undefined ? pausedChildOf(child.ledger) : { id, child };
+    if (found !== undefined) return found;
   }
   return undefined;
 }

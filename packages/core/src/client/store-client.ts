@@ -113,7 +113,12 @@ export function createStoreClient(
       const failure = failureOf(key, reading, saga?.ledger);
       if (failure !== undefined) throw failure;
       if (reading.instance?.status === "done") return stateOf(reading.instance).output as never;
-      throw timeoutOf(key, reading, await store.findPending(key));
+      const pending = await store.findPending(key);
+      const family =
+        pending.calls.length > 0 && reading.instance && isSaga(reading.instance.snapshot)
+          ? await store.readLedger(key)
+          : undefined;
+      throw timeoutOf(key, reading, pending, family?.ledger);
     },
 
     close: settling.close,

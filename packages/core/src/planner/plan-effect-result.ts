@@ -19,6 +19,7 @@ import {
   type Settlement,
   settleOnly,
 } from "../ports/step-commit.ts";
+import type { CallStep } from "../sagas/saga-model.ts";
 import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
 import {
   childReportOf,
@@ -136,7 +137,9 @@ function failedPlan(
     const isPaused = wasPaused(runtime, effect);
     // The cancellation was waiting for this step to end, so a failure without an effect is what the operator wanted.
     const isWanted =
-      isPaused && unconfirmed === undefined && isCancelling(runtime.compiled, instance.snapshot);
+      isPaused &&
+      leavesNoDoubt(runtime.saga?.calls.get(effect.ref), unconfirmed) &&
+      isCancelling(runtime.compiled, instance.snapshot);
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
       ...(isPaused ? resolved(effect) : []),
@@ -185,6 +188,18 @@ export function unconfirmedOf(
   if (errors.at(-1)?.child?.isReported) return undefined;
   const message = unconfirmedBecause({ errors, deaths });
   return message === undefined ? undefined : { ref, attempts, message };
+}
+
+/** Whether a failed call needs no operator: it had no effect, can have none, or is compensated anyway. */
+export function leavesNoDoubt(
+  step: CallStep | undefined,
+  unconfirmed: CallFacts["unconfirmed"],
+): boolean {
+  return (
+    unconfirmed === undefined ||
+    step?.isReadOnly === true ||
+    step?.compensation?.isOnFailure === true
+  );
 }
 
 function sentOf({ outcome: { sent } }: EffectResultWork) {

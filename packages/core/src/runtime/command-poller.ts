@@ -101,14 +101,17 @@ async function perform(deps: CommandPollerDependencies, command: CommandRecord):
   }
 }
 
-/** The lane that orders a command, or undefined if it needs none. */
+/**
+ * The lane that orders a command, or undefined if it needs none. A resolution needs one too: beside a replay of the same
+ * dead letter, both would pass their checks.
+ */
 async function laneOf(
   { commands }: CommandPollerDependencies,
-  { kind, target, lane }: CommandRecord,
+  { target, lane }: CommandRecord,
 ): Promise<LaneName | undefined> {
   const { machineId, subject, letterId } = target;
   if (machineId !== undefined && subject !== undefined) return { machineId, subject };
-  if (kind === "resolve" || letterId === undefined) return undefined;
+  if (letterId === undefined) return undefined;
   const found = lane ?? (await findLane(commands, letterId));
   // Dead letters without a subject are unordered, so each gets its own lane.
   return found?.subject === "" ? { ...found, subject: letterId } : found;

@@ -6,7 +6,7 @@ import { InvalidSagaError } from "./errors.ts";
 import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
-import type { Limits, SagaCall, SagaContext, SentKey, Stored } from "./saga-types.ts";
+import type { Limits, SagaCall, SagaContext, SentKey, Stored, UndoKeys } from "./saga-types.ts";
 import { optionsOf } from "./step-options.ts";
 import { checkTolerance, type Tolerance } from "./tolerance.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -36,7 +36,7 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
       ItemCall<Input, Results, Item> & SentKey,
       NoInfer<Result>,
       ItemCall<Input, Results, Item> &
-        SentKey & { readonly result: Stored<NoInfer<Result>> | undefined }
+        UndoKeys & { readonly result: Stored<NoInfer<Result>> | undefined }
     >,
     ChildOptions<ItemArguments<Input, Results, Item>, ChildInput> {
   /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. */
@@ -53,7 +53,7 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
 }
 
 type ItemCompensation<Input, Results, Item, Result> = (
-  call: ItemCall<Input, Results, Item> & SentKey & { readonly result: Result },
+  call: ItemCall<Input, Results, Item> & UndoKeys & { readonly result: Result },
 ) => Promise<unknown>;
 
 /** The options of `forEach`. Timeouts and retry policies apply to each item. */

@@ -60,6 +60,12 @@ export interface SentKey {
   readonly firstSentAt: Date;
 }
 
+/** What the compensation of a call receives. */
+export interface UndoKeys extends SentKey {
+  /** The `idempotencyKey` of the call that it undoes. Only a call that a release before 0.3 made has none. */
+  readonly stepIdempotencyKey: string;
+}
+
 /** A value after it has been stored as JSON. */
 export type Stored<Value> = unknown extends Value
   ? JsonValue
@@ -109,7 +115,7 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result, C
     Lookups<
       SagaCall<Input, Results> & SentKey,
       NoInfer<Result>,
-      CompensationCall<Input, Results, Stored<NoInfer<Result>>> & SentKey
+      CompensationCall<Input, Results, Stored<NoInfer<Result>>> & UndoKeys
     >,
     ChildOptions<Pick<SagaCall<Input, Results>, "subject" | "context">, ChildInput> {
   /**
@@ -133,7 +139,7 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result, C
           Results & { readonly [Key in Name]: Stored<NoInfer<Result>> },
           Stored<NoInfer<Result>>
         > &
-          SentKey,
+          UndoKeys,
       ) => Promise<unknown>);
   readonly compensateOnFailure?: false;
 }
@@ -163,7 +169,7 @@ export interface AlwaysCompensatedStepOptions<
           Results & { readonly [Key in Name]?: Stored<NoInfer<Result>> },
           Stored<NoInfer<Result>>
         > &
-          SentKey,
+          UndoKeys,
       ) => Promise<unknown>);
 }
 

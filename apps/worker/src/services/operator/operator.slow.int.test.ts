@@ -5,6 +5,7 @@ import {
   sagaBuilder,
   silentLogger,
 } from "@sagascope/core";
+import { fromPg } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { createBank } from "../../../../../packages/core/src/acceptance/family-shop.ts";
@@ -16,6 +17,7 @@ import {
   startWorker,
   type Worker,
 } from "../../index.ts";
+import { awaitRepair } from "./await-repair.ts";
 
 const ADA = { actor: "ada", reason: "checked with the bank" };
 const BOB = { actor: "bob", reason: "the customer called" };
@@ -48,17 +50,21 @@ let worker: Worker;
 let client: ReturnType<typeof createClient>;
 let operator: Operator;
 
-beforeAll(async () => {
-  database = await createTestDatabase({ migrated: false });
-  const databaseUrl = database.url;
-  await migrate({ databaseUrl });
+function startOwnWorker(): Promise<Worker> {
   const project = defineProject({ name: "shop", machines: [order, parcel] });
-  worker = await startWorker(project, {
-    databaseUrl,
+  return startWorker(project, {
+    databaseUrl: database.url,
     migrate: false,
     logger: silentLogger,
     env: {},
   });
+}
+
+beforeAll(async () => {
+  database = await createTestDatabase({ migrated: false });
+  const databaseUrl = database.url;
+  await migrate({ databaseUrl });
+  worker = await startOwnWorker();
   client = createClient({ databaseUrl });
   operator = createOperator({ databaseUrl });
 });
@@ -169,6 +175,36 @@ it("sends an expired key again only with an answer, and continues with a supplie
   });
   expect(await client.result(parcel, "expired")).toMatchObject({ ship: { id: "by hand" } });
 });
+
+it.each(["kept", "undone"] as const)(
+  "refuses the answer '%s' if a replay was submitted at the same moment",
+  async (answer) => {
+    const subject = `raced-${answer}`;
+    await startBlocked(subject, { charge: "lost" });
+    const [replay, resolve] = [
+      await getAction(subject, "replay"),
+      await getAction(subject, "resolve"),
+    ];
+    await worker.stop(); // so that the next one claims both commands together
+    const ids: string[] = [];
+    for (const [action, options] of [
+      [replay, ADA],
+      [resolve, { ...BOB, answer }],
+    ] as const) {
+      await operator.apply(action, { ...options, timeoutMs: 0 });
+      const { rows } = await database.pool.query(
+        "SELECT max(id) AS id FROM sagascope.operator_command",
+      );
+      ids.push(rows[0].id);
+    }
+    worker = await startOwnWorker();
+
+    const statuses = [];
+    for (const id of ids)
+      statuses.push((await awaitRepair(fromPg(database.pool), id, 30_000)).status);
+    expect([statuses, bank.books()]).toEqual([["succeeded", "refused"], []]);
+  },
+);
 
 it("leaves a repair pending without a worker, and stops once the database needs a newer release", async () => {
   await startBlocked("late", { charge: "lost" });

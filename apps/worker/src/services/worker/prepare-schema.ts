@@ -15,7 +15,9 @@ class NotMigratedError extends SagascopeError {
 
   constructor(missing: readonly string[], advice: string) {
     const more = missing.length > 1 ? ` and ${missing.length - 1} more` : "";
-    super(`the database lacks ${missing[0]}${more}: run 'sagascope migrate'. ${advice}`);
+    super(
+      `the database lacks ${missing[0]}${more}: run 'sagascope migrate', or call migrate() in a deploy step. ${advice}`,
+    );
   }
 }
 

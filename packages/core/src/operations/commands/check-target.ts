@@ -84,7 +84,7 @@ async function describeChange(
     ({ id, errorName }) => letters.includes(id) && isLateReport(errorName),
   );
   const causes = [
-    isReported && "its service has answered late",
+    isReported && "its service has reported an outcome since",
     last && `the last action was '${last.action}', by ${last.actor} at ${last.at}`,
   ].filter(Boolean);
   const who = causes.join(", and ") || "no operator has acted on it";

@@ -13,6 +13,7 @@ import {
   type EffectResultWork,
   effectError,
   isUnstorable,
+  leavesNoDoubt,
   resolved,
   unconfirmedOf,
 } from "../plan-effect-result.ts";
@@ -87,7 +88,10 @@ function failedPlan(
     failedMin: effect.call.forEach?.failuresMax,
   };
   // A stopped group was waiting for this item to end, so a failure without an effect is what the operator wanted.
-  const isWanted = step && effect.call.forEach?.isStopped && !unconfirmedOf(effect, errors);
+  const isWanted =
+    step &&
+    effect.call.forEach?.isStopped &&
+    leavesNoDoubt(runtime.saga?.calls.get(groupRefOf(ref)), unconfirmedOf(effect, errors));
   const settlements: readonly Settlement[] = [
     { kind: "effect-failed", effectId, token, errors },
     ...resolved(effect),
