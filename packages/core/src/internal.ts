@@ -420,7 +420,7 @@ export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
-export { claimShare } from "./stores/postgres/shares/claim-share.ts";
+export { claimShare, releaseShare } from "./stores/postgres/shares/claim-share.ts";
 export {
   type DatabaseIdentity,
   findShare,

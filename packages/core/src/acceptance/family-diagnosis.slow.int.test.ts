@@ -130,6 +130,14 @@ async function failRefund(subject: string): Promise<Diagnosis> {
   return diagnosisAt(subject, "failed");
 }
 
+it("a parent names the steps that its failed descendants have compensated", async () => {
+  shop.errors.set("declare", refusal);
+  await client.start(order, "o-0");
+  expect((await diagnosisAt("o-0", "compensated")).summary).toContain(
+    "Compensated: ship › clear › duties, hold.",
+  );
+});
+
 describe("a grandchild's failed refund", () => {
   it("is one cause, with its path, its error once, and what remains in effect", async () => {
     const diagnosis = await failRefund("o-1");

@@ -31,7 +31,8 @@ export const REASON_TEXTS = {
     label: "the subject belongs to another database",
     advice: {
       situation: "a replay cannot move the event to the share that owns its subject",
-      action: "send the event to the share that the error names, then resolve this dead letter",
+      action:
+        "send the event to the share that the error names, then resolve this dead letter; if it came through Kafka, check its key and its producer's partitioner",
     },
   },
   idempotency_mismatch: { ...RETRIED, label: "the id was already used for different content" },

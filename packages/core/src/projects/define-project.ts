@@ -188,7 +188,7 @@ function requireRelays(
     if (!topics.has(relay.topic)) {
       throw new InvalidProjectError(
         `relays[${index}].topic`,
-        `'${relay.topic}' is not among the topics`,
+        `'${relay.topic}' is not among the topics: ${[...topics].join(", ")}`,
       );
     }
   }

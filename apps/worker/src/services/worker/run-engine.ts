@@ -9,6 +9,7 @@ import {
   noteRetention,
   postgresAlertStore,
   postgresRetentionStore,
+  releaseShare,
   retireWorker,
   startAlertWatch,
   waitAtMost,
@@ -128,9 +129,10 @@ export async function withSession<Result>(
   const sql = fromPgPool(pools.work);
   const sweeps = setInterval(() => void sweepSessions(pools, logger), SESSION_SWEEP_MS);
   let registering: Promise<Registration> | undefined;
+  let isShareNew = false;
   try {
     await unlessAborted(signal, prepare(context, pools));
-    await unlessAborted(signal, claimShare(sql, env.share));
+    isShareNew = await unlessAborted(signal, claimShare(sql, env.share));
     registering = keepRegistered(sql, project, { logger, isReconnect, rollbackMs: env.rollbackMs });
     const registration = await unlessAborted(signal, registering);
     const retention = { policy: env.retention, letters: project.letterRetention ?? {} };
@@ -141,6 +143,8 @@ export async function withSession<Result>(
     refused.throwIfAborted();
     return result;
   } catch (error) {
+    if (isShareNew)
+      await waitAtMost(CLEANUP_MS, Promise.allSettled([releaseShare(sql, [...workerIds])]));
     throw refused.reason ?? error;
   } finally {
     clearInterval(sweeps);

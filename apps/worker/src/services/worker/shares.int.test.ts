@@ -9,11 +9,11 @@ import {
 } from "@sagascope/core";
 import { actOnSchedule, listLimits, listSchedules } from "@sagascope/core/internal";
 import { shareOf } from "@sagascope/core/internal/share";
-import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
+import { fromPgPool, publishEvents, registerProject } from "@sagascope/core/postgres";
 import { createTestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../cli/testing/run-here.ts";
-import { startWorker, type Worker } from "../../index.ts";
+import { createOperator, startWorker, type Worker } from "../../index.ts";
 
 type Database = Awaited<ReturnType<typeof createTestDatabase>>;
 
@@ -173,6 +173,12 @@ describe("two shares", () => {
     await expect
       .poll(() => rowsOf(databases[0], text), WAIT)
       .toEqual([{ subject, reason: "foreign_subject", message }]);
+    const operator = createOperator({ databaseUrl: databases[0].url });
+    onTestFinished(() => operator.close());
+    expect(await operator.diagnose(subject ?? "")).toMatchObject({
+      summary: expect.stringContaining("Send the event to that share before you resolve"),
+      causes: [{ actions: [{ kind: "resolve" }] }],
+    });
   });
 
   it("each database applies its part of a limit", async () => {
@@ -243,4 +249,20 @@ it("a client works before the migration that adds shares", async () => {
   const client = createClient({ databaseUrl: database.url });
   onTestFinished(() => client.close().then(() => database.drop()));
   expect(await client.start(order, "o-1", {})).toEqual({ alreadyKnown: false });
+});
+
+it("a first start that fails does not keep its share", async () => {
+  const database = await createTestDatabase();
+  onTestFinished(() => database.drop());
+  const machines = [
+    sagaBuilder("order")
+      .step("pack", { invoke: async () => null })
+      .machine(),
+  ];
+  const project = defineProject({ name: "shop", machines });
+  await registerProject(fromPgPool(database.pool), project);
+  const clashing = defineProject({ name: "other", machines });
+  await expect(start(clashing, database, "1/3")).rejects.toThrow("'order'");
+  await (await start(project, database, "1/2")).stop();
+  expect(await rowsOf(database, "SELECT name FROM sagascope.share")).toEqual([{ name: "1/2" }]);
 });

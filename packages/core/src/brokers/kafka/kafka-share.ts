@@ -31,7 +31,7 @@ export function kafkaShare(reading: ShareReading, declared: number | undefined):
       if (stored === partitions) return;
       throw new InvalidConfigError(
         `topic '${topic}'`,
-        `had ${stored} partitions and now has ${partitions}, so a subject's new events may overtake its unread ones; to read on, set 'partitions: ${partitions}' in kafkaBroker()`,
+        `had ${stored} partitions and now has ${partitions}, so a subject's new events may overtake its unread ones; to resume reading, set 'partitions: ${partitions}' in kafkaBroker()`,
       );
     },
   };

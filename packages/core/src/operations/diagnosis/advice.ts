@@ -218,7 +218,12 @@ function unknownOutcomeActions(
 }
 
 /** The reasons of an event that its instance can no longer take. */
-const UNREPLAYABLE: readonly unknown[] = ["instance_done", "too_late", "unused_event"];
+const UNREPLAYABLE: readonly unknown[] = [
+  "instance_done",
+  "too_late",
+  "unused_event",
+  "foreign_subject",
+];
 
 function letterActions(
   at: Explanation["at"],

@@ -448,6 +448,8 @@ function pivotNote({ pivot, isInDoubt, request }: ProblemOf<"stopped">): string 
 function letterClause(problem: ProblemOf<"dead-letter">): string {
   const { source, reason = "", work, attempts, error } = problem;
   if (!reasonTextsOf(reason).isFailure) return error ?? reasonTextsOf(reason).label;
+  if (reason === "foreign_subject")
+    return `${work || "an event"} was not processed (${error}). Send the event to that share before you resolve this; if it came through Kafka, check its key and its producer's partitioner`;
   if (source !== "state")
     return `${source === "effect" ? callName(work, problem) : `processing ${work || "a message"}`} ${failed(attempts, error)}`;
   if (reason === "max_attempts") return `its timer ${work} ${failed(attempts, error)}`;

@@ -10,7 +10,7 @@ import { isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { failureIn, type StepFailure } from "../failures/step-failure.ts";
-import { summarizeLedger } from "../ledger/ledger-summary.ts";
+import { remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
 import { childMachineOf, hasNoCompensation, isInDoubt, stepRefOfLetter } from "./letter-step.ts";
 import type { FailureFacts, LetterFacts } from "./subject-facts.ts";
 
@@ -35,8 +35,10 @@ export function failureFactsOf(
     step: failure.step,
     error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
   });
+  const summary = summarizeLedger(ledger);
   const facts = {
-    ...summarizeLedger(ledger),
+    ...summary,
+    compensated: [...compensatedInFailedChildren(ledger), ...summary.compensated],
     repeatable: saga.steps
       .filter((step) => isIrreversible(step) || step.child !== undefined)
       .map(({ name }) => name),
@@ -147,4 +149,18 @@ export function thrownText(errors: unknown, redactor: Redactor): string | undefi
   const [thrown, ...causes] =
     last?.code === "STEP_FAILED" && Array.isArray(last.causes) ? last.causes : [];
   return lastErrorText(thrown ? [{ ...thrown, causes }] : errors, redactor);
+}
+
+/** A child that failed counts as a step without an effect, although it may have undone steps of its own. */
+function compensatedInFailedChildren(ledger: readonly LedgerEntry[]): readonly string[] {
+  const labels = ledger.flatMap((entry) => {
+    const { step, child, isSuperseded } = entry;
+    if (child === undefined || isSuperseded || remainderOf(entry) !== undefined) return [];
+    const own = [
+      ...compensatedInFailedChildren(child.ledger),
+      ...summarizeLedger(child.ledger).compensated,
+    ];
+    return own.map((name) => `${step} › ${name}`);
+  });
+  return [...new Set(labels)];
 }

@@ -19,16 +19,36 @@ class ShareMismatchError extends SagascopeError {
   readonly fault = "caller";
 }
 
+/** $1 are the ids of the worker that asks. */
+const RELEASE_SHARE = `
+  WITH released AS (
+    DELETE FROM sagascope.share
+    WHERE NOT EXISTS (SELECT FROM sagascope.event) AND NOT EXISTS (SELECT FROM sagascope.instance)
+      AND NOT EXISTS (SELECT FROM sagascope.worker w WHERE w.id <> ALL ($1::text[]) AND ${workerIsAlive("clock_timestamp()")})
+    RETURNING name
+  )
+  DELETE FROM sagascope.share_topic WHERE EXISTS (SELECT FROM released)`;
+
+/** Undo {@link claimShare} after a first start that failed, unless the database has been used, so that the share can be corrected. */
+export async function releaseShare(pool: SqlPool, ownIds: readonly string[]): Promise<void> {
+  await pool.transaction("release share", async (sql) => {
+    await sql.query("lock workers", LOCK_WORKERS);
+    await sql.query("release share", RELEASE_SHARE, [ownIds]);
+  });
+}
+
 /**
  * Store a worker's share if the database has none, and otherwise compare the two.
  *
+ * @returns whether the database had no share before, and has one now
  * @throws {ShareMismatchError} if they differ, or if the database cannot take the share
  */
-export async function claimShare(pool: SqlPool, share: Share | undefined): Promise<void> {
-  const stored = (await findShare(pool)) ?? (share && (await storeShare(pool, share)));
-  if (stored === undefined) return;
+export async function claimShare(pool: SqlPool, share: Share | undefined): Promise<boolean> {
+  const earlier = await findShare(pool);
+  const stored = earlier ?? (share && (await storeShare(pool, share)));
+  if (stored === undefined) return false;
   const [held, given] = [shareText(stored), share && shareText(share)];
-  if (given === held) return;
+  if (given === held) return earlier === undefined;
   throw new ShareMismatchError(
     `this database holds share ${held}, but the worker has ${given === undefined ? "none" : `share ${given}`}; a database's share never changes, so check the database's URL, and the option 'share' or SAGASCOPE_SHARE`,
   );

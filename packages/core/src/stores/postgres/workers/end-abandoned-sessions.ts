@@ -23,7 +23,7 @@ export async function endAbandonedSessions(
   sql: Sql,
   abandonedMs = ABANDONED_MS,
 ): Promise<readonly number[]> {
-  const rows = await sql.query<{ pid: number }>("end abandoned sessions", END, [
+  const rows = await sql.query<{ pid: number }>("end abandoned connections", END, [
     WORKER_APPLICATION,
     abandonedMs,
   ]);
