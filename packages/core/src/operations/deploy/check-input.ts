@@ -4,12 +4,18 @@ import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isJsonObject, type JsonValue } from "../../kernel/json.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { parseInput } from "../../planner/take-step.ts";
+import type { ChartRecord } from "../../ports/records.ts";
 import type { DataParserOf } from "../../projects/data-schemas.ts";
 import { DataMismatchError } from "../../schemas/errors.ts";
 import type { ContextCheck, SampledInstance } from "./check-context.ts";
-import type { VersionInUse } from "./check-deploy.ts";
 
 const ADVICE = "the schema runs only at a start";
+
+/** A chart version, with the number of its running instances and some of them. */
+interface SampledVersion extends Pick<ChartRecord, "chart" | "machineId"> {
+  readonly instances: number;
+  readonly sample?: readonly SampledInstance[];
+}
 
 /** A field of the input that the new code would have given an instance, and that the instance does not have. */
 interface Difference {
@@ -22,7 +28,7 @@ interface Difference {
  * sampled instance. The texts name fields but no values, which may be secret.
  */
 export function checkInput(
-  { chart, machineId, instances, sample }: VersionInUse,
+  { chart, machineId, instances, sample }: SampledVersion,
   { compiled, definition, saga }: MachineRuntime,
   parserOf: DataParserOf,
 ): ContextCheck {
