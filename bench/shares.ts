@@ -2,6 +2,7 @@
  * Measures the database work per saga with one, two and four shares at the same total load; see bench/README.md. It starts
  * its own PostgreSQL and Kafka. `npx tsx bench/shares.ts [--shares 1,2,4] [--orders 3000] [--per-second 50]`
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { createCluster } from "../apps/worker/src/services/worker/testing/own-cluster.ts";
@@ -11,6 +12,7 @@ import {
   queryOnce,
   type SharesShop,
 } from "../apps/worker/src/services/worker/testing/shares-shop.ts";
+import { testKafkaFile } from "../packages/core/src/testing/fixtures/kafka-installation.ts";
 import { startOwnKafka } from "../packages/core/src/testing/fixtures/own-kafka.ts";
 import { testKafka } from "../packages/core/src/testing/fixtures/test-kafka.ts";
 import { countOf } from "./comparison/options.ts";
@@ -68,7 +70,7 @@ try {
 
 async function measureWith(count: number) {
   const names = Array.from({ length: count }, (_, at) => `shop${at + 1}`);
-  const shop = await openSharesShop(testKafka(kafka));
+  const shop = await openSharesShop(testKafka(kafka), testKafkaFile());
   try {
     for (const name of names) await queryOnce(server.url, `CREATE DATABASE ${name}`);
     await Promise.all(

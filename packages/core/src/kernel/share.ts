@@ -37,7 +37,7 @@ export function shareText({ index, count }: Share): string {
 export function shareOf(subject: string, count: number): number {
   if (!Number.isInteger(count) || count < 1)
     throw new InvalidConfigError("count", `must be an integer of at least 1, got ${count}`);
-  return ((murmur2(UTF8.encode(subject)) & 0x7fffffff) % count) + 1;
+  return ((murmur2(new TextEncoder().encode(subject)) & 0x7fffffff) % count) + 1;
 }
 
 /** Whether a database has a subject's instances. One without a share has all of them. */
@@ -91,7 +91,6 @@ export function requireOwnSubject(share: Share | undefined, subject: string): vo
     throw new ForeignSubjectError(subject, share);
 }
 
-const UTF8 = new TextEncoder();
 const SEED = 0x9747b28c;
 const MULTIPLIER = 0x5bd1e995;
 

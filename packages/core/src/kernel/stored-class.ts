@@ -1,19 +1,5 @@
-import { isError, isNativePrototype, isPlainPrototype, isPromise } from "./realm.ts";
-
-/** The information that JSON loses about an error, a class instance, or an object with omitted fields. */
-export interface StoredClass {
-  /** The names of the value's class and its ancestors, without `Error` and `Object`. Empty for a plain object. */
-  readonly names: readonly string[];
-  /** The names of the class's methods, and of getters whose values were not stored. */
-  readonly inherited?: readonly string[];
-  /** The names of the value's own fields that could not be stored. */
-  readonly omitted?: readonly string[];
-  /**
-   * Set if the class's methods cannot work on the stored data, because the data came from `toJSON` or lacks private
-   * state.
-   */
-  readonly isSummary?: true;
-}
+import { readMember, restored, type StoredClass } from "./class-facts.ts";
+import { isError, isNativePrototype, isPlainPrototype } from "./realm.ts";
 
 /**
  * Called when code uses a part of a value that was not restored. If the reporter returns instead of throwing, the code
@@ -50,8 +36,6 @@ const CONSTANT = /^[A-Z_]+$/;
 /** The maximum number of member names recorded for a class instance, to limit the size of snapshots. */
 const MEMBERS_MAX = 40;
 
-/** The original class of each restored object, so that it is kept when the object is stored again. */
-const restored = new WeakMap<object, StoredClass>();
 /** Restored objects whose class this process has not seen. */
 const unresolved = new WeakMap<object, ClassRestoring & { readonly isError: boolean }>();
 let isErrorHookInstalled = false;
@@ -96,17 +80,19 @@ export class KnownClasses {
     return this.#prototypes.get(names.join());
   }
 
+  /** See {@link describeClass}. */
+  describe(value: object, data: object, isSummary: boolean): StoredClass | undefined {
+    return describeClass(value, data, this, isSummary);
+  }
+
+  /** See {@link restoreClass}. */
+  restore(value: object, stored: StoredClass, report: LossReporter): void {
+    restoreClass(value, stored, { classes: this, report });
+  }
+
   isListed(prototype: object): boolean {
     return this.#listed.has(prototype);
   }
-}
-
-/**
- * The class that an object was restored with, if any. Check this before using `instanceof`, which may report a loss on
- * such an object.
- */
-export function restoredClassOf(value: object): StoredClass | undefined {
-  return restored.get(value);
 }
 
 /**
@@ -114,11 +100,11 @@ export function restoredClassOf(value: object): StoredClass | undefined {
  *
  * @returns undefined if JSON loses no information about it
  */
-export function describeClass(
+function describeClass(
   value: object,
   data: object,
   classes: KnownClasses,
-  isSummary = false,
+  isSummary: boolean,
 ): StoredClass | undefined {
   const prototype: object | null = Object.getPrototypeOf(value);
   const ancestry = ancestryOf(prototype);
@@ -140,7 +126,7 @@ export function describeClass(
 }
 
 /** Restore the class of a revived object. Parts that cannot be restored are reported lazily, when they are used. */
-export function restoreClass(value: object, stored: StoredClass, restoring: ClassRestoring): void {
+function restoreClass(value: object, stored: StoredClass, restoring: ClassRestoring): void {
   const { names, inherited = [], omitted = [], isSummary } = stored;
   const prototype = restoring.classes.find(names);
   const isErrorValue = value instanceof Error;
@@ -175,20 +161,6 @@ function adopt(value: object, prototype: object): void {
     if (key in prototype && !Object.hasOwn(value, key)) defineHidden(value, key, undefined);
   }
   Reflect.setPrototypeOf(value, prototype);
-}
-
-/**
- * Read a property, or return undefined if its getter throws. A getter may throw in the object's current state, and that
- * must not fail the service call, since the machine may never read the property.
- */
-export function readMember(value: object, key: string): unknown {
-  try {
-    const part: unknown = Reflect.get(value, key);
-    if (isPromise(part)) part.catch(() => undefined); // avoid an unhandled rejection: the promise is not stored, and nothing else awaits it
-    return part;
-  } catch {
-    return undefined;
-  }
 }
 
 function hasPrivateState(value: object, ancestry: readonly object[]): boolean {

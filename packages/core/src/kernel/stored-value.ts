@@ -1,16 +1,9 @@
 import { fromBase64, toBase64 } from "./base64.ts";
+import { readMember, restoredClassOf, type StoredClass } from "./class-facts.ts";
 import { SagascopeError } from "./errors.ts";
 import { type JsonObject, type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
 import { isBytes, isDate, isError, isMap, isPlainPrototype, isSet } from "./realm.ts";
-import {
-  type ClassRestoring,
-  describeClass,
-  type KnownClasses,
-  readMember,
-  restoreClass,
-  restoredClassOf,
-  type StoredClass,
-} from "./stored-class.ts";
+import type { ClassRestoring, KnownClasses } from "./stored-class.ts";
 import { cloneJson, setProperty } from "./to-json-value.ts";
 
 /** Keys and indexes from the root of a value down to one of its parts. */
@@ -155,7 +148,8 @@ export function reviveValue(
     const stored = typeof given === "number" ? classAt(revive, given) : given;
     const part = partAt(holder.root, path);
     if (!isObject(part)) continue;
-    if (stored && restoring && !restoredClassOf(part)) restoreClass(part, stored, restoring);
+    if (stored && restoring && !restoredClassOf(part))
+      restoring.classes.restore(part, stored, restoring.report);
     // Restore a shared reference only if the two stored copies are still equal, because an operator may have edited one
     // of them.
     if (sameAs && JSON.stringify(partAt(json, path)) === JSON.stringify(partAt(json, sameAs))) {
@@ -277,7 +271,7 @@ function storeContent(value: object, walk: Walk): JsonValue | undefined {
 }
 
 function described(walk: Walk, value: object, json: JsonObject, isSummary = false): JsonObject {
-  return withClass(walk, walk.classes && describeClass(value, json, walk.classes, isSummary), json);
+  return withClass(walk, walk.classes?.describe(value, json, isSummary), json);
 }
 
 function withClass(walk: Walk, stored: StoredClass | undefined, json: JsonObject): JsonObject {

@@ -2,7 +2,6 @@ import { SagascopeError } from "../kernel/errors.ts";
 import { ignoringRejections } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { errorMessage } from "../kernel/thrown.ts";
 import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
@@ -43,7 +42,7 @@ class SchemaFailedError extends SagascopeError {
   /** @param thrown - absent if the schema is asynchronous */
   constructor(root: string, thrown?: { readonly cause: unknown }) {
     const problem = thrown
-      ? `threw: ${shortened(errorMessage(thrown.cause))}`
+      ? `threw: ${shortened(String(Object(thrown.cause).message ?? thrown.cause))}`
       : "is asynchronous; check asynchronous rules in a step";
     super(`the schema of the ${root} ${problem}`, thrown);
   }

@@ -53,7 +53,7 @@ export {
   hostileRequest,
 } from "./fixtures/hostile-requests.ts";
 export { HOSTILE_TEXTS, type HostileNames } from "./fixtures/hostile-values.ts";
-export { isKafkaMissing, loadTestKafka, testKafkaFile } from "./fixtures/kafka-installation.ts";
+export { isKafkaMissing, loadTestKafka } from "./fixtures/kafka-installation.ts";
 export { makeMemoryStores } from "./fixtures/memory-contract-stores.ts";
 export { makeMemoryOutbox } from "./fixtures/memory-outbox-contract.ts";
 export { type MockKafka, startMockKafka } from "./fixtures/mock-kafka.ts";
@@ -85,7 +85,6 @@ export { makeTestCertificate } from "./fixtures/test-certificate.ts";
 export type { TestDatabase, TestServer } from "./fixtures/test-database.ts";
 export { createTestDatabase } from "./fixtures/test-database.ts";
 export { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "./fixtures/test-engine.ts";
-export type { TestKafka } from "./fixtures/test-kafka.ts";
 export { type Till, tillProject } from "./fixtures/till-project.ts";
 export {
   createFakeBroker,

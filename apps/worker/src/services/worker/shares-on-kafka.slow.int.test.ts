@@ -2,6 +2,7 @@ import { createClient } from "@sagascope/core";
 import { shareOf } from "@sagascope/core/internal/share";
 import { eventually, isKafkaMissing, sized, skipReason } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { testKafkaFile } from "../../../../../packages/core/src/testing/fixtures/kafka-installation.ts";
 import { sharedKafka } from "../../../../../packages/core/src/testing/fixtures/test-kafka.ts";
 import { createCluster, type OwnCluster } from "./testing/own-cluster.ts";
 import { databaseUrlOn, openSharesShop, queryOnce } from "./testing/shares-shop.ts";
@@ -22,7 +23,7 @@ async function startShares() {
   const [kafka] = await Promise.all([sharedKafka(), first.start(), second.start()]);
   standby.write("standby.signal", "");
   await standby.start([`primary_conninfo = 'host=127.0.0.1 port=${first.port} user=postgres'`]);
-  const shop = await openSharesShop(kafka);
+  const shop = await openSharesShop(kafka, testKafkaFile());
   onTestFinished(shop.close);
   const servers = new Map(SHARES.map((share) => [share, share <= 2 ? first : second]));
   const urlOf = (share: number) => databaseUrlOn(servers.get(share) as OwnCluster, `shop${share}`);

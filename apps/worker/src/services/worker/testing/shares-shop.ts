@@ -1,13 +1,18 @@
 import { randomUUID } from "node:crypto";
 import { createEnvelope, kafkaBroker } from "@sagascope/core";
 import { ConfiguredClient } from "@sagascope/core/postgres";
-import { loadTestKafka, type TestKafka, testKafkaFile } from "@sagascope/core/testing";
+import { loadTestKafka } from "@sagascope/core/testing";
 import type { OwnCluster } from "./own-cluster.ts";
 import { type SharesBank, startSharesBank } from "./shares-bank.ts";
 import { startWorker, type WorkerProcess } from "./start-worker.ts";
 
 const PROJECT = new URL("./shares-project.ts", import.meta.url);
 const PARTITIONS = 8;
+
+interface ShopKafka {
+  readonly url: string;
+  createTopic(name: string, partitions: number): Promise<unknown>;
+}
 
 /** `shares-project.ts` with its Kafka topics, its bank and its customers. The caller provides the databases. */
 export interface SharesShop {
@@ -19,7 +24,8 @@ export interface SharesShop {
   close(): Promise<void>;
 }
 
-export async function openSharesShop(kafka: TestKafka): Promise<SharesShop> {
+/** @param clientFile - the main file of Kafka's client, for the workers to load */
+export async function openSharesShop(kafka: ShopKafka, clientFile: string): Promise<SharesShop> {
   const topic = `shop-${randomUUID()}`;
   await Promise.all([topic, `${topic}.bank`].map((name) => kafka.createTopic(name, PARTITIONS)));
   const broker = kafkaBroker({ url: kafka.url, client: loadTestKafka(), timeoutMs: 30_000 });
@@ -31,7 +37,7 @@ export async function openSharesShop(kafka: TestKafka): Promise<SharesShop> {
       const variables = {
         ...settings,
         TEST_KAFKA_URL: kafka.url,
-        TEST_KAFKA_CLIENT: testKafkaFile(),
+        TEST_KAFKA_CLIENT: clientFile,
         TEST_TOPIC: topic,
       };
       const worker = startWorker(databaseUrl, bank.url, PROJECT, variables);
