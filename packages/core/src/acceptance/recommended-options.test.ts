@@ -57,7 +57,7 @@ describe("a bug in a descendant", () => {
       expect(await after()).toMatchObject({ state: "steps.ship", letters: ["paused"] });
       expect(shop.books()).toEqual(["charge", "pack"]);
       await expect(engine.client.result("order", "o-1", { timeoutMs: 0 })).rejects.toMatchObject({
-        reason: "stuck",
+        reason: "timeout",
         deadLetterId: (await engine.openLetters())[0]?.id,
       });
       shop.errors.clear();

@@ -92,10 +92,6 @@ export function timeoutOf(
   const { events, calls, timers, letter, hasWorker, heldBecause } = pending;
   const states = instance?.states ?? [];
   const paused = pausedChildOf(ledger);
-  if (paused !== undefined) {
-    const message = `${nameOf(key)} is stuck in ${quoted(states)}: dead letter ${paused.id} is open for ${nameOf(paused.child)}`;
-    return new NoResultError(message, { reason: "stuck", states, deadLetterId: paused.id });
-  }
   const reasons = [
     ...(hasWorker ? [] : ["no worker is running"]),
     ...(heldBecause === undefined ? [] : [`it is held because ${heldBecause}`]),
@@ -106,11 +102,14 @@ export function timeoutOf(
   if (reasons.length === 0)
     reasons.push(instance ? "it is waiting for an event" : "no start is pending");
   if (letter !== undefined) reasons.push(letterText(letter));
+  if (paused !== undefined)
+    reasons.push(`dead letter ${paused.id} is open for ${nameOf(paused.child)}`);
+  const deadLetterId = (letter ?? paused)?.id;
   const where = instance === undefined ? "has not started" : `is still in ${quoted(states)}`;
   return new NoResultError(`${nameOf(key)} ${where}: ${reasons.join("; ")}`, {
     reason: "timeout",
     states,
-    ...(letter === undefined ? {} : { deadLetterId: letter.id }),
+    ...(deadLetterId === undefined ? {} : { deadLetterId }),
   });
 }
 
