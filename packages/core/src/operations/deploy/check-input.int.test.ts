@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { defineProject } from "../../projects/define-project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
@@ -29,7 +29,7 @@ beforeAll(async () => {
   const client = createPostgresClient({ databaseUrl: database.url });
   for (const name of ["bare", "cents"]) await client.start(name, "p-1", { amount: 5, note: "x" });
   for (const name of ["bare", "cents"])
-    await expect.poll(() => client.get(name, "p-1"), { timeout: 60_000 }).toBeTruthy();
+    await vi.waitUntil(() => client.get(name, "p-1"), { timeout: 60_000 });
   await Promise.all([engine.stop(), client.close()]);
   const sql = fromPgPool(database.pool);
   versions = await withSampledInstances(sql, await listVersionsInUse(sql, "shop"));
