@@ -1,11 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
 import { createClient, RESP_TYPES } from "redis";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { connectRedis } from "../../../brokers/redis-streams/redis-connection.ts";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { FeedRecord, FeedSinkContext, OpenFeedSink } from "../../../projects/feed.ts";
+import { startFaultProxy } from "../../../testing/fixtures/fault-proxy.ts";
 import { skipReason } from "../../../testing/fixtures/skip-reason.ts";
 import { isRedisMissing, TEST_REDIS_URL } from "../../../testing/fixtures/test-redis.ts";
 import { stateChangeEncoding } from "../../encoding/state-change-encoding.ts";
@@ -216,15 +217,15 @@ describe.skipIf(missing)(`a Redis stream sink${skipReason(missing, "a Redis serv
   });
 
   it("reconnects after its connection breaks", async () => {
-    const { deliver } = await openSink();
+    // Through a proxy, because other test files have connections to the same server.
+    const url = new URL(TEST_REDIS_URL);
+    const proxy = await startFaultProxy({ host: url.hostname, port: Number(url.port || 6379) });
+    onTestFinished(() => proxy.close());
+    url.host = `127.0.0.1:${proxy.port}`;
+    const { deliver } = await openSink({ url: url.href });
     await deliver(record(1));
-    const list = String(await client.sendCommand(["CLIENT", "LIST", "TYPE", "normal"]));
-    const own = list.split("\n").filter((line) => line.includes("cmd=eval"));
-    for (const line of own) {
-      const id = /\bid=(\d+)/.exec(line)?.[1] ?? "";
-      await client.sendCommand(["CLIENT", "KILL", "ID", id]);
-    }
-    expect(own.length).toBeGreaterThan(0);
+    proxy.cut();
+    expect(proxy.cuts()).toBeGreaterThan(0);
     const again = async () => deliver(record(2));
     await again().catch(again);
     expect(await ids()).toEqual(["1-0", "2-0"]);
