@@ -3,16 +3,13 @@ import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { FileOrder } from "./scripts/vitest/file-order.ts";
 import { otherClients } from "./scripts/vitest/other-clients.ts";
-import { FOR_THE_SOAK, selectTier, TIER } from "./scripts/vitest/test-tier.ts";
-import { MOVED_TO_SLOW } from "./scripts/vitest/tier-lists.ts";
+import { selectTier, TIER } from "./scripts/vitest/test-tier.ts";
 
-const NEVER = ["**/node_modules/**", "**/dist/**", "**/.next/**", "e2e/**", ...FOR_THE_SOAK];
+const NEVER = ["**/node_modules/**", "**/dist/**", "**/.next/**", "e2e/**"];
 const INT = "**/*.int.test.ts";
 const SETUP = "scripts/vitest/file-setup.ts";
 
-type ProjectOptions = Omit<NonNullable<TestProjectInlineConfiguration["test"]>, "name"> & {
-  readonly name: keyof typeof MOVED_TO_SLOW;
-};
+type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
 /**
  * Test files share a process and its loaded modules, because reloading them for each file takes longer than the tests.
@@ -23,7 +20,7 @@ function project({
   exclude = [INT],
   ...test
 }: ProjectOptions): TestProjectInlineConfiguration {
-  const files = selectTier(include, TIER, MOVED_TO_SLOW[test.name]);
+  const files = selectTier(include, TIER);
   return {
     plugins: otherClients(),
     resolve: {

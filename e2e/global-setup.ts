@@ -33,7 +33,7 @@ export default async function setUp(): Promise<() => Promise<void>> {
     const ready = await untilReady(child);
     const testStack = { ...ready, dataDir, ingestToken: readToken(dataDir) };
     exportToEnv(testStack);
-    if (TIER === "slow") await createAdmin(testStack);
+    if (TIER === "slow" || TIER === "soak") await createAdmin(testStack);
   } catch (error) {
     await tearDown();
     throw error;

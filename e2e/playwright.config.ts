@@ -1,6 +1,5 @@
 import { defineConfig, type Project } from "@playwright/test";
-import { FOR_THE_SOAK, IS_BUDGETED, selectTier, TIER } from "../scripts/vitest/test-tier.ts";
-import { MOVED_TO_SLOW } from "../scripts/vitest/tier-lists.ts";
+import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
 import { adminSession } from "./fixtures/test-stack.ts";
 
 /** Runs Chromium as root on a small machine, without background network requests. */
@@ -21,22 +20,17 @@ const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
 const INSTALLED = "**/installed-*.spec.ts";
 /** The project that creates the admin and saves the session. In the slow tier, the global setup does that instead. */
 const firstStart =
-  TIER === "slow" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
+  TIER === "slow" || TIER === "soak" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
 /** A project whose specs run one at a time. */
-function project(
-  name: string,
-  glob: string,
-  ignored: readonly string[],
-  moved: readonly string[] = [],
-): Project {
-  const { include, exclude } = selectTier([glob], TIER, moved);
+function project(name: string, glob: string, ignored: readonly string[]): Project {
+  const { include, exclude } = selectTier([glob], TIER);
   return {
     name,
     workers: 1,
     testMatch: include,
-    testIgnore: [...ignored, ...exclude, ...FOR_THE_SOAK],
-    ...(IS_BUDGETED && { grepInvert: /@soak/ }), // the tag of single tests that CI leaves to the soak
+    testIgnore: [...ignored, ...exclude],
+    ...(TIER === "slow" && process.env.SAGASCOPE_SOAK !== "1" && { grepInvert: /@soak/ }), // the tag of single tests that CI leaves to the soak
     dependencies: firstStart.map((first) => first.name),
     use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
   };
@@ -64,7 +58,7 @@ export default defineConfig({
   },
   projects: [
     ...firstStart,
-    project("journeys", "**/*.spec.ts", ["first-start.spec.ts", INSTALLED], MOVED_TO_SLOW.journeys),
+    project("journeys", "**/*.spec.ts", ["first-start.spec.ts", INSTALLED]),
     project("installed", INSTALLED, []),
   ],
 });

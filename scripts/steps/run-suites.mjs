@@ -38,7 +38,7 @@ const VERSION_DEPENDENT = [
 /** The files with RabbitMQ's broker and dead-letter contracts, and its adapter's own tests. */
 const RABBITMQ_CONTRACTS = [
   "packages/core/src/brokers/rabbitmq/",
-  "packages/core/src/brokers/dead-letter-queue.int",
+  "packages/core/src/brokers/dead-letter-queue.slow.int",
   "packages/core/src/runtime/rabbitmq-round-trip",
 ];
 
@@ -48,8 +48,8 @@ const VERSION_SAMPLE = [
   "packages/core/src/stores/postgres/postgres-engine-stores.int",
   "packages/core/src/stores/postgres/due-work-plans.int",
   "packages/core/src/runtime/engine.int",
-  "apps/web/src/server/reads/instances/list-instances.int",
-  "packages/core/src/brokers/rabbitmq/rabbitmq-broker.int",
+  "apps/web/src/server/reads/instances/list-instances.slow.int",
+  "packages/core/src/brokers/rabbitmq/rabbitmq-broker.slow.int",
 ];
 
 /** The files that test the adapters on their servers. */
@@ -78,7 +78,7 @@ const SUITES = {
 };
 /** `.ci/run` also names these, to run the slow tier in two stages. */
 const DEFAULT_SUITES = ["unit", "int", "e2e"];
-const TIERS = ["quick", "slow"];
+const TIERS = ["quick", "slow", "soak"];
 
 /**
  * Run the named suites, or the default ones, and count the results.

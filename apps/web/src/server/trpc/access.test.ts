@@ -343,7 +343,7 @@ function referencePage(): string {
     "",
     "## HTTP routes",
     "",
-    "`http-access.int.test.ts` checks each route anonymously, with each role and with each token scope.",
+    "`http-access.slow.int.test.ts` checks each route anonymously, with each role and with each token scope.",
     "",
     "| path | methods | who |",
     "|---|---|---|",

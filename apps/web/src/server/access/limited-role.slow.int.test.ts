@@ -337,7 +337,7 @@ describe("a role that is limited to one machine", () => {
   it("may run every machine-scoped action on its own machine", async () => {
     const ids = { ids: ["letter-open"], machine: "parcel" };
     for (const path of ACTIONS_BY_MACHINE) {
-      if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // covered below and in instance-job.int.test.ts
+      if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // covered below and in instance-job.slow.int.test.ts
       if (path.startsWith("approvals.")) continue; // needs an approval request; covered in approval.slow.int.test.ts
       const input = { ...inputFor("open"), ...ids };
       expect(await isWithinMachines(database, path, input, ["parcel"]), path).toBe(true);

@@ -351,7 +351,7 @@ describe("a failed call", () => {
     const error = {
       name: "TypeError",
       code: "E1",
-      stack: expect.stringContaining("saga-call-outcomes.test.ts"),
+      stack: expect.stringContaining("saga-call-outcomes.slow.test.ts"),
       causes: [{ message: "request failed", code: "28" }],
     };
     expect(lines.map((line) => JSON.parse(line))).toMatchObject([
