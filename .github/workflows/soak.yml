@@ -26,6 +26,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0 # tests build older releases from the history
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -44,16 +44,25 @@ export function startWorker(
 ): WorkerProcess {
   const bundled = findBundled(fileURLToPath(project));
   const program = application && findBundled(fileURLToPath(application));
-  const child = spawn(execPath, [program ?? (bundled ? BUNDLED_CLI : SOURCE_CLI), "worker"], {
-    env: {
-      ...env,
-      ...QUICK_TAKEOVER,
-      ...settings,
-      DATABASE_URL: databaseUrl,
-      SAGASCOPE_PROJECT: bundled ?? fileURLToPath(project),
-      TEST_SERVICES_URL: servicesUrl,
-    },
-    stdio: ["ignore", "pipe", "pipe", program ? "ipc" : "ignore"],
+  const variables = {
+    ...settings,
+    DATABASE_URL: databaseUrl,
+    SAGASCOPE_PROJECT: bundled ?? fileURLToPath(project),
+    TEST_SERVICES_URL: servicesUrl,
+  };
+  const cli = bundled ? BUNDLED_CLI : SOURCE_CLI;
+  return spawnWorker(program ?? cli, variables, program ? "ipc" : "ignore");
+}
+
+/** Run a program's `worker` command. */
+export function spawnWorker(
+  program: string,
+  variables: Readonly<Record<string, string>>,
+  channel: "ipc" | "ignore" = "ignore",
+): WorkerProcess {
+  const child = spawn(execPath, [program, "worker"], {
+    env: { ...env, ...QUICK_TAKEOVER, ...variables },
+    stdio: ["ignore", "pipe", "pipe", channel],
   });
   const messages: unknown[] = [];
   child.on("message", (message) => messages.push(message));

@@ -1,0 +1,74 @@
+import { execFile } from "node:child_process";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+import { buildSync } from "esbuild";
+import {
+  spawnWorker,
+  type WorkerProcess,
+} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { buildRelease, linkPackages, type Release } from "./build-release.ts";
+
+type Settings = Readonly<Record<string, string>>;
+
+/** An older release of the package `sagascope`, installed in a temporary folder. It has no console. */
+export interface InstalledRelease {
+  /** The application's folder, in which `sagascope` resolves to the release. */
+  readonly folder: string;
+  /** Run one of the release's commands, such as `migrate`. */
+  run(
+    argv: readonly string[],
+    settings: Settings,
+  ): Promise<{ readonly code: number; readonly stdout: string; readonly stderr: string }>;
+  /**
+   * Like `startWorker`. The project must import the engine by its package name. The release starts only on a database
+   * that it has migrated itself, and keeps running through later migrations.
+   */
+  startWorker(
+    databaseUrl: string,
+    servicesUrl: string,
+    project: URL,
+    settings?: Settings,
+  ): WorkerProcess;
+  /** Kill the release's workers, and delete the folder. */
+  remove(): Promise<void>;
+}
+
+export async function installRelease(release: Release): Promise<InstalledRelease> {
+  const built = await buildRelease(release);
+  const folder = mkdtempSync(path.join(os.tmpdir(), `sagascope-${release}-`));
+  linkPackages(folder);
+  const installed = path.join(folder, "node_modules/sagascope");
+  cpSync(built, installed, { recursive: true });
+  const cli = path.join(installed, "apps/worker/bin/sagascope.mjs");
+  const workers: WorkerProcess[] = [];
+  return {
+    folder,
+    run: (argv, settings) =>
+      new Promise((resolve) => {
+        const options = { cwd: folder, env: { ...process.env, ...settings }, maxBuffer: 2 ** 28 };
+        execFile(process.execPath, [cli, ...argv], options, (error, stdout, stderr) =>
+          resolve({ code: error ? Number(error.code ?? 1) : 0, stdout, stderr }),
+        );
+      }),
+    startWorker(databaseUrl, servicesUrl, project, settings = {}) {
+      // Inside the repository, the project would find the newer engine, which the release's CLI refuses.
+      const outfile = path.join(folder, `project-${workers.length}.mjs`);
+      const entryPoints = [fileURLToPath(project)];
+      buildSync({ entryPoints, outfile, bundle: true, format: "esm", packages: "external" });
+      const worker = spawnWorker(cli, {
+        ...settings,
+        DATABASE_URL: databaseUrl,
+        SAGASCOPE_PROJECT: outfile,
+        TEST_SERVICES_URL: servicesUrl,
+      });
+      workers.push(worker);
+      return worker;
+    },
+    async remove() {
+      await Promise.all(workers.map((worker) => worker.kill()));
+      rmSync(folder, { recursive: true });
+    },
+  };
+}
