@@ -20,7 +20,9 @@ const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
 const INSTALLED = "**/installed-*.spec.ts";
 /** The project that creates the admin and saves the session. In the slow tier, the global setup does that instead. */
 const firstStart =
-  TIER === "slow" || TIER === "soak" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
+  TIER === "slow" || TIER === "soak"
+    ? []
+    : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
 /** A project whose specs run one at a time. */
 function project(name: string, glob: string, ignored: readonly string[]): Project {
@@ -30,7 +32,6 @@ function project(name: string, glob: string, ignored: readonly string[]): Projec
     workers: 1,
     testMatch: include,
     testIgnore: [...ignored, ...exclude],
-    ...(TIER === "slow" && process.env.SAGASCOPE_SOAK !== "1" && { grepInvert: /@soak/ }), // the tag of single tests that CI leaves to the soak
     dependencies: firstStart.map((first) => first.name),
     use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
   };

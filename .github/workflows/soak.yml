@@ -13,15 +13,39 @@ permissions:
   contents: read
 
 jobs:
-  soak:
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.plan.outputs.parts }}
+      seed: ${{ steps.plan.outputs.seed }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: List the parts, and choose the seed
+        id: plan
+        env:
+          SEED: ${{ inputs.seed }}
+        run: |
+          echo "parts=$(node scripts/soak.mjs parts | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+          echo "seed=${SEED:-$(date +%s)}" | tee -a "$GITHUB_OUTPUT" "$GITHUB_STEP_SUMMARY"
+
+  soak:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
     # `.ci/run` installs its servers on Debian as root, and buildah needs to mount file systems.
     container:
       image: node:20-bookworm
       options: --privileged --init
     env:
       NEXT_TELEMETRY_DISABLED: "1"
+      SAGASCOPE_TEST_SEED: ${{ needs.plan.outputs.seed }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -32,14 +56,10 @@ jobs:
           init-shell: none
       - run: git config --global --add safe.directory '*'
       - run: npm ci
-      - name: Choose the seed
-        env:
-          SEED: ${{ inputs.seed }}
-        run: echo "SAGASCOPE_TEST_SEED=${SEED:-$(date +%s)}" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
-      - run: .ci/run --soak
+      - run: .ci/run --soak ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports
+          name: reports-${{ matrix.part }}
           path: .reports
           include-hidden-files: true

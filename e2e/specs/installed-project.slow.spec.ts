@@ -1,6 +1,4 @@
 import { expect, test } from "@playwright/test";
-import { skipReason } from "../../packages/core/src/testing/fixtures/skip-reason.ts";
-import { checkBillingExample, isPythonMissing } from "../installed/billing.ts";
 import {
   checkApplications,
   checkSharedEngine,
@@ -14,8 +12,6 @@ import { checkEntryPoints, checkExactOptionals } from "../installed/library.ts";
 import { checkProjectEnvironment } from "../installed/reloading.ts";
 import { packInto, startTutorialProject, takeInstallation } from "../installed/tutorial.ts";
 import { checkXStateMachine } from "../installed/xstate.ts";
-
-const lacksPython = isPythonMissing();
 
 test.describe("a project that has installed the npm package", () => {
   test.describe.configure({ mode: "serial", timeout: 600_000 });
@@ -45,13 +41,6 @@ test.describe("a project that has installed the npm package", () => {
   test("runs an XState machine through the HTTP API, and the console shows its child machine and when it is on hold", ({
     browser,
   }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
-
-  test(`runs the billing example: Next.js, Drizzle, a schedule and a Python service${skipReason(lacksPython, "python3")}`, {
-    tag: "@soak",
-  }, async () => {
-    test.skip(lacksPython);
-    await checkBillingExample(folder);
-  });
 
   test("is run with its own .env file and tsconfig paths", () =>
     checkProjectEnvironment(folder, dev));

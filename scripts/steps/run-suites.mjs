@@ -16,6 +16,7 @@ import {
 import { installNewestClients } from "./newest-clients.mjs";
 import { fromRoot } from "./paths.mjs";
 import { runNode } from "./run-node.mjs";
+import { suiteOf } from "./test-files.mjs";
 
 const VITEST = fromRoot("node_modules/vitest/vitest.mjs");
 const PLAYWRIGHT = fromRoot("node_modules/@playwright/test/cli.js");
@@ -84,20 +85,20 @@ const TIERS = ["quick", "slow", "soak"];
  * Run the named suites, or the default ones, and count the results.
  *
  * @param options.tiers - run sequentially; see `scripts/vitest/test-tier.ts`
- * @param options.suffix - appended to the names of the report files
+ * @param options.group - instead of tiers: a `name` for the reports, and the `files` to run, or else all files of the suites
  * @param options.noSkips - whether a skipped test counts as a failure
  */
-export async function runSuites(names, { tiers, suffix, noSkips }) {
+export async function runSuites(names, { tiers, group, noSkips }) {
   requireKnown("suite", names, Object.keys(SUITES));
   requireKnown("tier", tiers, TIERS);
   mkdirSync(fromRoot(".reports"), { recursive: true });
-  const soakSuites = process.env.SAGASCOPE_SOAK === "1" ? ["clients"] : [];
-  const suites = names.length > 0 ? names : [...DEFAULT_SUITES, ...soakSuites];
+  const suites = names.length > 0 ? names : DEFAULT_SUITES;
   // The browser journeys run one at a time and often wait, so the other suites run concurrently with them.
   const queues = [suites.filter((name) => name === "e2e"), suites.filter((name) => name !== "e2e")];
+  const rounds = group ? [group] : tiers.map((name) => ({ name, tier: name }));
   let totals = NOTHING;
-  for (const tier of tiers) {
-    const counts = await Promise.all(queues.map((queue) => runInTurn(queue, tier, suffix)));
+  for (const round of rounds) {
+    const counts = await Promise.all(queues.map((queue) => runInTurn(queue, round)));
     totals = counts.reduce(addTotals, totals);
   }
   if (!noSkips || totals.skipped === 0) return totals;
@@ -111,25 +112,30 @@ function requireKnown(kind, names, known) {
   throw new Error(`${kind} '${unknown}' does not exist; use one of: ${known.join(", ")}`);
 }
 
-async function runInTurn(names, tier, suffix) {
+async function runInTurn(suites, round) {
   let totals = NOTHING;
-  for (const name of names) {
-    const report = fromRoot(`.reports/${name}-${tier}${suffix}.json`);
+  for (const suite of suites) {
+    const files = round.files?.filter((file) => suiteOf(file) === suite);
+    if (files?.length === 0) continue;
+    const name = `${suite}-${round.name}`;
+    const report = fromRoot(`.reports/${name}.json`);
     rmSync(report, { force: true }); // a stale report must not be counted if this run writes none
     const startedMs = performance.now();
-    totals = addTotals(totals, await SUITES[name]({ report, env: { SAGASCOPE_TEST_TIER: tier } }));
-    console.log(`took: ${name}-${tier} ${Math.round((performance.now() - startedMs) / 1000)} s`);
+    const env = round.tier ? { SAGASCOPE_TEST_TIER: round.tier } : {};
+    totals = addTotals(totals, await SUITES[suite]({ report, env, files }));
+    console.log(`took: ${name} ${Math.round((performance.now() - startedMs) / 1000)} s`);
   }
   return totals;
 }
 
 /** @param {RegExp} [titles] - selects tests within the files */
-async function runVitest({ report, env }, selection, titles) {
+async function runVitest({ report, env, files = [] }, selection, titles) {
   const code = await runNode(
     [
       VITEST,
       "run",
       ...selection,
+      ...files,
       ...(titles ? [`--testNamePattern=${titles.source}`] : []),
       // Transform each module once for all suites. Only in CI, because the cache misses changes to a package's `exports`.
       ...(process.env.CI ? ["--experimental.fsModuleCache"] : []),
@@ -144,7 +150,7 @@ async function runVitest({ report, env }, selection, titles) {
   return conclude(code, report, countVitest, listVitestFailures, listVitestSkips);
 }
 
-async function runPlaywright({ report, env }) {
+async function runPlaywright({ report, env, files = [] }) {
   const chromium = await prepareChromium();
   if (chromium.kind === "missing") {
     const titles = await listBrowserTests(PLAYWRIGHT, env);
@@ -155,7 +161,7 @@ async function runPlaywright({ report, env }) {
   const browserEnv = { ...env, CHROMIUM_PATH: chromium.path, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
   const reporters = ["list", "json", ...PROGRESS_REPORTERS];
   const args = ["test", "--config", "e2e", "--pass-with-no-tests", `--reporter=${reporters}`];
-  const code = await runNode([PLAYWRIGHT, ...args], browserEnv);
+  const code = await runNode([PLAYWRIGHT, ...args, ...files], browserEnv);
   return conclude(code, report, countPlaywright, listPlaywrightFailures, listPlaywrightSkips);
 }
 

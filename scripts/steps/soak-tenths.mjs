@@ -1,0 +1,54 @@
+import { execFileSync } from "node:child_process";
+import { ROOT } from "./paths.mjs";
+import { isSoakOnly, listTestFiles } from "./test-files.mjs";
+
+export const TENTHS = 10;
+
+/** The approximate seconds of the longest files at normal size, from `npm run slowest`. They only balance the tenths. */
+export const SECONDS_BY_NAME = {};
+const SECONDS_OF_OTHERS = 20;
+
+/** What a file needs beyond the tools of the slow tier; see `.ci/run`. */
+export const TOOL_BY_NAME = {
+  "sqs-moto.soak.int.test.ts": "moto",
+  "helm-chart.soak.int.test.ts": "kubernetes",
+  "installed-package.soak.spec.ts": "image",
+};
+
+/** The tenth, from 1 to 10, that CI runs on a commit. It depends only on the hash, so a shallow clone chooses the same. */
+export function tenthOfCommit(commit) {
+  const args = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${commit}^{commit}`];
+  try {
+    return tenthOfHash(execFileSync("git", args, { cwd: ROOT, encoding: "utf8" }));
+  } catch (cause) {
+    throw new Error(`git does not know the commit '${commit}'`, { cause });
+  }
+}
+
+export function tenthOfHash(hash) {
+  return (Number.parseInt(hash.slice(0, 8), 16) % TENTHS) + 1;
+}
+
+/** One of ten groups of the `.soak.` files that take about equally long. */
+export function getTenth(number) {
+  const tenths = Array.from({ length: TENTHS }, () => ({ files: [], seconds: 0 }));
+  const longestFirst = listTestFiles()
+    .filter(isSoakOnly)
+    .sort((a, b) => secondsOf(b) - secondsOf(a));
+  for (const file of longestFirst) {
+    const shortest = tenths.reduce((best, each) => (each.seconds < best.seconds ? each : best));
+    shortest.files.push(file);
+    shortest.seconds += secondsOf(file);
+  }
+  const tenth = tenths[number - 1];
+  if (!tenth) throw new Error(`a tenth is a number from 1 to ${TENTHS}`);
+  return { ...tenth, tools: tenth.files.flatMap((file) => TOOL_BY_NAME[nameOf(file)] ?? []) };
+}
+
+function secondsOf(file) {
+  return SECONDS_BY_NAME[nameOf(file)] ?? SECONDS_OF_OTHERS;
+}
+
+function nameOf(file) {
+  return file.slice(file.lastIndexOf("/") + 1);
+}
