@@ -63,7 +63,8 @@ it("a replay report masks secrets from the message's body, headers or edits that
   });
   const { report, commit } = await planLetterCommand(
     {
-      commands: { findLetter: async () => ({ ...letter, occurrences: 1 }) },
+      commands: {},
+      facts: { letter: { ...letter, occurrences: 1 } },
       keys,
       env: { clock: systemClock, capture: createLetterCapture({ machines: [] }, keys) },
       findSource: () => ({

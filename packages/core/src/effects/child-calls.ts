@@ -1,5 +1,6 @@
 import type { ChildCall } from "../charts/logic.ts";
 import { inputJson } from "../client/requests.ts";
+import { readLine } from "../dispatcher/batches/read-line.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
@@ -23,6 +24,7 @@ import {
 } from "../ports/child-calls.ts";
 import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
 import { CALL_INTERRUPTED, CommitConflictError, WORKER_DIED } from "../ports/errors.ts";
+import { ifUnchanged, type ReadMember } from "../ports/family-members.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
@@ -34,12 +36,12 @@ import { outcomeOfChild } from "./child-outcome.ts";
 import { CallNotMadeError, ChildSagaError } from "./errors.ts";
 import { findService } from "./find-service.ts";
 import { argumentsOf, type ItemCallDependencies } from "./item-calls.ts";
-import { planChildRestart, restartsChild } from "./restart-child.ts";
+import { asksForRestart, canRestart, planChildRestart } from "./restart-child.ts";
 import { whenAvailable } from "./when-available.ts";
 
 interface ChildCallDependencies
   extends Pick<ItemCallDependencies, "env" | "onResult" | "onRescheduled"> {
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findMembers">;
   readonly store: Pick<EffectStore, "releaseEffects">;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly heldDelayMs: () => number;
@@ -76,8 +78,10 @@ export async function runChildCall(
     if (outcome === undefined) deps.onRescheduled(0);
     else if (control.reason === undefined) deps.onResult(effect, outcome);
   } catch (error) {
-    // A conflict means that this worker no longer holds the call's lease.
     if (!(error instanceof CommitConflictError)) throw error;
+    // Either this worker no longer holds the call's lease, or the facts on which it would restart the child have changed.
+    if (["instance", "family member"].includes(error.what))
+      await runChildCall(deps, effect, declared, control);
   }
 }
 
@@ -125,9 +129,11 @@ async function advance(
   const isStopped = await isCallStopped(env, lanes, effect);
   if (child !== undefined && child.status !== "active") {
     if (child.phase !== "completed") {
+      const isAsked = !declared.isUndo && !isStopped && asksForRestart(effect, child);
+      const line = isAsked ? await readLine(lanes, key) : undefined;
       const ledger = await lanes.findLedger?.(key);
-      if (!declared.isUndo && !isStopped && ledger && restartsChild(effect, child, ledger))
-        return restart(deps, effect, child, ledger);
+      if (line && ledger && canRestart(child, ledger))
+        return restart(deps, effect, child, ledger, line);
       return outcomeOfChild(declared, child, ledger, call.replays !== undefined);
     }
     if (awaited || !declared.isUndo) return outcomeOfChild(declared, child, []);
@@ -168,6 +174,7 @@ async function restart(
   effect: EffectRecord,
   instance: InstanceRecord,
   ledger: readonly LedgerEntry[],
+  line: readonly ReadMember[],
 ): Promise<EffectOutcome | undefined> {
   const { machineId, subject, chartId } = instance;
   await prepareCharts([chartId]);
@@ -186,7 +193,7 @@ async function restart(
     return { kind: "failed", error: new ChildStartError(machineId, thrown, false) };
   }
   const settlements = [...commit.settlements, parkingOf(effect, { machineId, subject }, false)];
-  await lanes.commit([{ ...commit, settlements }]);
+  await lanes.commit([ifUnchanged({ ...commit, settlements }, line)]);
   return undefined;
 }
 

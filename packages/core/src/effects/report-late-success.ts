@@ -1,3 +1,4 @@
+import { readLine } from "../dispatcher/batches/read-line.ts";
 import { isUndoneAbove } from "../dispatcher/batches/undone-above.ts";
 import { remainingOf } from "../dispatcher/batches/undone-step.ts";
 import { eventsOf } from "../planner/build-step-commit.ts";
@@ -23,18 +24,19 @@ import {
 import { compensatedByReplay } from "../planner/saga/saga-events.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
+import { ifUnchanged } from "../ports/family-members.ts";
 import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { findStepCall, firstRevisionOf, skipAnswersOf } from "../ports/saga-snapshot.ts";
 import { abandonedCallOf } from "../ports/saga-work-keys.ts";
-import { settleOnly } from "../ports/step-commit.ts";
+import { type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findLetter">;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findLetter" | "findMembers">;
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
@@ -45,8 +47,8 @@ export interface LateSuccessDependencies {
  * A saga that is still retrying the step with the same idempotency key needs no dead letter, since it reports the call
  * itself if it stops retrying.
  *
- * This runs outside the instance's lane, so it decides again if a step, a restart or an erasure has intervened. A
- * decision to write nothing needs no such check, because whatever the saga does next follows the call's success.
+ * This runs outside the instance's lane, so it decides again if a step, a repair or an erasure has intervened. That
+ * includes a decision to write nothing, because a repair that was planned without the success may be committing.
  */
 export async function reportLateSuccess(
   deps: LateSuccessDependencies,
@@ -70,10 +72,11 @@ async function reportOnce(
   const { runtime } = lookup;
   const step = effect.kind === "invoke" && runtime.saga?.calls.get(groupRefOf(effect.ref));
   if (step ? step.isReadOnly : effect.call.stepIdempotencyKey === undefined) return;
+  const line = await readLine(lanes, effect);
   const stored = await store.findGroupProgress?.(effect.id);
   // This attempt gave the call's result. It only looks late, because the response to that commit was lost.
   if (stored?.status === "done" && stored.token === effect.token && !stored.isSupplied) return;
-  const instance = (await lanes.load([effect], [])).instance(effect);
+  const instance = line.at(-1)?.instance;
   if (instance === undefined || isTerminated(instance, true)) return;
   const key = step ? effect.idempotencyKey : effect.call.stepIdempotencyKey;
   const ledger = (await lanes.findLedger?.(instance)) ?? [];
@@ -81,7 +84,9 @@ async function reportOnce(
   const outcome = !step
     ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
     : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
-  if (outcome === undefined) return;
+  const commit = (writes: Partial<StepCommit>) =>
+    lanes.commit([ifUnchanged(settleOnly(instance, [], writes), line)]);
+  if (outcome === undefined) return void (await commit({}));
   const { subject, revision } = instance;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
   const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
@@ -92,10 +97,7 @@ async function reportOnce(
   const outgoing = compensatedByReplay(runtime, isUndone ? entry?.step : undefined);
   const cause = { ...effect, correlationId: instance.correlationId };
   const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
-  const read = { machineId: instance.machineId, subject, revision };
-  await lanes.commit([
-    settleOnly(instance, [{ kind: "instance-unchanged", ...read }], { deadLetters, events }),
-  ]);
+  await commit({ deadLetters, events });
 }
 
 /** A saga's step, with the ledger entry of the key that has succeeded. */

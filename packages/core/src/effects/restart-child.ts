@@ -9,24 +9,22 @@ import { awaitsOperator, leavesOf } from "../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 
-/**
- * Whether a call is to run its failed child again, because an operator restarted or resumed the parent. The operator's
- * command has checked that this is safe, unless the child has had a new dead letter or repair since.
- */
-export function restartsChild(
-  { call, replay }: EffectRecord,
-  child: InstanceRecord,
-  ledger: readonly LedgerEntry[],
-): boolean {
+/** Whether a call is to run its failed child again, because an operator restarted or resumed the parent. */
+export function asksForRestart({ call, replay }: EffectRecord, child: InstanceRecord): boolean {
   const hasReusedKey = call.restartsChild === true || call.forEach?.groupKey !== undefined;
-  const isAsked =
+  return (
     replay?.restartsChildAt === child.revision ||
-    (hasReusedKey && awaitedChildOf(call.progress) === undefined);
+    (hasReusedKey && awaitedChildOf(call.progress) === undefined)
+  );
+}
+
+/** The operator's command has checked that the restart is safe, unless the child has had a new dead letter or repair since. */
+export function canRestart(child: InstanceRecord, ledger: readonly LedgerEntry[]): boolean {
   const isBusy = leavesOf(ledger).some(
     ({ entry, path }) =>
       entry.isPending || awaitsOperator(entry) || path.some((one) => one.child?.phase === "failed"),
   );
-  return isAsked && child.phase !== "failed" && !isBusy;
+  return child.phase !== "failed" && !isBusy;
 }
 
 /**

@@ -17,7 +17,10 @@ export interface EffectRunnerDependencies {
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly store: EffectStore;
   /** Used to write the dead letter of a call that succeeds after its saga has abandoned it. */
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findLetter" | "findKeyCalls">;
+  readonly lanes: Pick<
+    LaneStore,
+    "load" | "commit" | "findLedger" | "findLetter" | "findKeyCalls" | "findMembers"
+  >;
   /** Stores the events that callbacks and other code of XState machines send. */
   readonly intake: IntakeStore;
   readonly findOpenCalls: MailboxDependencies["findOpenCalls"];

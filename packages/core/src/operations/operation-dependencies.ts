@@ -5,6 +5,7 @@ import type { ChartStore, CommandStore, LaneStore } from "../ports/engine-store.
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import type { Project } from "../projects/define-project.ts";
 import type { Route } from "../projects/project.ts";
+import type { RepairFacts } from "./commands/repair-facts.ts";
 import type { ReplayDestinations } from "./letters/replay-destination.ts";
 
 /** The dependencies for executing operator commands. */
@@ -23,6 +24,16 @@ export interface OperationDependencies {
   readonly keys: SealKeyRing | undefined;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
+}
+
+/**
+ * What a command is planned with. Beside its facts, a planner can read only what no longer changes: charts, history, the
+ * arguments of calls and the audit log. The replay of an event also loads its receipt and instance, which its step checks.
+ */
+export interface Planning extends Omit<OperationDependencies, "lanes" | "commands"> {
+  readonly facts: RepairFacts;
+  readonly lanes: Pick<LaneStore, "load">;
+  readonly commands: Omit<CommandStore, "findWork" | "findPast">;
 }
 
 /** A project's dead-letter source and its queue. */

@@ -2,6 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { LoadedWork } from "../ports/engine-store.ts";
+import { ifUnchanged } from "../ports/family-members.ts";
 import type { DeliveryRecord, TimerRecord } from "../ports/records.ts";
 import { failedPlan } from "./failures/failure-plans.ts";
 import { versionOf } from "./machines/machine-runtime.ts";
@@ -40,6 +41,8 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
         deliveryWork(env, prepared, work.delivery, loaded),
         settlementsOf(work.delivery),
       );
+      const line = plan.commit && loaded.line?.(plan.commit);
+      if (plan.commit && line) return { ...plan, commit: ifUnchanged(plan.commit, line) };
       const { unstored } = work.delivery;
       return unstored === undefined ? plan : planUnstoredStart(plan, work.delivery, unstored);
     }

@@ -4,6 +4,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type { PermitReport, QueuedCall } from "./call-limits.ts";
+import type { FamilyMember, MemberKey, ReadMember } from "./family-members.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { LedgerEntry } from "./ledger-entry.ts";
@@ -49,6 +50,8 @@ export interface LoadedWork {
   isUndoneAbove?(key: InstanceKey): boolean;
   /** For such a saga: the dead letters that its ledger depends on. */
   pastLetters?(key: InstanceKey): readonly PastLetter[] | undefined;
+  /** For such a saga: it and its ancestors, as they were before those reads. */
+  line?(key: InstanceKey): readonly ReadMember[] | undefined;
 }
 
 /** What a commit wrote. */
@@ -151,6 +154,11 @@ export interface LaneStore {
    * lifetime or a lookup fails.
    */
   findKeyCalls?(key: InstanceKey, idempotencyKeys: readonly string[]): Promise<readonly KeyCall[]>;
+  /**
+   * One member for each key, in order. Without this method, a repair reads them with the other methods, and its commit
+   * notices only a new revision.
+   */
+  findMembers?(keys: readonly MemberKey[]): Promise<readonly FamilyMember[]>;
 }
 
 /**
@@ -319,6 +327,8 @@ export interface CommandStore {
   findPast?(key: InstanceKey): Promise<SagaPast>;
   /** The latest actions on these instances and their dead letters, newest first. */
   listLastActions?(keys: readonly InstanceKey[]): Promise<readonly PastAction[]>;
+  /** Release a claimed command for its shard's new owner. Without this method, that worker waits for the claim to expire. */
+  releaseCommand?(commandId: string): Promise<void>;
   finishCommand(
     commandId: string,
     status: "done" | "refused" | "failed",

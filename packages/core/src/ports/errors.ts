@@ -4,13 +4,19 @@ import { SagascopeError } from "../kernel/errors.ts";
 export class CommitConflictError extends SagascopeError {
   readonly code = "COMMIT_CONFLICT";
   readonly fault = "infrastructure";
+  /** The kind of row. */
+  readonly what: string;
 
   constructor(what: string, expected: number, found: number) {
     super(
       `commit: ${what} conflicts with the stored state, expected ${expected} row(s), found ${found}`,
     );
+    this.what = what;
   }
 }
+
+/** What a command's commit conflicts with after its shard has moved to another worker. */
+export const SHARD_LEASE = "shard lease";
 
 /** A worker's leases could not be released. */
 export class LeasesNotHandedBackError extends SagascopeError {

@@ -168,6 +168,8 @@ export interface CommandRecord {
   readonly actor: string;
   /** The lane of the command's dead letter, if the store has already read it. */
   readonly lane?: { readonly machineId: string; readonly subject: string };
+  /** The lease of the command's shard, when it was claimed. Absent if it has no shard. */
+  readonly fence?: ShardFence;
 }
 
 /** The facts on which an operator chose an action, as a diagnosis or a dry run names them. */

@@ -6,6 +6,7 @@ import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChildSettlement } from "./child-calls.ts";
+import type { CommitConditions } from "./family-members.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 
 /** An instance's lifecycle phase, for lists and counts. */
@@ -86,7 +87,7 @@ export type Settlement =
       readonly revision: number;
     }
   | {
-      /** Writes nothing. Expects the instance to have this revision, for a commit that is planned outside its lane. */
+      /** Writes nothing. Expects the instance to have this revision, for a commit whose plan has read it. */
       readonly kind: "instance-unchanged";
       readonly machineId: string;
       readonly subject: string;
@@ -321,6 +322,8 @@ export interface StepCommit {
   readonly machineId: string;
   readonly subject: string;
   readonly settlements: readonly Settlement[];
+  /** Set by `ifUnchanged`, for a repair or a late answer. */
+  readonly conditions?: CommitConditions;
   /** The event that starts the instance, if it is not stored yet. The commit checks the fence, as a settlement would. */
   readonly start?: EventWrite & { readonly text: string; readonly fence: ShardFence };
   readonly receipt?: Receipt;

@@ -84,6 +84,7 @@ export function watchStore(
       findLedger: async (key) => lanes.findLedger?.(key),
       findLetter: async (letterId) => lanes.findLetter?.(letterId),
       findPastLetters: lanes.findPastLetters?.bind(lanes),
+      findMembers: lanes.findMembers?.bind(lanes),
       findKeyCalls: lanes.findKeyCalls?.bind(lanes),
     } satisfies LaneStore & Record<keyof LaneStore, unknown>,
     isUnavailable: () => failing.size > 0,

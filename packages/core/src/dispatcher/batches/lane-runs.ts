@@ -154,8 +154,10 @@ function instanceAfterPlain({ outcome, commit }: Plan): InstanceRecord | undefin
 function isPlain(commit: StepCommit): boolean {
   const { cancelledEffects, timers, cancelledTimers, deadLetters, audit, settlements } = commit;
   return (
+    commit.conditions === undefined &&
     [cancelledEffects, timers, cancelledTimers, deadLetters, audit].every(
       ({ length }) => length === 0,
-    ) && settlements.every(({ kind }) => kind === "delivery-done" || kind === "effect-done")
+    ) &&
+    settlements.every(({ kind }) => kind === "delivery-done" || kind === "effect-done")
   );
 }

@@ -4,14 +4,19 @@ import { isUnawaitedReply } from "../../planner/saga/plan-reply.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
+import type { ReadMember } from "../../ports/family-members.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
+import { readLine } from "./read-line.ts";
 import { isUndoneAbove } from "./undone-above.ts";
 
 export interface LoadDependencies {
-  readonly store: Pick<LaneStore, "load" | "findLedger" | "findLetter" | "findPastLetters">;
+  readonly store: Pick<
+    LaneStore,
+    "load" | "findLedger" | "findLetter" | "findPastLetters" | "findMembers"
+  >;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly cache: Pick<InstanceCache, "find">;
@@ -94,7 +99,14 @@ async function withLedgers(
   const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
   const undoneAbove = new Set<string>();
   const letters = new Map<string, readonly PastLetter[] | undefined>();
+  const lines = new Map<string, readonly ReadMember[]>();
   for (const lane of lanes) {
+    // The plan uses the instance that was loaded, which may be older than this read.
+    const line = await readLine(store, lane);
+    lines.set(
+      laneKey(lane),
+      line.map((one) => (one.callKey ? one : { ...one, instance: lane })),
+    );
     ledgers.set(laneKey(lane), await store.findLedger?.(lane));
     letters.set(laneKey(lane), await store.findPastLetters?.(lane));
     if (await isUndoneAbove(store, lane)) undoneAbove.add(laneKey(lane));
@@ -104,6 +116,7 @@ async function withLedgers(
     receipt: (key) => loaded.receipt(key),
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
+    line: (key) => lines.get(laneKey(key)),
     pastLetters: (key) => letters.get(laneKey(key)),
   };
 }

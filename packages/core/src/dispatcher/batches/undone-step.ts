@@ -36,16 +36,24 @@ export async function findUndoneStep(
   instance: InstanceKey,
   undo: ReplayedUndo,
 ): Promise<string | undefined> {
-  const ledger = (await store.findLedger?.(instance)) ?? [];
-  const own = ledger.find(({ key }) => key === undo.key);
-  if (own?.deadLetterId === undefined || own.state === "undone") return undefined;
-  if (remainingOf(ledger, own.step).some((entry) => entry !== own)) return undefined;
+  const own = lastEffectOfStep((await store.findLedger?.(instance)) ?? [], undo.key);
+  if (own?.deadLetterId === undefined) return undefined;
   // A success that was reported since the replay began may have landed after the compensation.
   const letter = await store.findLetter?.(own.deadLetterId);
   const isUnchanged =
     letter?.workKey === undo.workKey &&
     letter.occurrences === (undo.occurrences ?? letter.occurrences);
   return isUnchanged ? own.step : undefined;
+}
+
+/** The entry with this key, if it is not undone and nothing else of its step remains. */
+export function lastEffectOfStep(
+  ledger: readonly LedgerEntry[],
+  key: string | undefined,
+): LedgerEntry | undefined {
+  const own = ledger.find((entry) => entry.key === key);
+  if (own === undefined || own.state === "undone") return undefined;
+  return remainingOf(ledger, own.step).every((entry) => entry === own) ? own : undefined;
 }
 
 /** The entries that keep a step from being called compensated. */

@@ -330,7 +330,8 @@ export function createLanes(): Lanes {
 
     isBusyIn(shard) {
       for (const { current, queue } of lanes.values()) {
-        if (current !== undefined && queue[0]?.fence.shard === shard) return true;
+        const running = current?.kind === "command" ? current.command : queue[0];
+        if (current !== undefined && running?.fence?.shard === shard) return true;
       }
       return false;
     },

@@ -12,8 +12,8 @@ import {
 import type { CommandRecord, Seen } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { CheckedTarget } from "../instances/action-context.ts";
-import { loadSagaLedger, type SagaLedger } from "../ledger/saga-ledger.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import { type Repairing, seenOf, targetsOf } from "./seen-facts.ts";
 
 /**
@@ -23,7 +23,7 @@ import { type Repairing, seenOf, targetsOf } from "./seen-facts.ts";
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function checkTarget(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
   key: InstanceKey,
   repair: Repairing,
@@ -31,7 +31,7 @@ export async function checkTarget(
   const { target, dryRun, parameters } = command;
   const isShown = dryRun && parameters.jobId === undefined;
   if (!isShown && (target.seen ?? target.machines) === undefined) return { findings: [] };
-  const read = await loadSagaLedger(deps, key);
+  const read = deps.facts.member(key)?.read;
   const now = read && seenOf(read, repair);
   const { seen } = target;
   const isSame = !seen || (seen.state === now?.state && (seen.entry ?? now.entry) === now.entry);
@@ -62,7 +62,7 @@ function childrenOf(entries: readonly LedgerEntry[]): readonly ChildLedger[] {
 }
 
 async function describeChange(
-  { commands }: OperationDependencies,
+  { commands }: Planning,
   read: SagaLedger | undefined,
   seen: Seen,
 ): Promise<string> {

@@ -1,6 +1,7 @@
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { groupCalls } from "../../kernel/group-calls.ts";
 import type { CommittedSteps, LaneStore } from "../../ports/engine-store.ts";
+import { createCommitGroup } from "../../ports/family-members.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 
 /**
@@ -33,15 +34,17 @@ export function groupCommits(store: LaneStore): LaneStore {
 }
 
 /**
- * Choose at most one request per lane for a transaction, the earliest first. Dead letters without a subject have no
- * lane.
+ * Choose at most one request per lane for a transaction, the earliest first, and none that depends on an earlier one.
+ * Dead letters without a subject have no lane.
  */
 function chooseDistinctLanes(waiting: readonly Request[]): readonly number[] {
   const lanes = new Set<string>();
+  const admits = createCommitGroup();
   const chosen: number[] = [];
   for (const [at, request] of waiting.entries()) {
     const own = request.filter(({ subject }) => subject !== "").map(laneOf);
     if (chosen.length === GROUP_SIZE_MAX || own.some((lane) => lanes.has(lane))) continue;
+    if (!request.every(admits)) continue;
     for (const lane of own) lanes.add(lane);
     chosen.push(at);
   }

@@ -1,4 +1,5 @@
-import { CommitConflictError } from "../../ports/errors.ts";
+import { CommitConflictError, SHARD_LEASE } from "../../ports/errors.ts";
+import { ifUnchanged } from "../../ports/family-members.ts";
 import type { CommandRecord, EffectRecord } from "../../ports/records.ts";
 import { type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { answerVerify, VERIFY_COMMAND } from "../deploy/answer-verify.ts";
@@ -7,8 +8,10 @@ import { type CommandReport, emptyInstanceReport } from "../instances/instance-r
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
 import { planLetterCommand } from "../letters/plan-letter-command.ts";
 import { emptyReport } from "../letters/replay-report.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { OperationDependencies, Planning } from "../operation-dependencies.ts";
 import { instanceTarget } from "./command-request.ts";
+import { loadFacts } from "./load-facts.ts";
+import type { RepairFacts } from "./repair-facts.ts";
 
 /** The results of executing a command, other than its report. */
 export interface CommandOutcome {
@@ -25,12 +28,13 @@ interface CommandPlan {
   readonly isUnderWay?: true;
 }
 
-const CONFLICT_ATTEMPTS_MAX = 3;
+const CONFLICT_ATTEMPTS_MAX = 10;
+const SENT_ON_REPLAY = ["external", "relay", "feed", "intake"];
 const NOTHING: CommandOutcome = { effects: [] };
 
 /**
- * Plan a command against the store's current state and, unless it is a dry run, commit it together with its settlement
- * and audit entries. Executing a command twice is harmless: the second commit finds it already settled.
+ * Plan a command on its family's facts and, unless it is a dry run, commit it together with its settlement and audit
+ * entries. If a fact has changed by then, the command is planned again. Executing a command twice is harmless: the second commit finds it already settled.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached: the command stays claimed until its lease expires
  */
@@ -40,7 +44,8 @@ export async function runCommand(
 ): Promise<CommandOutcome> {
   if (command.kind === VERIFY_COMMAND) return answerVerify(deps, command).then(() => NOTHING);
   for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
-    const plan = withoutOldKeys(command, await planCommand(deps, command));
+    const facts = await loadFacts(deps, command);
+    const plan = withoutOldKeys(command, await planCommand({ ...deps, facts }, command));
     if (plan.isUnderWay) return NOTHING;
     if (plan.commit === undefined) {
       const { outcome } = plan.report;
@@ -48,14 +53,24 @@ export async function runCommand(
       await deps.commands.finishCommand(command.id, status, plan.report);
       return NOTHING;
     }
-    const outcome = await tryCommit(deps, plan.commit);
+    const outcome = await tryCommit(deps, command, conditional(plan.commit, command, facts));
     if (outcome !== undefined) return outcome;
   }
   await failAfterConflicts(deps, command);
   return NOTHING;
 }
 
-function planCommand(deps: OperationDependencies, command: CommandRecord): Promise<CommandPlan> {
+/** The commit of a command that has already sent a message only records that, so it must not fail. */
+function conditional(
+  commit: StepCommit,
+  { kind, fence }: CommandRecord,
+  { letter, members }: RepairFacts,
+): StepCommit {
+  const hasSent = kind !== "resolve" && SENT_ON_REPLAY.includes(letter?.source ?? "");
+  return hasSent ? commit : ifUnchanged(commit, members, { fence, letter });
+}
+
+function planCommand(deps: Planning, command: CommandRecord): Promise<CommandPlan> {
   const kind = INSTANCE_ACTIONS.find((action) => action === command.kind);
   return kind === undefined
     ? planLetterCommand(deps, command)
@@ -77,17 +92,20 @@ function withoutOldKeys({ parameters, target }: CommandRecord, plan: CommandPlan
   };
 }
 
-/** @returns undefined on a commit conflict */
+/** @returns undefined if the command must be planned again */
 async function tryCommit(
   deps: OperationDependencies,
+  command: CommandRecord,
   commit: StepCommit,
 ): Promise<CommandOutcome | undefined> {
   try {
     const { effects } = await deps.lanes.commit([commit]);
     return { effects, commit };
   } catch (error) {
-    if (error instanceof CommitConflictError) return undefined;
-    throw error;
+    if (!(error instanceof CommitConflictError)) throw error;
+    if (error.what !== SHARD_LEASE) return undefined;
+    await deps.commands.releaseCommand?.(command.id);
+    return NOTHING;
   }
 }
 
@@ -120,6 +138,7 @@ async function failAfterConflicts(
   };
   await tryCommit(
     deps,
+    command,
     settleOnly(
       { machineId, subject },
       [{ kind: "command-finished", commandId: command.id, status: "failed", result }],

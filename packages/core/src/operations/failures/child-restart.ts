@@ -5,13 +5,13 @@ import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { ChildLedger } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
-import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
+import type { EffectRecord, InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
+import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 import { checkKeys } from "../keys/check-keys.ts";
 import { keysOfRestart } from "../keys/repeated-keys.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import { effectFindings } from "./effect-findings.ts";
 
 /** Whether repeating a call restarts its child. */
@@ -21,25 +21,18 @@ export interface ChildRestart {
   readonly revision?: number;
 }
 
-/**
- * Check the restart of a call's child. Undefined unless the child has ended without completing.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
- */
-export async function checkChildRestart(
-  deps: OperationDependencies,
+/** Check the restart of a call's child. Undefined unless the child has ended without completing. */
+function checkChildRestart(
+  facts: RepairFacts,
   key: InstanceKey | undefined,
-): Promise<ChildRestart | undefined> {
-  const child = key && (await deps.lanes.load([key], [])).instance(key);
-  if (child === undefined || child.status === "active" || child.phase === "completed")
-    return undefined;
-  await deps.prepareCharts([child.chartId]);
-  const lookup = deps.env.machines.version(child.machineId, child.chartId);
-  const past = await deps.commands.findPast?.(child);
-  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
-  const ledger = saga && past ? ledgerOf(saga, child, past) : [];
+): ChildRestart | undefined {
+  const member = facts.member(key);
+  if (member?.instance === undefined) return undefined;
+  const { instance: child, lookup, past, read } = member;
+  if (child.status === "active" || child.phase === "completed") return undefined;
+  const ledger = read?.ledger ?? [];
   const found =
-    child.phase === "failed" || saga === undefined || past === undefined
+    child.phase === "failed" || lookup.kind === "missing" || read === undefined
       ? [
           finding(
             "Child",
@@ -47,10 +40,7 @@ export async function checkChildRestart(
             lookup.kind === "missing" ? lookup.why : "its compensation is incomplete",
           ),
         ]
-      : [
-          ...effectFindings(saga, ledger, []),
-          ...(await childVersionFindings(deps, past.children?.values() ?? [])),
-        ];
+      : [...effectFindings(read.saga, ledger, []), ...childVersionFindings(facts, past)];
   const name = `the child saga '${child.machineId}'`;
   const refusals = found.filter(({ weight }) => weight === "refusal").map(({ detail }) => detail);
   if (refusals.length > 0) {
@@ -58,49 +48,36 @@ export async function checkChildRestart(
     return { findings: [finding("Child", "warning", detail)] };
   }
   const detail = `${name} runs again from its first step, and a step that may have taken effect keeps its key`;
-  const ofKeys = await checkKeys(deps, keysOfRestart({ ...child, ledger }), { by: "restart" });
+  const ofKeys = checkKeys(facts, keysOfRestart({ ...child, ledger }), { by: "restart" });
   return {
     findings: [finding("Child", "fine", detail), ...found, ...ofKeys],
     revision: child.revision,
   };
 }
 
-/**
- * {@link checkChildRestart} for a dead-lettered call. A saga that is being cancelled only reads its child's outcome.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
- */
-export async function checkRestartOfCall(
-  deps: OperationDependencies,
+/** {@link checkChildRestart} for a dead-lettered call. A saga that is being cancelled only reads its child's outcome. */
+export function checkRestartOfCall(
+  { env, facts }: Planning,
   { snapshot }: InstanceRecord,
   { call, idempotencyKey }: EffectRecord,
-): Promise<ChildRestart | undefined> {
+): ChildRestart | undefined {
   const isForward = call.stepIdempotencyKey === undefined && !hasAcceptedCancellation(snapshot);
   // A call that only read the outcome of a child that had ended has never waited for it.
   const read = call.child && {
     machineId: call.child.machineId,
-    subject: ownSubject(deps.env.share, idempotencyKey),
+    subject: ownSubject(env.share, idempotencyKey),
   };
-  return isForward ? checkChildRestart(deps, awaitedChildOf(call.progress) ?? read) : undefined;
+  return isForward ? checkChildRestart(facts, awaitedChildOf(call.progress) ?? read) : undefined;
 }
 
-/**
- * Check that this worker has the version of each child that a restart would run again.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
- */
-export async function childVersionFindings(
-  { lanes, env, prepareCharts }: OperationDependencies,
-  children: Iterable<ChildLedger>,
-): Promise<readonly Finding[]> {
-  const keys = [...children].flatMap(restartedIn);
-  if (keys.length === 0) return [];
-  const loaded = await lanes.load(keys, []);
-  const instances = keys.flatMap((key) => loaded.instance(key) ?? []);
-  await prepareCharts([...new Set(instances.map(({ chartId }) => chartId))]);
-  const reasons = instances.flatMap(({ machineId, chartId }) => {
-    const lookup = env.machines.version(machineId, chartId);
-    return lookup.kind === "missing"
+/** Check that this worker has the version of each child that a restart would run again. */
+export function childVersionFindings(
+  facts: RepairFacts,
+  past: SagaPast | undefined,
+): readonly Finding[] {
+  const reasons = [...(past?.children?.values() ?? [])].flatMap(restartedIn).flatMap((key) => {
+    const lookup = facts.member(key)?.lookup;
+    return lookup?.kind === "missing"
       ? `its child saga runs again on its own chart, but ${lookup.why}`
       : [];
   });

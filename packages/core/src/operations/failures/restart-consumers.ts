@@ -3,11 +3,16 @@
 import type { Chart } from "../../charts/chart.ts";
 import { transitionEventType } from "../../charts/graph.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
+import { defaultEventName } from "../../envelope/event-names.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import { outboundTopicOf } from "../../projects/define-project.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { awaitedEvents, declaresType } from "../diagnosis/awaited-events.ts";
 import type { RouteFacts } from "../diagnosis/subject-facts.ts";
 import { type Finding, finding } from "../findings.ts";
+import type { Planning } from "../operation-dependencies.ts";
 
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
@@ -37,6 +42,35 @@ export function consumersOf(chart: Chart, routes: readonly RouteFacts[]): readon
       needsResult: takesBoth || own.some(({ type }) => type === completion),
       isKeyed: own.some(({ isKeyed }) => isKeyed),
     };
+  });
+}
+
+/** The consumers' instances with the saga's subject. */
+export function consumersOfRestart(
+  { routes, project, env }: Pick<Planning, "routes" | "project" | "env">,
+  { machineId: own, subject, chartId }: InstanceRecord,
+): readonly (Consumer & InstanceKey)[] {
+  const lookup = env.machines.version(own, chartId);
+  if (lookup.kind === "missing") return [];
+  const topic = outboundTopicOf(lookup.runtime.definition);
+  const isTopicKeyed = project?.topics.some((one) => one.name === topic && one.keyFrom) === true;
+  const others = routes
+    .filter((route) => route.topic === topic && route.machine !== own)
+    .map(({ type, machine, event, keyFrom }) => ({
+      topic,
+      type,
+      machineId: machine,
+      event: event ?? defaultEventName(type),
+      isKeyed: isTopicKeyed || keyFrom !== undefined,
+    }));
+  return consumersOf(lookup.runtime.compiled.chart, others).map((one) => ({ ...one, subject }));
+}
+
+export function consumerFindings(deps: Planning, saga: InstanceRecord): readonly Finding[] {
+  return consumersOfRestart(deps, saga).map((consumer) => {
+    const { instance, lookup } = deps.facts.member(consumer) ?? {};
+    const known = lookup?.kind === "found" && { chart: lookup.runtime.compiled.chart };
+    return parentFinding(consumer, instance && { ...instance, ...known });
   });
 }
 

@@ -5,7 +5,13 @@ import { isError } from "../../kernel/realm.ts";
 import { describeThrown } from "../../kernel/thrown.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
-import type { CommandRecord, InstanceRecord, InstanceWork, Seen } from "../../ports/records.ts";
+import type {
+  CommandRecord,
+  InstanceRecord,
+  InstanceWork,
+  SagaPast,
+  Seen,
+} from "../../ports/records.ts";
 import { type AuditEntry, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { instanceTarget } from "../commands/command-request.ts";
@@ -23,6 +29,7 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   /** The instance's compiled chart version, or the reason why this worker cannot run it. */
   readonly lookup: MachineLookup;
   readonly work: InstanceWork;
+  readonly past?: SagaPast | undefined;
   readonly family?: Family;
   /** How many other descendants the command resumes too, if `instance` is a descendant of its target. */
   readonly furtherCauses?: number;

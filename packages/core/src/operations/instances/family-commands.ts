@@ -13,7 +13,7 @@ import type { SagaContext } from "../../sagas/saga-types.ts";
 import { failureIn } from "../failures/step-failure.ts";
 import { type Finding, finding } from "../findings.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import {
   type ActionContext,
   commonFindings,
@@ -87,7 +87,7 @@ export function resumeAfterChild(
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planContinuedParent(
-  { commands }: OperationDependencies,
+  { commands }: Planning,
   situation: ActionContext,
 ): Promise<InstancePlan | undefined> {
   const { command, action, instance } = situation;

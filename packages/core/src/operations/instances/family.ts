@@ -1,10 +1,10 @@
-import { keyOfChild } from "../../kernel/share.ts";
-import { awaitedChildOf, parentOf } from "../../ports/child-calls.ts";
+import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
+import { parentKeyOf } from "../../ports/family-members.ts";
 import type { InstanceRecord, InstanceWork, OpenCall } from "../../ports/records.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
+import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
 
 /** The parent and the child sagas that an action on an instance can affect. */
 export interface Family {
@@ -23,49 +23,29 @@ interface Child extends InstanceKey {
   readonly isCompleted: boolean;
 }
 
-/** @throws {StoreUnavailableError} if the store cannot be reached */
-export async function loadFamily(
-  deps: OperationDependencies,
-  instance: InstanceRecord,
-  work: InstanceWork,
-): Promise<Family> {
-  return { parent: await loadParent(deps, instance), children: await loadChildren(deps, work) };
-}
-
-/** @throws {StoreUnavailableError} if the store cannot be reached */
-export async function loadParent(
-  { lanes, commands }: OperationDependencies,
-  child: InstanceRecord,
-): Promise<Family["parent"]> {
-  const link = parentOf(child.snapshot);
-  if (link === undefined) return undefined;
-  const { machineId } = link;
-  const parent = (await lanes.load([link], [])).instance(link);
-  if (parent?.status !== "active" || hasAcceptedCancellation(parent.snapshot))
-    return { machineId, stance: "gone" };
-  const { calls } = await commands.findWork(link);
-  const call = calls.find(({ idempotencyKey }) => idempotencyKey === keyOfChild(child.subject));
-  if (call?.status === "dead") return { machineId, stance: "paused" };
-  // The pending call of a child that has ended may already have read its outcome.
-  return { machineId, stance: call && child.status === "active" ? "waiting" : "gone" };
-}
-
-async function loadChildren(
-  { lanes }: OperationDependencies,
-  { calls }: InstanceWork,
-): Promise<Family["children"]> {
+export function familyOf(facts: RepairFacts, instance: InstanceRecord, work: InstanceWork): Family {
   const children = new Map<string, Child>();
-  const keys = calls.flatMap(({ call }) => awaitedChildOf(call.progress) ?? []);
-  if (keys.length === 0) return children;
-  const loaded = await lanes.load(keys, []);
-  for (const { id, status, call } of calls) {
+  for (const { id, status, call } of work.calls) {
     const key = awaitedChildOf(call.progress);
     if (key === undefined) continue;
-    const child = loaded.instance(key);
+    const child = facts.member(key)?.instance;
     const isRunning = child ? child.status === "active" : status === "pending";
     children.set(id, { ...key, isRunning, isCompleted: child?.phase === "completed" });
   }
-  return children;
+  return { parent: parentIn(facts, instance), children };
+}
+
+export function parentIn(facts: RepairFacts, child: InstanceRecord): Family["parent"] {
+  const link = parentKeyOf(child);
+  if (link === undefined) return undefined;
+  const { machineId } = link;
+  const { instance: parent, work } = facts.member(link) ?? {};
+  if (parent?.status !== "active" || hasAcceptedCancellation(parent.snapshot))
+    return { machineId, stance: "gone" };
+  const call = work?.calls.find(({ idempotencyKey }) => idempotencyKey === link.callKey);
+  if (call?.status === "dead") return { machineId, stance: "paused" };
+  // The pending call of a child that has ended may already have read its outcome.
+  return { machineId, stance: call && child.status === "active" ? "waiting" : "gone" };
 }
 
 /** Check that a parent would use the result if its child ran steps again. It may have refunded what the child would deliver. */

@@ -7,12 +7,13 @@ import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { ChartRecord, EffectRecord } from "../../ports/records.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
+import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
-import { loadRestartFacts, planRestart } from "../failures/plan-restart.ts";
+import { planRestart } from "../failures/plan-restart.ts";
 import type { Finding } from "../findings.ts";
 import { checkKeys, isChecked } from "../keys/check-keys.ts";
 import { keysOfCall } from "../keys/repeated-keys.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import type { ActionContext, InstancePlan, Situation } from "./action-context.ts";
 import type { InstanceAction, MigrateAction } from "./instance-action.ts";
 import { emptyInstanceReport } from "./instance-report.ts";
@@ -35,12 +36,12 @@ export function isCallInFlight({ command, work }: Situation): boolean {
 }
 
 /**
- * Load what one action needs besides its instance and open work, and plan it.
+ * Load the history or chart that an action needs, and plan it.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planAction(
-  deps: OperationDependencies,
+  deps: Planning,
   situation: Situation,
   action: InstanceAction,
 ): Promise<InstancePlan> {
@@ -50,55 +51,52 @@ export async function planAction(
     return { report, commit: undefined, isUnderWay: true };
   }
   const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
+  const { facts } = deps;
+  const { instance, lookup, past } = situation;
   switch (action.kind) {
     case "send":
       return now(() => planSend({ ...situation, action }));
     case "skip": {
-      const { instance, lookup } = situation;
       const hasFailed =
         lookup.kind === "found" && lookup.runtime.saga && hasFailedToCompensate(instance);
       const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
-      const past = action.answer && (await deps.commands.findPast?.(instance));
-      return now(() => planSkip({ ...situation, action }, step, past));
+      return now(() => planSkip({ ...situation, action }, step, action.answer && past));
     }
     case "retry": {
       const keys = keysOfRetry({ ...situation, action });
-      const ofKeys = await checkKeys(deps, [{ ...situation.instance, keys }], { by: "retry" });
+      const ofKeys = checkKeys(facts, [{ ...instance, keys }], { by: "retry" });
       return planRetry({ ...situation, action, ofKeys });
     }
     case "cancel":
       return planCancel({ ...situation, action });
     case "compensate": {
-      const isSaga =
-        situation.lookup.kind === "found" && situation.lookup.runtime.saga !== undefined;
-      const past = isSaga ? await deps.commands.findPast?.(situation.instance) : undefined;
-      return now(() => planCompensate({ ...situation, action }, past));
+      const isSaga = lookup.kind === "found" && lookup.runtime.saga !== undefined;
+      return now(() => planCompensate({ ...situation, action }, isSaga ? past : undefined));
     }
     case "rewind": {
       const step = await loadStep(deps, situation, action.revision);
       return now(() => planRewind({ ...situation, action }, step));
     }
-    case "restart": {
-      const facts = await loadRestartFacts(deps, situation);
-      return now(() => planRestart({ ...situation, action }, facts));
-    }
+    case "restart":
+      return now(() => planRestart({ ...situation, action }, deps));
     case "resume": {
       const resume = { ...situation, action };
       const target = resumeTarget(resume);
       const isReturn = target.kind === "revision";
       const step = isReturn ? await loadStep(deps, situation, target.revision) : undefined;
-      const children = await checkRepeatedChildren(deps, situation, target, step);
-      const past =
-        isReturn && action.revision !== undefined
-          ? await deps.commands.findPast?.(situation.instance)
-          : undefined;
-      const ofKeys = await checkResumedKeys(deps, situation, repeatedCalls(target, step));
-      return now(() =>
-        planResume({ ...resume, ofKeys }, target, { earlier: step, children, past }),
-      );
+      const repeated = repeatedCalls(target, step);
+      const ofKeys = checkResumedKeys(facts, situation, repeated);
+      const children = new Map<string, ChildRestart>();
+      for (const call of repeated) {
+        const child = checkRestartOfCall(deps, instance, call);
+        if (child !== undefined) children.set(call.ref, child);
+      }
+      const isChosen = isReturn && action.revision !== undefined;
+      const loaded = { earlier: step, children, past: isChosen ? past : undefined };
+      return now(() => planResume({ ...resume, ofKeys }, target, loaded));
     }
     case "migrate": {
-      const migration = await loadMigration(deps, situation.instance, action);
+      const migration = await loadMigration(deps, instance, action);
       return now(() => planMigrate({ ...situation, action }, migration));
     }
   }
@@ -113,35 +111,19 @@ function repeatedCalls(
     : (earlier?.calls.filter(({ wasOver }) => !wasOver) ?? []);
 }
 
-async function checkResumedKeys(
-  deps: OperationDependencies,
-  { instance, command }: Situation,
+function checkResumedKeys(
+  facts: RepairFacts,
+  { instance, command, past }: Situation,
   repeated: readonly EffectRecord[],
-): Promise<readonly Finding[]> {
+): readonly Finding[] {
   const own = repeated.filter(({ call }) => call.child === undefined);
   const hasGroup = own.some(({ ref, src }) => serviceOfGroup(src) === ref);
-  const calls = (hasGroup && (await deps.commands.findPast?.(instance))?.calls) || [];
-  const keys = own.flatMap((call) => keysOfCall(calls, call));
-  return checkKeys(deps, [{ ...instance, keys }], { by: "call", isChecked: isChecked(command) });
-}
-
-/** What a resume does to the failed children of the calls that it repeats, by the ref of the call. */
-async function checkRepeatedChildren(
-  deps: OperationDependencies,
-  { instance }: Situation,
-  target: ResumeTarget,
-  earlier: EarlierStep | undefined,
-): Promise<ReadonlyMap<string, ChildRestart>> {
-  const checked = new Map<string, ChildRestart>();
-  for (const call of repeatedCalls(target, earlier)) {
-    const child = await checkRestartOfCall(deps, instance, call);
-    if (child !== undefined) checked.set(call.ref, child);
-  }
-  return checked;
+  const keys = own.flatMap((call) => keysOfCall((hasGroup && past?.calls) || [], call));
+  return checkKeys(facts, [{ ...instance, keys }], { by: "call", isChecked: isChecked(command) });
 }
 
 async function loadStep(
-  { commands, env, prepareCharts }: OperationDependencies,
+  { commands, env, prepareCharts }: Planning,
   { instance }: Pick<ActionContext, "instance">,
   wanted: number,
 ): Promise<EarlierStep> {
@@ -167,7 +149,7 @@ function refsOf(snapshot: JsonObject): readonly string[] {
 }
 
 async function loadMigration(
-  deps: OperationDependencies,
+  deps: Planning,
   { machineId, chartId }: ActionContext["instance"],
   { version }: MigrateAction,
 ): Promise<Migration> {
@@ -179,7 +161,7 @@ async function loadMigration(
 }
 
 async function lookUp(
-  { env, charts, prepareCharts }: OperationDependencies,
+  { env, charts, prepareCharts }: Planning,
   machineId: string,
   version: string,
   record: ChartRecord | undefined,

@@ -3,7 +3,7 @@ import type { CommandRecord } from "../../ports/records.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
 import { OperationRefusedError } from "../errors.ts";
 import { finding } from "../findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import {
   type CheckedTarget,
   type InstancePlan,
@@ -12,7 +12,7 @@ import {
   type Situation,
 } from "./action-context.ts";
 import { causesOfResume } from "./deepest-cause.ts";
-import { loadFamily } from "./family.ts";
+import { familyOf } from "./family.ts";
 import {
   failedCallOf,
   passedSkipFindings,
@@ -32,13 +32,13 @@ const SEVERAL_CAUSES =
   "several child sagas have stopped, and an answer is for one: use the command that the diagnosis gives for each";
 
 /**
- * Load the data for a command on an instance, and plan it. Nothing is written.
+ * Plan a command on an instance. Nothing is written.
  *
  * @param checked - given if the command is for a dead letter, whose target has been checked
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planInstanceCommand(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
   kind: InstanceActionKind,
   checked?: CheckedTarget,
@@ -47,7 +47,7 @@ export async function planInstanceCommand(
   const key: InstanceKey = { machineId, subject };
   const action = actionOf(command, kind);
   if (typeof action === "string") return refuse(deps, command, kind, action);
-  const loaded = await loadSituation(deps, command, key);
+  const loaded = situationOf(deps, command, key);
   if (loaded === undefined) {
     return refuse(deps, command, kind, `machine '${machineId}' has no instance '${subject}'`);
   }
@@ -55,9 +55,9 @@ export async function planInstanceCommand(
   if (typeof afterChild === "string") return planAfterChild(deps, loaded, afterChild);
   const target = checked ?? (await checkTarget(deps, command, key, action));
   const situation = { ...loaded, target };
-  const causes = await findCauses(deps, situation, action);
+  const causes = causesOf(deps, situation, action);
   const [cause, ...further] = causes;
-  const ofCause = cause && (await loadSituation(deps, command, cause));
+  const ofCause = cause && situationOf(deps, command, cause);
   if (ofCause === undefined) {
     const plan =
       (await planContinuedParent(deps, { ...situation, action })) ??
@@ -91,54 +91,47 @@ export async function planInstanceCommand(
   return withFollowUps(ofCause, plan, further);
 }
 
-async function loadSituation(
-  deps: OperationDependencies,
+function situationOf(
+  { env, facts }: Planning,
   command: CommandRecord,
   key: InstanceKey,
-): Promise<Situation | undefined> {
-  const instance = (await deps.lanes.load([key], [])).instance(key);
-  if (instance === undefined) return undefined;
-  // Read the open work after the instance, so that a step between the two reads causes a revision conflict at commit.
-  const work = await deps.commands.findWork(key);
-  await deps.prepareCharts([instance.chartId]);
-  const lookup = deps.env.machines.version(key.machineId, instance.chartId);
-  const family = await loadFamily(deps, instance, work);
-  return { env: deps.env, command, instance, lookup, work, family };
+): Situation | undefined {
+  const member = facts.member(key);
+  if (member?.instance === undefined) return undefined;
+  const { instance, lookup, work, past } = member;
+  return { env, command, instance, lookup, work, past, family: familyOf(facts, instance, work) };
 }
 
 /** The descendants that the action is passed on to. A skip without an answer passes over the instance's own call. */
-async function findCauses(
-  { commands, lanes }: OperationDependencies,
+function causesOf(
+  { facts }: Planning,
   situation: Situation,
   action: InstanceAction,
-): Promise<readonly InstanceKey[]> {
-  const { instance, lookup } = situation;
+): readonly InstanceKey[] {
+  const { instance, lookup, past } = situation;
   const isAnswer =
     action.kind === "skip" && action.answer !== undefined && instance.status !== "active";
   const hasNoChildren =
     lookup.kind === "found" && lookup.runtime.definition.logic.children === undefined;
   const isOutdated = (action.ifRevision ?? instance.revision) !== instance.revision;
-  if (!(action.kind === "resume" || isAnswer) || hasNoChildren || isOutdated) return [];
-  const past = await commands.findPast?.(instance);
-  if (past === undefined) return [];
+  if (!(action.kind === "resume" || isAnswer) || hasNoChildren || isOutdated || !past) return [];
   if (action.kind === "resume") return causesOfResume({ ...situation, action }, past);
   const resume = { ...situation, action: { kind: "resume" } } as const;
   const through = causesOfResume(resume, past, action.call);
   if (through.length > 0 || action.call === undefined) return through;
   // The call may also be the compensation that has failed in a descendant.
-  const all = causesOfResume(resume, past);
-  const stored = await lanes.load(all, []);
-  return all.filter((one) => failedCallOf(stored.instance(one)) === action.call);
+  return causesOfResume(resume, past).filter(
+    (one) => failedCallOf(facts.member(one)?.instance) === action.call,
+  );
 }
 
 /** A follow-up command that finds nothing to do is not audited. */
 async function planAfterChild(
-  deps: OperationDependencies,
+  deps: Planning,
   situation: Situation,
   step: string,
 ): Promise<InstancePlan> {
-  const past = await deps.commands.findPast?.(situation.instance);
-  const resume = past && resumeAfterChild(situation, step, past);
+  const resume = situation.past && resumeAfterChild(situation, step, situation.past);
   if (resume !== undefined)
     return withFollowUps(situation, await planAction(deps, situation, resume), []);
   const report = emptyInstanceReport(situation.command, "resume", deps.env.clock.now());
@@ -162,7 +155,7 @@ function actionOf(command: CommandRecord, kind: InstanceActionKind): InstanceAct
 }
 
 function refuse(
-  { env }: OperationDependencies,
+  { env }: Planning,
   command: CommandRecord,
   kind: InstanceActionKind,
   why: string,

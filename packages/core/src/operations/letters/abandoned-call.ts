@@ -1,6 +1,6 @@
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { EarlierCall, LetterRecord } from "../../ports/records.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 
 /**
  * The call whose unknown outcome a dead letter reports, with its context.
@@ -9,7 +9,7 @@ import type { OperationDependencies } from "../operation-dependencies.ts";
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function loadAbandonedCall(
-  { env, commands, prepareCharts }: OperationDependencies,
+  { env, commands }: Planning,
   { consumer: machineId, subject, revision: reported }: LetterRecord,
   { step, revision }: { readonly step: string; readonly revision: number },
 ): Promise<{ readonly runtime: MachineRuntime; readonly call: EarlierCall } | string> {
@@ -18,7 +18,6 @@ export async function loadAbandonedCall(
   // A worker of 0.3 puts the number of the call's key in the work key, which can be lower than the call's revision.
   const call = (await findCall()) ?? (await findCall(reported));
   if (call?.chartId === undefined) return "the instance no longer exists";
-  await prepareCharts([call.chartId]);
   const lookup = env.machines.version(machineId, call.chartId);
   if (lookup.kind === "missing") return lookup.why;
   // The store keeps the context with a step's first attempt, and may have dropped it from a later one.

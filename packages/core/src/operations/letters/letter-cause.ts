@@ -2,8 +2,8 @@ import { awaitedChildOf } from "../../ports/child-calls.ts";
 import { awaitsOperator, leavesOf } from "../../ports/ledger-standing.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
+import type { RepairFacts } from "../commands/repair-facts.ts";
 import { stoppedIn } from "../instances/deepest-cause.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
 import { findLetterEntry } from "./letter-entry.ts";
 
 /** What the replay of a parent's dead letter does first, because the cause is in the child's family. */
@@ -14,14 +14,12 @@ type LetterCause =
 /**
  * Undefined unless the dead letter is that of a call whose child still has a failed compensation, or is that of an unknown
  * outcome which the child has reported too, as before 0.5.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
  */
-export async function findLetterCause(
-  deps: OperationDependencies,
+export function findLetterCause(
+  facts: RepairFacts,
   command: CommandRecord,
   letter: LetterRecord,
-): Promise<LetterCause | undefined> {
+): LetterCause | undefined {
   const { id: letterId, source, consumer: machineId, subject, effectId, resolvedAt } = letter;
   if (source !== "effect" || resolvedAt !== undefined || command.parameters.edit !== undefined)
     return undefined;
@@ -38,16 +36,18 @@ export async function findLetterCause(
   };
   const abandoned = abandonedCallOf(letter);
   if (abandoned === undefined) {
-    const call = effectId === undefined ? undefined : await deps.commands.findEffect(effectId);
+    const { work, past } = facts.member({ machineId, subject }) ?? {};
+    const call = work?.calls.find(({ id }) => id === effectId);
     const key = call?.status === "dead" ? awaitedChildOf(call.call.progress) : undefined;
-    const child =
-      key && (await deps.commands.findPast?.({ machineId, subject }))?.children?.get(key.subject);
+    const child = key && past?.children?.get(key.subject);
     return child && stoppedIn(child, false).length > 0 ? resume(call?.ref) : undefined;
   }
-  const child = (await findLetterEntry(deps, letter))?.entry.child;
+  const child = findLetterEntry(facts, letter)?.entry.child;
   if (child === undefined) return undefined;
   if (stoppedIn(child, false).length > 0) return resume(abandoned.step);
   const open = leavesOf(child.ledger).find(({ entry }) => awaitsOperator(entry))?.entry;
-  const ofChild = open?.deadLetterId && (await deps.commands.findLetter(open.deadLetterId));
+  const ofChild = facts.members
+    .flatMap(({ work }) => work.letters)
+    .find(({ id }) => id === open?.deadLetterId);
   return ofChild ? { kind: "replay", letter: ofChild } : undefined;
 }

@@ -3,11 +3,11 @@ import type { LetterRecord, PastLetter } from "../../ports/records.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
+import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
 import { isAnswered } from "../ledger/call-attempts.ts";
 import { keyOfLetter } from "../ledger/call-evidence.ts";
-import { loadSagaLedger, type SagaLedger } from "../ledger/saga-ledger.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
 
 /** The ledger entry that an `unknown_outcome` dead letter is about. */
 export interface LetterEntry extends SagaLedger {
@@ -20,18 +20,14 @@ export interface LetterEntry extends SagaLedger {
   readonly undoKeys: readonly string[];
 }
 
-/**
- * {@link letterEntryOf} for a dead letter's saga as it is now.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
- */
-export async function findLetterEntry(
-  deps: OperationDependencies,
-  { id, consumer: machineId, subject }: LetterRecord,
+/** {@link letterEntryOf} for a dead letter's own saga. */
+export function findLetterEntry(
+  facts: RepairFacts,
+  letter: LetterRecord,
   key?: string,
-): Promise<LetterEntry | undefined> {
-  const saga = await loadSagaLedger(deps, { machineId, subject });
-  return saga && letterEntryOf(saga, id, key);
+): LetterEntry | undefined {
+  const read = facts.member(keyOfOwner(letter))?.read;
+  return read && letterEntryOf(read, letter.id, key);
 }
 
 /**

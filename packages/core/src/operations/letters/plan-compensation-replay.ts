@@ -14,7 +14,7 @@ import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
 import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
@@ -35,22 +35,22 @@ interface CompensationTarget {
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planCompensationReplay(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
   letter: LetterRecord,
   abandoned: { readonly step: string; readonly revision: number },
 ): Promise<Proposal> {
   const key = { machineId: letter.consumer, subject: letter.subject };
-  const { calls } = await deps.commands.findWork(key);
+  const calls = deps.facts.member(key)?.work.calls ?? [];
   const running = calls.find(({ call }) => call.replays?.workKey === letter.workKey);
   if (running?.commandId === command.id) return IN_FLIGHT;
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
-  const found = await findLetterEntry(deps, letter, undoing.call.idempotencyKey);
+  const found = findLetterEntry(deps.facts, letter, undoing.call.idempotencyKey);
   const twice = doubleCompensationFindings(found, replayKeyOf(undoing));
   const keys = undoing.call.call.child ? [] : [replayKeyOf(undoing)];
-  const ofKeys = await checkKeys(deps, [{ ...key, keys }], {
+  const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], {
     by: "call",
     isChecked: isChecked(command),
   });
@@ -82,7 +82,7 @@ export async function planCompensationReplay(
 
 /** @returns the call and its compensation, or the findings that say why they are unavailable */
 async function loadCompensationTarget(
-  deps: OperationDependencies,
+  deps: Planning,
   letter: LetterRecord,
   abandoned: { readonly step: string; readonly revision: number },
 ): Promise<CompensationTarget | readonly Finding[]> {

@@ -5,7 +5,7 @@ import { parseTagged } from "../../kernel/json-text.ts";
 import { decodeForPlan } from "../../planner/work/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import type { Performed, Proposal } from "./conclude.ts";
 import type { ReplayDestination } from "./replay-destination.ts";
 import { unconfirmedSend, unconfirmedSendFindings, wasNotDelivered } from "./unconfirmed-send.ts";
@@ -18,11 +18,7 @@ type Found = Extract<ReplayDestination, { readonly kind: "found" }>;
  * commits: if the worker dies in between, the envelope is sent again with the same id.
  */
 export async function planDestinationReplay(
-  {
-    env,
-    commands,
-    replayDestinations,
-  }: Pick<OperationDependencies, "env" | "commands" | "replayDestinations">,
+  { env, commands, replayDestinations }: Pick<Planning, "env" | "commands" | "replayDestinations">,
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<Proposal> {
@@ -79,7 +75,7 @@ function checkRedelivery(letter: LetterRecord, destination: ReplayDestination): 
  * because that is not the envelope's fault. Any other error counts as another occurrence of the dead letter.
  */
 function planFailedRedelivery(
-  env: OperationDependencies["env"],
+  env: Planning["env"],
   letter: LetterRecord,
   destination: Found,
   thrown: unknown,

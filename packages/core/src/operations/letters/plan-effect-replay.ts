@@ -8,6 +8,7 @@ import type {
   EffectRecord,
   InstanceRecord,
   LetterRecord,
+  OpenCall,
 } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
@@ -28,7 +29,9 @@ import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
 export interface EffectReplay {
   readonly command: CommandRecord;
   readonly letter: LetterRecord;
-  readonly effect: (EffectRecord & { readonly status: string }) | undefined;
+  readonly effect: OpenCall | undefined;
+  /** Of the call, even if it has ended. */
+  readonly status: string | undefined;
   readonly instance: InstanceRecord | undefined;
   readonly parent?: Family["parent"];
   readonly child?: ChildRestart | undefined;
@@ -105,7 +108,7 @@ function callAgain(
   return { waits: again, audit: { detail } };
 }
 
-function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {
+function checksOf({ effect, status, instance }: EffectReplay): readonly Finding[] {
   const check = (name: CheckName, ok: boolean, fine: string, bad: string): Finding =>
     ok ? finding(name, "fine", fine) : finding(name, "refusal", bad);
   const waits = effect?.status === "dead";
@@ -114,9 +117,9 @@ function checksOf({ effect, instance }: EffectReplay): readonly Finding[] {
       "Service call",
       waits,
       `'${callLabel(effect?.src ?? "")}' has stopped retrying and is still open`,
-      effect === undefined
+      status === undefined
         ? "the service call no longer exists: resolve the dead letter instead"
-        : `the service call is ${effect.status}: ${effect.status === "pending" ? "wait for it" : "resolve the dead letter instead"}`,
+        : `the service call is ${status}: ${status === "pending" ? "wait for it" : "resolve the dead letter instead"}`,
     ),
     check(
       "Instance",

@@ -5,14 +5,14 @@ import { findStoredMessage } from "../../intake/message-keys.ts";
 import { errorMessage } from "../../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import type { Performed, Proposal } from "./conclude.ts";
 import { ALREADY_RESOLVED } from "./plan-destination-replay.ts";
 import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery.ts";
 import type { ReplayReport, ReportedDelivery } from "./replay-report.ts";
 import { unconfirmedSend, unconfirmedSendFindings, wasNotDelivered } from "./unconfirmed-send.ts";
 
-type Dependencies = Pick<OperationDependencies, "env" | "keys" | "findSource" | "commands">;
+type Dependencies = Pick<Planning, "env" | "keys" | "findSource" | "commands">;
 
 type Prepared =
   | ({ readonly kind: "ready" } & PreparedRedelivery)

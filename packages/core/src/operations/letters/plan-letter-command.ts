@@ -1,10 +1,3 @@
-import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
-import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
-import { readEnvelope } from "../../envelope/read-envelope.ts";
-import { stringifyTagged } from "../../kernel/json-text.ts";
-import { unseal } from "../../kernel/seal/seal.ts";
-import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
-import { errorMessage } from "../../kernel/thrown.ts";
 import { dedupFor, dedupOf, receiptKeysOf } from "../../planner/work/dedup.ts";
 import type { Dedup } from "../../planner/work/delivery-work.ts";
 import { decodeForPlan } from "../../planner/work/delivery-work.ts";
@@ -12,22 +5,20 @@ import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
+import { keyOfOwner } from "../commands/repair-facts.ts";
 import { checkRestartOfCall } from "../failures/child-restart.ts";
 import { finding } from "../findings.ts";
 import type { CheckedTarget, InstancePlan } from "../instances/action-context.ts";
-import { loadParent } from "../instances/family.ts";
+import { parentIn } from "../instances/family.ts";
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
 import { checkKeys, isChecked } from "../keys/check-keys.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { conclude, type Proposal, type ReplayPlan } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
 import { findLetterCause } from "./letter-cause.ts";
-import {
-  findUndeliveredCommand,
-  lateStartFindings,
-  type UndeliveredCommand,
-} from "./parent-command-letter.ts";
+import { openOriginal } from "./open-original.ts";
+import { findUndeliveredCommand, lateStartFindings } from "./parent-command-letter.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { planDestinationReplay } from "./plan-destination-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
@@ -40,27 +31,26 @@ import { planResolution } from "./plan-resolution.ts";
 import type { ReplayTarget } from "./replay-destination.ts";
 
 /**
- * Load the data for a command on a dead letter, and plan it. Nothing is written.
+ * Plan a command on a dead letter. Nothing is written.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planLetterCommand(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
 ): Promise<ReplayPlan | InstancePlan> {
   const letterId = command.target.letterId ?? "";
-  const letter = await deps.commands.findLetter(letterId);
+  const letter = deps.facts.letter;
   if (letter === undefined) {
     const unknown = { id: letterId, subject: "", consumer: "" };
     return conclude(deps.env, command, unknown, refuse(`no dead letter with id '${letterId}'`));
   }
-  const own = { machineId: letter.consumer, subject: letter.subject };
   const target =
     letter.source === "effect" || letter.source === "state"
-      ? await checkTarget(deps, command, own, letter.id)
+      ? await checkTarget(deps, command, keyOfOwner(letter), letter.id)
       : { findings: [] };
   const cause =
-    command.kind === "replay" ? await findLetterCause(deps, command, letter) : undefined;
+    command.kind === "replay" ? findLetterCause(deps.facts, command, letter) : undefined;
   if (cause?.kind === "resume") return planInstanceCommand(deps, cause.command, "resume", target);
   if (cause !== undefined) {
     const { consumer: machineId, subject } = cause.letter;
@@ -72,7 +62,7 @@ export async function planLetterCommand(
   }
   const proposal =
     command.kind === "resolve"
-      ? await planResolution(deps, command, letter, await findParentCommand(deps, letter))
+      ? planResolution(deps.facts, command, letter, findUndeliveredCommand(deps, letter))
       : await planReplay(deps, command, letter);
   return conclude(deps.env, command, letter, withTarget(proposal, target));
 }
@@ -88,7 +78,7 @@ function refuse(why: string): Proposal {
 }
 
 async function planReplay(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<Proposal> {
@@ -112,19 +102,7 @@ async function planReplay(
       return planRequestReplay(deps, command, letter, request, openOriginal(letter, deps.keys));
     const abandoned = abandonedCallOf(letter);
     if (abandoned !== undefined) return planCompensationReplay(deps, command, letter, abandoned);
-    const effect =
-      letter.effectId === undefined ? undefined : await deps.commands.findEffect(letter.effectId);
-    const key = { machineId: letter.machineId ?? letter.consumer, subject: letter.subject };
-    const instance = (await deps.lanes.load([key], [])).instance(key);
-    await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
-    const parent = instance?.phase === "running" ? await loadParent(deps, instance) : undefined;
-    const child = effect && instance && (await checkRestartOfCall(deps, instance, effect));
-    const keys = effect?.status === "dead" && !effect.call.child ? [effect.idempotencyKey] : [];
-    const ofKeys = await checkKeys(deps, [{ ...key, keys }], {
-      by: "call",
-      isChecked: isChecked(command),
-    });
-    return planEffectReplay(deps.env, { command, letter, effect, instance, parent, child, ofKeys });
+    return planCallReplay(deps, command, letter);
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (["relay", "feed", "intake"].includes(letter.source)) {
@@ -134,25 +112,36 @@ async function planReplay(
       : refuse(why);
   }
   const proposal = await planStoredReplay(deps, command, letter);
-  const late = lateStartFindings(await findParentCommand(deps, letter));
+  const late = lateStartFindings(findUndeliveredCommand(deps, letter));
   return late.length === 0 ? proposal : { ...proposal, findings: [...proposal.findings, ...late] };
 }
 
-/** Checks the type first, so that a bulk job does not decrypt every original for this. */
-async function findParentCommand(
-  deps: OperationDependencies,
-  letter: LetterRecord,
-): Promise<UndeliveredCommand | undefined> {
-  if (letter.eventType !== START_EVENT && letter.eventType !== CANCEL_EVENT) return undefined;
-  return findUndeliveredCommand(deps, letter, openOriginal(letter, deps.keys));
+function planCallReplay(deps: Planning, command: CommandRecord, letter: LetterRecord): Proposal {
+  const { env, facts } = deps;
+  const key = keyOfOwner(letter);
+  const { instance, work, keyCalls } = facts.member(key) ?? {};
+  const effect = work?.calls.find(({ id }) => id === letter.effectId);
+  const status = (effect ?? keyCalls?.find(({ id }) => id === letter.effectId))?.status;
+  const parent = instance?.phase === "running" ? parentIn(facts, instance) : undefined;
+  const child = effect && instance && checkRestartOfCall(deps, instance, effect);
+  const keys = effect?.status === "dead" && !effect.call.child ? [effect.idempotencyKey] : [];
+  const ofKeys = checkKeys(facts, [{ ...key, keys }], {
+    by: "call",
+    isChecked: isChecked(command),
+  });
+  return planEffectReplay(env, {
+    command,
+    letter,
+    effect,
+    status,
+    instance,
+    parent,
+    child,
+    ofKeys,
+  });
 }
 
-type ReplayDependencies = Pick<
-  OperationDependencies,
-  "env" | "keys" | "routes" | "prepareCharts"
-> & {
-  readonly lanes: Pick<OperationDependencies["lanes"], "load">;
-};
+type ReplayDependencies = Pick<Planning, "env" | "keys" | "routes" | "prepareCharts" | "lanes">;
 
 /** Plan the replay of the envelope that a dead letter stores. Nothing is written. */
 export async function planStoredReplay(
@@ -207,33 +196,6 @@ function selectsOtherInstance(
       topic === letter.topic && type === letter.eventType && machine === target.machine,
   )?.keyFrom;
   return keyFrom !== undefined && instanceKeyOf(original.text, keyFrom) !== letter.subject;
-}
-
-/** The bytes that a replay sends: the sealed original or, failing that, the redacted form. */
-export function openOriginal(letter: LetterRecord, keys: SealKeyRing | undefined): ReplayOriginal {
-  if (letter.source === "state") {
-    return {
-      kind: "none",
-      why: "captured from a chart state: resume the instance instead, there is no envelope to replay",
-    };
-  }
-  if (letter.sealed !== undefined && keys !== undefined) {
-    try {
-      return { kind: "original", text: unseal(keys, letter.sealed, letter.id).toString("utf8") };
-    } catch (error) {
-      return redactedForm(letter, errorMessage(error));
-    }
-  }
-  return redactedForm(letter, "the original was not kept, since no seal key was set");
-}
-
-function redactedForm(letter: LetterRecord, why: string): ReplayOriginal {
-  try {
-    const text = encodeEnvelope(readEnvelope(stringifyTagged(letter.redactedEnvelope)));
-    return { kind: "redacted", text, why };
-  } catch {
-    return { kind: "none", why };
-  }
 }
 
 /**

@@ -9,8 +9,8 @@ import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
 import { LOOKUP_PREFIX } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
-import { loadSagaLedger, type SagaLedger } from "../ledger/saga-ledger.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { letterEntryOf } from "./letter-entry.ts";
@@ -57,7 +57,7 @@ export function findAskable(read: SagaLedger, letterId: string): Askable | strin
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function planLookup(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<Proposal> {
@@ -68,9 +68,8 @@ export async function planLookup(
     facts,
   });
   if (letter.source !== "effect") return refuse(NOT_ASKABLE);
-  const { calls } = await deps.commands.findWork(key);
-  if (calls.some(({ commandId }) => commandId === command.id)) return IN_FLIGHT;
-  const read = await loadSagaLedger(deps, key);
+  const { work, read } = deps.facts.member(key) ?? {};
+  if (work?.calls.some(({ commandId }) => commandId === command.id)) return IN_FLIGHT;
   const asked = read === undefined ? NOT_ASKABLE : findAskable(read, letter.id);
   if (typeof asked === "string") return refuse(asked);
   const loaded = await loadCall(deps, letter, asked);
@@ -93,7 +92,7 @@ export async function planLookup(
 }
 
 async function loadCall(
-  deps: OperationDependencies,
+  deps: Planning,
   letter: LetterRecord,
   { call: { id } }: Askable,
 ): Promise<{ readonly runtime: MachineRuntime; readonly call: EffectRecord } | string> {
@@ -106,7 +105,6 @@ async function loadCall(
     const { progress = first.call.call.progress } = latest.call;
     return { ...first, call: { ...first.call, call: { ...first.call.call, progress } } };
   }
-  await deps.prepareCharts(latest.chartId === undefined ? [] : [latest.chartId]);
   const lookup = versionOf(deps.env.machines, latest);
   return lookup.kind === "missing" ? lookup.why : { runtime: lookup.runtime, call: latest };
 }

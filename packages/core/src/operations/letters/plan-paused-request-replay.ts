@@ -8,32 +8,26 @@ import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding, statusText } from "../findings.ts";
 import { failureOf } from "../instances/action-context.ts";
-import { loadParent, unawaitedFindings } from "../instances/family.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import { parentIn, unawaitedFindings } from "../instances/family.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import type { Proposal } from "./conclude.ts";
 
-/**
- * Replay the dead letter of a paused request: send its command again, with the same request id.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
- */
-export async function planPausedRequestReplay(
-  deps: OperationDependencies,
+/** Replay the dead letter of a paused request: send its command again, with the same request id. */
+export function planPausedRequestReplay(
+  { env, facts }: Planning,
   command: CommandRecord,
   letter: LetterRecord,
-): Promise<Proposal> {
-  const { env, lanes, prepareCharts } = deps;
+): Proposal {
   const key = { machineId: letter.consumer, subject: letter.subject };
   const refuse = (name: CheckName, why: string): Proposal => ({
     findings: [finding(name, "refusal", why)],
     facts: key,
   });
-  const instance = (await lanes.load([key], [])).instance(key);
-  if (instance === undefined)
+  const member = facts.member(key);
+  if (member?.instance === undefined)
     return refuse("Instance", "the instance no longer exists: resolve the dead letter instead");
+  const { instance, lookup } = member;
   if (instance.status !== "active") return refuse("Instance", statusText(instance.status));
-  await prepareCharts([instance.chartId]);
-  const lookup = env.machines.version(key.machineId, instance.chartId);
   if (lookup.kind === "missing") return refuse("Version", lookup.why);
   const { runtime } = lookup;
   const paused = findPausedRequest(runtime, instance);
@@ -43,7 +37,7 @@ export async function planPausedRequestReplay(
       "the saga is no longer paused at this request: resolve the dead letter instead",
     );
   const { request } = paused;
-  const parent = await loadParent(deps, instance);
+  const parent = parentIn(facts, instance);
   const cause: StepCause = {
     kind: "command",
     id: command.id,

@@ -10,7 +10,7 @@ import type { ImportedLetterStore } from "../../ports/imported-letter-store.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { finding } from "../findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import { auditEntry, IN_FLIGHT, type Prepared, type Proposal } from "./conclude.ts";
 import { planExternalReplay } from "./plan-external-replay.ts";
 import { destinationOf } from "./prepare-redelivery.ts";
@@ -30,7 +30,7 @@ const RESERVE_DELAYS_MS = [10, 20, 40, 80, 150, 300, 600, 1_000, 1_000, 1_000, 1
  * letters.
  */
 export async function planReplayOnce(
-  deps: OperationDependencies,
+  deps: Planning,
   command: CommandRecord,
   given: LetterRecord,
 ): Promise<Proposal> {
@@ -59,7 +59,7 @@ export async function planReplayOnce(
 }
 
 async function findMessageKey(
-  { findSource, keys, commands }: OperationDependencies,
+  { findSource, keys, commands }: Planning,
   store: ImportedLetterStore,
   letter: LetterRecord,
 ): Promise<string | undefined> {
@@ -89,7 +89,7 @@ async function reserve(
  * Whether both dead letters would be sent to the same destination on the same broker. Two sources count as sharing a
  * broker only if their URLs are equal.
  */
-function isSameSend(deps: OperationDependencies, one: LetterRecord, other: LetterRecord): boolean {
+function isSameSend(deps: Planning, one: LetterRecord, other: LetterRecord): boolean {
   const [first, second] = [one, other].map((letter) => {
     const open = deps.findSource?.(letter.consumer);
     const stored = findStoredMessage(deps.keys, letter);
@@ -110,7 +110,7 @@ function isSameSend(deps: OperationDependencies, one: LetterRecord, other: Lette
  * not sent again.
  */
 function isCoveredAlready(
-  { keys }: OperationDependencies,
+  { keys }: Planning,
   command: CommandRecord,
   letter: LetterRecord,
 ): boolean {

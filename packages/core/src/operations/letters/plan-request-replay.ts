@@ -1,6 +1,6 @@
 import type { Assign, Assigner } from "../../charts/witness.ts";
 import type { NewDeadLetter } from "../../dead-letters/letter.ts";
-import { findUndoneStep } from "../../dispatcher/batches/undone-step.ts";
+import { lastEffectOfStep } from "../../dispatcher/batches/undone-step.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
@@ -15,7 +15,7 @@ import type { RequestLetterKey } from "../../ports/saga-work-keys.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import { type RequestId, undoAttributes } from "../../sagas/request-id.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
@@ -38,23 +38,17 @@ interface CompensatingCommand {
  * the success reply arrives, unless the compensation has no reply.
  *
  * @param original - the late success reply, if the dead letter holds one
- * @throws {StoreUnavailableError} if the store cannot be reached
  */
-export async function planRequestReplay(
-  deps: OperationDependencies,
+export function planRequestReplay(
+  deps: Planning,
   command: CommandRecord,
   letter: LetterRecord,
   id: RequestId & RequestLetterKey,
   original: ReplayOriginal,
-): Promise<Proposal> {
-  const { env } = deps;
+): Proposal {
+  const { env, facts } = deps;
   const key = { machineId: letter.consumer, subject: letter.subject };
-  const undoing = await loadCompensatingCommand(
-    deps,
-    key,
-    id.step,
-    withUsableData(original, letter),
-  );
+  const undoing = compensatingCommandOf(deps, key, id.step, withUsableData(original, letter));
   const findings = [
     ...compensationReplayFindings(letter, false),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : describe(undoing),
@@ -62,11 +56,10 @@ export async function planRequestReplay(
   if (typeof undoing === "string") return { findings, facts: key };
 
   const { runtime, instance, request, data } = undoing;
-  findings.push(...doubleCompensationFindings(await findLetterEntry(deps, letter)));
+  findings.push(...doubleCompensationFindings(findLetterEntry(facts, letter)));
   // A compensation without a reply is complete once it is published.
-  const undo = { key: id.ofStep, workKey: letter.workKey };
-  const undone =
-    request.success === undefined ? await findUndoneStep(deps.lanes, key, undo) : undefined;
+  const last = lastEffectOfStep(facts.member(key)?.read?.ledger ?? [], id.ofStep);
+  const undone = !request.success && last?.deadLetterId === letter.id ? last.step : undefined;
   const compensated = compensatedByReplay(runtime, undone);
   const prediction = {
     outcome: "requested" as const,
@@ -100,7 +93,7 @@ export async function planRequestReplay(
 
 /** Reopen a resolved dead letter for a forced replay, so that the compensation's reply, or its absence, is recorded. */
 function reopened(
-  env: OperationDependencies["env"],
+  env: Planning["env"],
   { runtime, instance, request }: CompensatingCommand,
   key: RequestLetterKey,
   { eventType, envelopeId }: LetterRecord,
@@ -125,16 +118,15 @@ function withUsableData(original: ReplayOriginal, { redactedPaths }: LetterRecor
 }
 
 /** @returns the compensating command, or the reason why it is unavailable */
-async function loadCompensatingCommand(
-  { env, lanes, prepareCharts }: OperationDependencies,
+function compensatingCommandOf(
+  { env, facts }: Planning,
   key: Pick<InstanceRecord, "machineId" | "subject">,
   step: string,
   original: ReplayOriginal,
-): Promise<CompensatingCommand | string> {
-  const instance = (await lanes.load([key], [])).instance(key);
-  if (instance === undefined) return "the instance no longer exists";
-  await prepareCharts([instance.chartId]);
-  const lookup = env.machines.version(key.machineId, instance.chartId);
+): CompensatingCommand | string {
+  const member = facts.member(key);
+  if (member?.instance === undefined) return "the instance no longer exists";
+  const { instance, lookup } = member;
   if (lookup.kind === "missing") return lookup.why;
   const { runtime } = lookup;
   const request = requestsOf(runtime.compiled.chart).find(

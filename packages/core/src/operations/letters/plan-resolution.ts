@@ -10,9 +10,9 @@ import {
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { findStepCall, firstRevisionOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
+import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { Proposal } from "./conclude.ts";
 import {
   awaitsReply,
@@ -23,23 +23,19 @@ import {
 } from "./letter-entry.ts";
 import { releaseParent, type UndeliveredCommand } from "./parent-command-letter.ts";
 
-/**
- * Resolve a dead letter without a replay. The operator handled it another way, and the reason records how.
- *
- * @throws {StoreUnavailableError} if the store cannot be reached
- */
-export async function planResolution(
-  deps: OperationDependencies,
+/** Resolve a dead letter without a replay. The operator handled it another way, and the reason records how. */
+export function planResolution(
+  facts: RepairFacts,
   { parameters }: CommandRecord,
   letter: LetterRecord,
   ofParent: UndeliveredCommand | undefined,
-): Promise<Proposal> {
+): Proposal {
   const answer = ANSWERS.find((one) => one === parameters.answer);
   const isOfStep = (abandonedCallOf(letter) ?? requestOfLetter(letter)) !== undefined;
   const isUndone = isOfStep && letter.errorName === LATE_COMPENSATION;
   const resolving = answer || isUndone ? undefined : reasonTextsOf(letter.reason).resolving;
   const { findings, settlements } = releaseParent(ofParent);
-  const found = answer && isOfStep ? await findLetterEntry(deps, letter) : undefined;
+  const found = answer && isOfStep ? findLetterEntry(facts, letter) : undefined;
   // An answer holds only until its key is used again, so this one would not reach the ledger.
   const isOutdated = answer === "undone" && found !== undefined && isCalledSince(found);
   const manual = answer ? ANSWER_RESOLUTIONS[answer] : "resolved";
@@ -59,8 +55,7 @@ export async function planResolution(
         warnings: resolving ? [...warnings, `this ${resolving.warning}`] : warnings,
       },
       perform: () => ({
-        // An answer does not cover a late success that is reported after the dead letter was read.
-        resolves: { resolution, ...((answer || isUndone) && { occurrences: letter.occurrences }) },
+        resolves: { resolution },
         writes: { settlements },
         audit: { outcome: "resolved", ...(answer && { detail: { answer } }) },
       }),

@@ -11,7 +11,7 @@ import {
   problemOfLoop,
 } from "../../projects/dead-letter-source.ts";
 import { ReplayRefusedError } from "../errors.ts";
-import type { OpenSource, OperationDependencies } from "../operation-dependencies.ts";
+import type { OpenSource, Planning } from "../operation-dependencies.ts";
 import { type EditedMessage, editedMessage, withoutHeaders } from "./edited-message.ts";
 import type { EditChange } from "./letter-edit.ts";
 
@@ -30,7 +30,7 @@ export interface PreparedRedelivery {
  * @throws {ReplayRefusedError} or a broker's error, with the reason why it cannot be sent
  */
 export async function prepareRedelivery(
-  { env, keys, findSource }: Pick<OperationDependencies, "env" | "keys" | "findSource">,
+  { env, keys, findSource }: Pick<Planning, "env" | "keys" | "findSource">,
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<PreparedRedelivery> {

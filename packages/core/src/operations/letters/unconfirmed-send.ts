@@ -23,7 +23,7 @@ export function unconfirmedSend(problem: string): Performed["failure"] {
 
 /** A warning if the last send of a message was not confirmed. `letters` are that message's dead letters. */
 export async function unconfirmedSendFindings(
-  commands: CommandStore,
+  commands: Pick<CommandStore, "isLastSendUnconfirmed">,
   letters: readonly LetterRecord[],
 ): Promise<readonly Finding[]> {
   if (!(await commands.isLastSendUnconfirmed?.(letters.map(({ id }) => id)))) return [];

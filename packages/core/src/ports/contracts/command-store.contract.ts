@@ -70,7 +70,8 @@ export function commandStoreContract(options: EngineContractOptions): void {
       }
       const unexplained = send({ kind: "cancel" }, " ");
       await expect(unexplained).rejects.toMatchObject({ code: "OPERATION_REFUSED" });
-      expect(await claim()).toEqual([
+      // A store need not have fences; see `familyMembersContract`.
+      expect((await claim()).map(({ fence: _fence, ...command }) => command)).toEqual([
         {
           id,
           kind: "send",

@@ -1,5 +1,6 @@
 import { describe } from "vitest";
 import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
+import { familyMembersContract } from "../../ports/contracts/family-members.contract.ts";
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
 import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
@@ -9,5 +10,6 @@ describe("memoryEngineStores", () => {
   engineStoresContract({ makeStores: makeMemoryStores });
   importedLettersContract({ makeStores: makeMemoryStores });
   keyCallsContract({ makeStores: makeMemoryStores });
+  familyMembersContract({ makeStores: makeMemoryStores });
   sentLettersContract({ makeStores: makeMemoryStores });
 });

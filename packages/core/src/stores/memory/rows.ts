@@ -208,6 +208,7 @@ export interface CommandRow extends CommandRecord {
   readonly shard: number | undefined;
   readonly status: "waiting" | "running" | "done" | "refused" | "failed";
   readonly requestedAtMs: number;
+  readonly claimedBy?: string;
   readonly claimedUntilMs: number | undefined;
   readonly result: JsonObject | undefined;
 }

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { engineStoresContract } from "../../ports/contracts/engine-stores.contract.ts";
+import { familyMembersContract } from "../../ports/contracts/family-members.contract.ts";
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
 import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
@@ -16,5 +17,6 @@ describe("postgresEngineStores", () => {
   engineStoresContract({ makeStores: (request: StoresRequest) => contracts.makeStores(request) });
   importedLettersContract({ makeStores: (request) => contracts.makeStores(request) });
   keyCallsContract({ makeStores: (request) => contracts.makeStores(request) });
+  familyMembersContract({ makeStores: (request) => contracts.makeStores(request) });
   sentLettersContract({ makeStores: (request) => contracts.makeStores(request) });
 });

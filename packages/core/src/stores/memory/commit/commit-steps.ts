@@ -7,6 +7,7 @@ import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { insertStepEvents } from "../outbox/publish-events.ts";
+import { checkConditions } from "./check-conditions.ts";
 import { endBackoffs } from "./end-backoffs.ts";
 import {
   concludeCommand,
@@ -49,6 +50,7 @@ export function commitSteps(
   commits: readonly StepCommit[],
 ): CommittedSteps {
   return db.transaction(() => {
+    checkConditions(db, worker.project, commits);
     for (const commit of commits) endCauses(db, worker, commit);
     const written = commits.map((commit) => writeStep(db, worker, commit));
     for (const [machineId, counts] of countWork(commits)) addCounts(db, machineId, counts);

@@ -7,6 +7,7 @@ import { toLetterRecord } from "../operations/to-letter-record.ts";
 import type { TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { findEnvelope } from "./find-envelope.ts";
+import { findMember } from "./find-members.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
 import { findKeyCalls, findPastLetters, readLedger } from "./read-ledger.ts";
@@ -37,6 +38,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     findLedger: async (key) => readLedger(db, key)?.ledger,
     findPastLetters: async (key) => findPastLetters(db, key),
     findKeyCalls: async (key, idempotencyKeys) => findKeyCalls(db, key, idempotencyKeys),
+    findMembers: async (keys) => keys.map((key) => findMember(db, project, key)),
     findLetter: async (letterId) => {
       const row = db.letters.rows().find(({ id }) => id === letterId);
       return row && toLetterRecord(row);

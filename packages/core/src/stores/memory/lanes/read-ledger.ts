@@ -38,12 +38,21 @@ export function readLedger(
   const stored = db.charts.rows().find(({ id }) => id === instance?.chartId);
   const saga = stored && modelOf(stored);
   return (
-    instance && saga && { ...sagaLedgerOf(saga, instance, findSagaRecords(db, key)), instance }
+    instance &&
+    saga && {
+      ...sagaLedgerOf(saga, instance, withChildren(db, findSagaRecords(db, key))),
+      instance,
+    }
   );
 }
 
 /** See {@link SagaPast}. */
 export function findPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
+  return withChildren(db, findOwnPast(db, key));
+}
+
+/** {@link findPast} without the children. */
+export function findOwnPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
   const isCancelRequested = db.events
     .rows()
     .some((row) => row.subject === key.subject && defaultEventName(row.type) === CANCEL_EVENT);
@@ -89,7 +98,7 @@ function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
   };
 }
 
-/** See {@link SagaRecords}. */
+/** The {@link SagaRecords} without the children. */
 function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaRecords {
   const calls = db.effects
     .rows()
@@ -97,7 +106,11 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
     .filter(({ kind, ref }) => kind === "invoke" || stepOfCompensation(ref) !== undefined)
     .sort((first, second) => first.revision - second.revision || first.id - second.id)
     .map((row) => toPastCall(db, row));
-  const letters = findPastLetters(db, { machineId, subject });
+  return { calls, letters: findPastLetters(db, { machineId, subject }) };
+}
+
+function withChildren<Records extends SagaRecords>(db: MemoryDatabase, records: Records): Records {
+  const { calls } = records;
   const keys = new Map(calls.flatMap(({ child }) => (child ? [[child.subject, child]] : [])));
   const children = [...keys.values()].flatMap((key) => {
     const found = readLedger(db, key);
@@ -105,7 +118,7 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
       ? [[key.subject, { ...key, phase: found.instance.phase, ledger: found.ledger }] as const]
       : [];
   });
-  return { calls, letters, children: new Map(children) };
+  return { ...records, children: new Map(children) };
 }
 
 /** See `LaneStore.findPastLetters`. */

@@ -19,7 +19,10 @@ import { toLetterRecord } from "./to-letter-record.ts";
 const COMMAND_LEASE_MS = 15_000;
 
 /** {@link CommandStore} of one worker in process memory. */
-export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker): CommandStore {
+export function memoryCommandStore(
+  db: MemoryDatabase,
+  { project, workerId }: MemoryWorker,
+): CommandStore {
   return {
     claimCommands: async (shards, limit) =>
       db.transaction(() =>
@@ -27,8 +30,17 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
           .slice(0, limit)
           .map((row) => {
             const claimedUntilMs = db.nowMs() + COMMAND_LEASE_MS;
-            db.commands.put(row.id, { ...row, status: "running", claimedUntilMs });
-            return toCommandRecord(row);
+            db.commands.put(row.id, {
+              ...row,
+              status: "running",
+              claimedBy: workerId,
+              claimedUntilMs,
+            });
+            const lease = db.shards.get(keyOf(project, row.shard ?? ""));
+            if (lease === undefined) return toCommandRecord(row);
+            // No lease has the token that a worker gets for another worker's shard.
+            const token = (lease.owner ?? workerId) === workerId ? String(lease.token) : "-1";
+            return { ...toCommandRecord(row), fence: { shard: lease.shard, token } };
           }),
       ),
 
@@ -58,6 +70,12 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
     findPast: async (key) => findPast(db, key),
     listLastActions: async (keys) => listLastActions(db, keys),
 
+    releaseCommand: async (commandId) => {
+      const row = db.commands.get(commandId);
+      if (row?.status !== "running" || row.claimedBy !== workerId || !row.claimedUntilMs) return;
+      const released = { ...row, status: "waiting", claimedUntilMs: undefined } as const;
+      db.transaction(() => db.commands.put(commandId, released));
+    },
     finishCommand: async (commandId, status, result) => {
       db.transaction(() =>
         finishCommand(db, { kind: "command-finished", commandId, status, result }),

@@ -1,11 +1,14 @@
 import { gather } from "../../../kernel/gather.ts";
+import { CommitConflictError } from "../../../ports/errors.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { StepCommit } from "../../../ports/step-commit.ts";
 import { batchWithAudit } from "../audit/append-audit.ts";
 import { conflictOf } from "../checked.ts";
 import { deliveredProjects, fedTopics, WRITE_EVENTS } from "../outbox/write-step-events.ts";
+import { sqlStateOf } from "../pg-errors.ts";
 import type { SqlPool } from "../sql.ts";
 import type { Statement, TextRow } from "../statement.ts";
+import { hasConditions } from "./check-conditions.ts";
 import { type Committer, planStatements } from "./plan-statements.ts";
 import { requestedEffects, WRITE_EFFECTS, writtenEffects } from "./write-effects.ts";
 
@@ -17,6 +20,8 @@ export interface WrittenSteps {
   /** Topics that have new events and are read by a feed. */
   readonly topics: readonly string[];
 }
+
+const DEADLOCK_SQLSTATE = "40P01";
 
 type Results = readonly (readonly TextRow[])[];
 
@@ -33,6 +38,9 @@ export async function commitSteps(
   try {
     return await send(pool, committer, commits, false);
   } catch (error) {
+    // Conditions lock rows of other lanes, so PostgreSQL may have to end one of two commits that wait for each other.
+    if (sqlStateOf(error) === DEADLOCK_SQLSTATE && hasConditions(commits))
+      throw new CommitConflictError("family member", 1, 0);
     const conflict = conflictOf(error);
     if (conflict === undefined) throw error;
     // The conflict may only be an expired receipt, which the retry replaces.

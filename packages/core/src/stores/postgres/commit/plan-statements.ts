@@ -3,6 +3,7 @@ import { groupBy } from "../../../kernel/group-by.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
+import { checkConditions } from "./check-conditions.ts";
 import { makeEffectsDue, makeTimersDue } from "./end-backoffs.ts";
 import {
   concludeCommands,
@@ -59,6 +60,7 @@ export function planStatements(
 ): readonly Statement[] {
   const texts = createSharedTexts();
   return [
+    ...checkConditions(committer.project, commits),
     ...settleCauses(committer, commits),
     ...writeReceipts(
       commits.map(({ receipt }) => receipt).filter((receipt) => receipt !== undefined),
@@ -85,7 +87,6 @@ function settleCauses(
 ): readonly Statement[] {
   const ofKind = byKind(gather(commits, (commit) => commit.settlements));
   return [
-    ...holdInstances(ofKind("instance-unchanged")),
     ...endDeliveries(ofKind("delivery-done")),
     ...rescheduleDeliveries(ofKind("delivery-retry")),
     ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
@@ -103,6 +104,8 @@ function settleCauses(
     ...(ofKind("letter-resolved").length === 0 ? [] : resolveLetters(commits)),
     ...markLettersSent(ofKind("letter-sent")),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
+    // Last, because every commit locks its calls before its instances.
+    ...holdInstances(ofKind("instance-unchanged")),
   ];
 }
 

@@ -61,19 +61,19 @@ const RESUMING_EVENTS: ReadonlySet<string> = new Set([
 
 type WithInstance = StepCommit & { readonly instance: NonNullable<StepCommit["instance"]> };
 
-const HOLD_INSTANCE = `
-  WITH held AS (SELECT FROM sagascope.instance WHERE machine_id = $1 AND subject = $2 AND revision = $3 FOR SHARE)
-  SELECT sagascope.expect('instance', 1, (SELECT count(*) FROM held)::int)`;
+const HOLD_INSTANCES = `
+  SELECT sagascope.expect('instance', cardinality($3::int[]), count(*)::int)
+  FROM unnest($1::text[], $2::text[], $3::int[]) AS k (machine_id, subject, revision) CROSS JOIN LATERAL (
+    SELECT FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject AND revision = k.revision FOR SHARE) held`;
 
-/** The statements that keep instances unchanged until the commit ends. They fail if one has changed or was deleted. */
+/** The statement that keeps instances unchanged until the commit ends. It fails if one has changed or was deleted. */
 export function holdInstances(
   read: readonly Extract<Settlement, { readonly kind: "instance-unchanged" }>[],
 ): readonly Statement[] {
-  return read.map(({ machineId, subject, revision }) => ({
-    operation: "check an instance",
-    text: HOLD_INSTANCE,
-    values: [machineId, subject, revision],
-  }));
+  if (read.length === 0) return [];
+  const fields = ["machineId", "subject", "revision"] as const;
+  const values = fields.map((field) => read.map((one) => one[field]));
+  return [{ operation: "check instances", text: HOLD_INSTANCES, values }];
 }
 
 /** The statement that creates instances. It fails if an instance was created concurrently. */

@@ -2,18 +2,17 @@ import type { JsonValue } from "../../../kernel/json.ts";
 import type { LetterRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
+/** {@link LETTER_COLUMNS} without `sealed`. */
+export const UNSEALED_COLUMNS =
+  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, occurrences, resolved_at, resolution, message_key, CASE WHEN source = 'state' OR reason = 'unknown_outcome' THEN errors END AS named_errors";
+
 /** The columns of a {@link LetterRow}. */
-export const LETTER_COLUMNS =
-  "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, sealed, occurrences, resolved_at, resolution, message_key, CASE WHEN source = 'state' OR reason = 'unknown_outcome' THEN errors END AS named_errors";
+export const LETTER_COLUMNS = `${UNSEALED_COLUMNS}, sealed`;
 
 const FIND_LETTERS = `
   SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
     LATERAL (SELECT ${LETTER_COLUMNS}, project FROM sagascope.dead_letter WHERE id = k.letter_id OFFSET 0) l
   WHERE l.project = $2`;
-
-const LIST_OPEN_LETTERS = `
-  SELECT ${LETTER_COLUMNS} FROM sagascope.dead_letter
-  WHERE consumer = $1 AND subject = $2 AND project = $3 AND resolved_at IS NULL ORDER BY captured_at, id`;
 
 /** The input of {@link toLetter}. */
 export interface LetterRow {
@@ -50,20 +49,6 @@ export async function findLetters(
   const rows = await sql.query<LetterRow>("find dead letters", FIND_LETTERS, [letterIds, project]);
   const byId = new Map(rows.map((row) => [row.id, toLetter(row)]));
   return letterIds.map((id) => byId.get(id));
-}
-
-/** An instance's unresolved dead letters, oldest first. */
-export async function listOpenLetters(
-  sql: Sql,
-  project: string,
-  { machineId, subject }: { readonly machineId: string; readonly subject: string },
-): Promise<readonly LetterRecord[]> {
-  const rows = await sql.query<LetterRow>("list open dead letters", LIST_OPEN_LETTERS, [
-    machineId,
-    subject,
-    project,
-  ]);
-  return rows.map(toLetter);
 }
 
 export function toLetter(row: LetterRow): LetterRecord {

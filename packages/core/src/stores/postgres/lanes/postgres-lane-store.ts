@@ -4,6 +4,7 @@ import type { Committer } from "../commit/plan-statements.ts";
 import { findLetters } from "../dead-letters/find-letter.ts";
 import { createDueFloor } from "../growth/due-floor.ts";
 import { readLedger } from "../instances/read-ledger.ts";
+import { findMembers } from "../operations/find-members.ts";
 import { findKeyCalls, findPastLetters } from "../operations/find-past.ts";
 import { findEnvelope } from "../outbox/find-envelope.ts";
 import type { SqlPool, SqlSession } from "../sql.ts";
@@ -55,6 +56,7 @@ export function postgresLaneStore(
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,
     findPastLetters: (key) => findPastLetters(sql, key),
     findKeyCalls: (key, idempotencyKeys) => findKeyCalls(sql, key, idempotencyKeys),
+    findMembers: (keys) => findMembers(sql, committer.project, keys),
     findLetter: async (letterId) => (await findLetters(sql, committer.project, [letterId]))[0],
   };
 }

@@ -1,11 +1,17 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { CommandRecord } from "../../../ports/records.ts";
+import type { ShardFence } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
 
 /**
  * The lease duration of a command, long enough for any dry run. A crashed worker holds a command for at most this long.
  */
 export const COMMAND_LEASE_MS = 15_000;
+
+/** A JSON expression for a command's `ShardFence`. No lease has the token that a worker gets for another worker's shard. */
+export const fenceOf = (project: string, shard: string, workerId: string): string => `(
+  SELECT json_build_object('shard', l.shard, 'token', CASE WHEN l.owner <> ${workerId} THEN '-1' ELSE l.token::text END)
+  FROM sagascope.lane_shard l WHERE l.project = ${project} AND l.shard = ${shard})`;
 
 /**
  * If a worker dies, its command is claimed again when the lease expires; commands are safe to start twice. The ids are
@@ -21,9 +27,10 @@ const CLAIM_COMMANDS = `
       WHERE project = $3 AND (status = 'waiting' OR (status = 'running' AND claimed_until < clock_timestamp()))
         AND (shard IS NULL OR shard = ANY ($4::smallint[]))
       ORDER BY requested_at LIMIT $5 FOR UPDATE SKIP LOCKED))
-    RETURNING id, kind, target, parameters, dry_run, force, reason, actor, requested_at
+    RETURNING id, kind, target, parameters, dry_run, force, reason, actor, shard, requested_at
   )
-  SELECT id, kind, target, parameters, dry_run, force, reason, actor FROM claimed ORDER BY requested_at, id`;
+  SELECT id, kind, target, parameters, dry_run, force, reason, actor, ${fenceOf("$3", "claimed.shard", "$1")} AS fence
+  FROM claimed ORDER BY requested_at, id`;
 
 interface Row {
   readonly id: string;
@@ -34,6 +41,7 @@ interface Row {
   readonly force: boolean;
   readonly reason: string | null;
   readonly actor: string;
+  readonly fence: ShardFence | null;
 }
 
 /** Claim unclaimed operator commands for subjects in these shards, oldest first. */
@@ -59,5 +67,6 @@ export async function claimCommands(
     force: row.force,
     ...(row.reason === null ? {} : { reason: row.reason }),
     actor: row.actor,
+    ...(row.fence && { fence: row.fence }),
   }));
 }

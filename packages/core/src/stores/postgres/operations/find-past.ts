@@ -43,12 +43,20 @@ const CALLS = `
   ORDER BY e.revision, e.id`;
 
 /** The first call with a key is read whole, because a JSON operator fails on a context that holds a NUL. */
-const FIND_KEY_CALLS = `
+export const keyCallsOf = (machineId: string, subject: string, condition = "true"): string => `
   SELECT ${CALL_COLUMNS}, CASE WHEN e.status = 'done' THEN e.output::text END AS output,
          CASE WHEN row_number() OVER (PARTITION BY e.idempotency_key ORDER BY e.started_at IS NULL, e.id) = 1 THEN e.call END AS first
   FROM sagascope.effect e
-  WHERE e.machine_id = $1 AND e.subject = $2 AND e.idempotency_key = ANY ($3::text[]) AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
+  WHERE e.machine_id = ${machineId} AND e.subject = ${subject} AND ${condition} AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
   ORDER BY e.id`;
+
+const FIND_KEY_CALLS = keyCallsOf("$1", "$2", "e.idempotency_key = ANY ($3::text[])");
+
+/** A row of {@link keyCallsOf}. */
+export type KeyCallRow = PastCallRow & {
+  readonly output: string | null;
+  readonly first: EffectCall | null;
+};
 
 /** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
@@ -95,14 +103,17 @@ export async function findKeyCalls(
   { machineId, subject }: InstanceKey,
   keys: readonly string[],
 ): Promise<readonly KeyCall[]> {
-  const rows = await sql.query<
-    PastCallRow & { readonly output: string | null; readonly first: EffectCall | null }
-  >("find calls of keys", FIND_KEY_CALLS, [machineId, subject, keys]);
-  return rows.map(({ output, first, ...row }) => ({
+  const values = [machineId, subject, keys];
+  const rows = await sql.query<KeyCallRow>("find calls of keys", FIND_KEY_CALLS, values);
+  return rows.map(toKeyCall);
+}
+
+export function toKeyCall({ output, first, ...row }: KeyCallRow): KeyCall {
+  return {
     ...toPastCall(row),
     output: output === null ? lateOutputOf([row.late]).lateOutput : JSON.parse(output),
     hasLookup: first?.hasLookup,
-  }));
+  };
 }
 
 function toPastCall(stored: PastCallRow): PastCall {

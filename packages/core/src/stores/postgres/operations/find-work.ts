@@ -3,20 +3,43 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
-import { listOpenLetters } from "../dead-letters/find-letter.ts";
+import { type LetterRow, toLetter, UNSEALED_COLUMNS } from "../dead-letters/find-letter.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { Sql } from "../sql.ts";
-import { listTimers } from "../timers/due-timers.ts";
+import { TIMER_COLUMNS, type TimerRow, toTimer } from "../timers/due-timers.ts";
 
-const OPEN_CALLS = `
-  SELECT ${EFFECT_COLUMNS},
-         status = 'pending' AND leased_by IS NULL AND due_at > clock_timestamp() AND due_at < '${PAUSED_DUE_AT}' AS is_delayed
-  FROM sagascope.effect e
-  WHERE machine_id = $1 AND subject = $2 AND status IN ('pending', 'dead') ORDER BY id`;
+const rowsOf = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
 
-const LAST_CAUSE = `
-  SELECT cause_id FROM sagascope.history
-  WHERE machine_id = $1 AND subject = $2 AND cause_kind = 'event' ORDER BY revision DESC LIMIT 1`;
+/** Whether call `e` is among those that the `MemberKey` in row `k` asks for. */
+export const IS_MEANT_CALL = "(k.call_key IS NULL OR e.idempotency_key = k.call_key)";
+
+const IS_OWN = "machine_id = k.machine_id AND subject = k.subject";
+
+/** A JSON expression for the {@link WorkRow} of the `MemberKey` in row `k`, in the project `$4`. */
+export const WORK = `json_build_object(
+  'calls', ${rowsOf(`
+    SELECT ${EFFECT_COLUMNS},
+           status = 'pending' AND leased_by IS NULL AND due_at > clock_timestamp() AND due_at < '${PAUSED_DUE_AT}' AS is_delayed
+    FROM sagascope.effect e WHERE ${IS_OWN} AND status IN ('pending', 'dead') AND ${IS_MEANT_CALL} ORDER BY e.id`)},
+  'timers', ${rowsOf(`
+    SELECT ${TIMER_COLUMNS} FROM sagascope.timer WHERE ${IS_OWN} AND k.call_key IS NULL ORDER BY due_at, ref`)},
+  'letters', ${rowsOf(`
+    SELECT ${UNSEALED_COLUMNS}, encode(sealed, 'hex') AS sealed FROM sagascope.dead_letter
+    WHERE subject = k.subject AND k.call_key IS NULL AND (consumer = k.machine_id AND project = $4 AND resolved_at IS NULL) IS TRUE
+    ORDER BY captured_at, id`)},
+  'cause', (
+    SELECT cause_id FROM sagascope.history
+    WHERE ${IS_OWN} AND k.call_key IS NULL AND cause_kind = 'event' ORDER BY revision DESC LIMIT 1))`;
+
+const FIND_WORK = `SELECT ${WORK} AS work FROM (VALUES ($1::text, $2::text, $3::text)) AS k (machine_id, subject, call_key)`;
+
+/** In JSON, a `bigint` is a number. */
+export interface WorkRow {
+  readonly calls: readonly (EffectRow & { readonly is_delayed: boolean })[];
+  readonly timers: readonly TimerRow[];
+  readonly letters: readonly (Omit<LetterRow, "sealed"> & { readonly sealed: string | null })[];
+  readonly cause: string | null;
+}
 
 /**
  * Finds the last call of each ref up to revision $4. A call counts as ended if the history has a step caused by its
@@ -42,22 +65,27 @@ interface EarlierRow extends EffectRow {
 
 /** An instance's open service calls, timers and dead letters. */
 export async function findWork(sql: Sql, project: string, key: InstanceKey): Promise<InstanceWork> {
-  const names = [key.machineId, key.subject];
-  const [calls, timers, letters, [cause]] = await Promise.all([
-    sql.query<EffectRow & { is_delayed: boolean }>("list open service calls", OPEN_CALLS, names),
-    listTimers(sql, key),
-    listOpenLetters(sql, project, key),
-    sql.query<{ cause_id: string }>("find the last cause", LAST_CAUSE, names),
-  ]);
+  const values = [key.machineId, key.subject, null, project];
+  const rows = await sql.query<{ work: WorkRow }>("list open work", FIND_WORK, values);
+  return rows.map(({ work }) => toWork(work))[0] as InstanceWork;
+}
+
+export function toWork({ calls, timers, letters, cause }: WorkRow): InstanceWork {
   return {
     calls: calls.map((row) => ({
-      ...toEffect(row),
+      ...toEffect({ ...row, id: String(row.id), token: String(row.token) }),
       status: row.status as OpenCall["status"],
       ...(row.is_delayed && row.errors.length > 0 && { isInBackoff: true }),
     })),
-    timers,
-    letters,
-    ...(cause === undefined ? {} : { causeEventId: cause.cause_id }),
+    timers: timers.map(toTimer),
+    letters: letters.map(({ sealed, effect_id, ...row }) =>
+      toLetter({
+        ...row,
+        effect_id: effect_id === null ? null : String(effect_id),
+        sealed: sealed === null ? null : Buffer.from(sealed, "hex"),
+      }),
+    ),
+    ...(cause === null ? {} : { causeEventId: cause }),
   };
 }
 

@@ -17,6 +17,11 @@ const LETTERS_PER_READ_MAX = 200;
 
 const FIND_EFFECT = `SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e WHERE id = $1`;
 
+/** A command that waits for its call has no `claimed_until`. */
+const RELEASE_COMMAND = `
+  UPDATE sagascope.operator_command SET status = 'waiting', claimed_by = NULL, claimed_until = NULL
+  WHERE id = $1 AND status = 'running' AND claimed_by = $2 AND claimed_until IS NOT NULL`;
+
 const FINISH_COMMAND = `
   UPDATE sagascope.operator_command
   SET status = $2, result = $3::json, finished_at = clock_timestamp(), claimed_until = NULL,
@@ -51,6 +56,8 @@ export function postgresCommandStore(
     findPast: (key) => findPast(sql, key),
     listLastActions: (keys) => listLastActions(sql, keys),
 
+    releaseCommand: async (commandId) =>
+      void (await sql.query("release command", RELEASE_COMMAND, [commandId, owner.workerId])),
     finishCommand: async (commandId, status, result) => {
       await sql.query("finish command", FINISH_COMMAND, [
         commandId,

@@ -2,7 +2,8 @@ import { newId } from "../../../kernel/ids.ts";
 import { withDispatchedItems } from "../../../operations/jobs/count-job.ts";
 import type { CommandRecord } from "../../../ports/records.ts";
 import { isBulkAction, type ReplayJobRecord } from "../../../ports/replay-jobs.ts";
-import { COMMAND_LEASE_MS } from "../operations/claim-commands.ts";
+import type { ShardFence } from "../../../ports/step-commit.ts";
+import { COMMAND_LEASE_MS, fenceOf } from "../operations/claim-commands.ts";
 import type { Sql } from "../sql.ts";
 import { releaseNextItems, type Turn } from "./pass-turns.ts";
 
@@ -57,7 +58,7 @@ const dispatchText = (pick: string): string => `
     FROM picked p WHERE i.ctid = p.address
   )
   SELECT lane, turn, is_open AS "isOpen", is_claimed AS "isClaimed", command_id AS id, target, parameters,
-         machine_id AS "machineId", subject
+         machine_id AS "machineId", subject, ${fenceOf("$4", "picked.shard", "$11")} AS fence
   FROM picked ORDER BY ordinal`;
 
 const DISPATCH_LETTERS = dispatchText(PICK_LETTERS);
@@ -74,6 +75,7 @@ interface PickedRow extends Turn, Pick<CommandRecord, "id" | "target" | "paramet
   readonly isClaimed: boolean;
   readonly machineId: string;
   readonly subject: string;
+  readonly fence: ShardFence | null;
 }
 
 interface Dispatched {
@@ -116,7 +118,7 @@ export async function dispatchJobItems(
 
 function commandOf(job: ReplayJobRecord, row: PickedRow): CommandRecord {
   const { kind, dryRun, force, reason, actor } = job;
-  const { id, target, parameters, machineId, subject } = row;
+  const { id, target, parameters, machineId, subject, fence } = row;
   const command = {
     id,
     kind,
@@ -126,6 +128,7 @@ function commandOf(job: ReplayJobRecord, row: PickedRow): CommandRecord {
     force,
     actor,
     lane: { machineId, subject },
+    ...(fence && { fence }),
   };
   return reason === undefined ? command : { ...command, reason };
 }

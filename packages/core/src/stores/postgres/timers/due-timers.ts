@@ -5,7 +5,7 @@ import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 import { UNPUBLISHED, waitsForEvent } from "./timer-order.ts";
 
-const TIMER_COLUMNS =
+export const TIMER_COLUMNS =
   "machine_id, subject, ref, revision, event, label, cause_event_id, cause_depth, traceparent, deliveries, attempts";
 
 const IN_ORDER = "due_at, machine_id, subject, ref";
@@ -61,10 +61,7 @@ const COUNT_TRY = `
   UPDATE sagascope.timer SET attempts = greatest(0, attempts + $5::int)
   WHERE machine_id = $1 AND subject = $2 AND ref = $3 AND revision = $4`;
 
-const LIST_TIMERS = `
-  SELECT ${TIMER_COLUMNS} FROM sagascope.timer WHERE machine_id = $1 AND subject = $2 ORDER BY due_at, ref`;
-
-interface Row {
+export interface TimerRow {
   readonly machine_id: string;
   readonly subject: string;
   readonly ref: string;
@@ -78,7 +75,7 @@ interface Row {
   readonly attempts: number;
 }
 
-interface DueRow extends Row {
+interface DueRow extends TimerRow {
   readonly dueAt: string;
   /**
    * `free` rows are timers to fire. `last` is the next page's cursor, and `some wait` signals that timers were left out
@@ -126,20 +123,11 @@ export async function countTimerTry(
   await sql.query("count timer attempt", COUNT_TRY, [machineId, subject, ref, revision, by]);
 }
 
-/** An instance's pending timers, soonest first. */
-export async function listTimers(
-  sql: Sql,
-  { machineId, subject }: { readonly machineId: string; readonly subject: string },
-): Promise<readonly TimerRecord[]> {
-  const rows = await sql.query<Row>("list timers", LIST_TIMERS, [machineId, subject]);
-  return rows.map(toTimer);
-}
-
 function placeOf({ dueAt, machine_id, subject, ref }: DueRow): TimerPlace {
   return { dueAt, machineId: machine_id, subject, ref };
 }
 
-function toTimer(row: Row): TimerRecord {
+export function toTimer(row: TimerRow): TimerRecord {
   return {
     machineId: row.machine_id,
     subject: row.subject,

@@ -1,0 +1,21 @@
+import type { LaneStore } from "../../ports/engine-store.ts";
+import { type MemberKey, parentKeyOf, type ReadMember } from "../../ports/family-members.ts";
+
+/**
+ * A member and its ancestors, from the root down. To make a commit depend on other reads of these members, call this first.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function readLine(
+  store: Pick<LaneStore, "load" | "findMembers">,
+  { machineId, subject, callKey }: MemberKey,
+): Promise<readonly ReadMember[]> {
+  const key = { machineId, subject, callKey };
+  const member: ReadMember = (await store.findMembers?.([key]))?.[0] ?? {
+    ...key,
+    instance: (await store.load([key], [])).instance(key),
+    version: undefined,
+  };
+  const parent = member.instance && parentKeyOf(member.instance);
+  return [...(parent ? await readLine(store, parent) : []), member];
+}

@@ -1,0 +1,117 @@
+import { parseChart } from "../../charts/parse-chart.ts";
+import { versionOf } from "../../planner/machines/machine-runtime.ts";
+import { laneKey } from "../../planner/work/work.ts";
+import { awaitedChildOf } from "../../ports/child-calls.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
+import { type FamilyMember, type MemberKey, parentKeyOf } from "../../ports/family-members.ts";
+import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { consumersOfRestart } from "../failures/restart-consumers.ts";
+import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
+import { parentCommandIn } from "../letters/parent-command-letter.ts";
+import type { OperationDependencies } from "../operation-dependencies.ts";
+import { keyOfOwner, type Member, type RepairFacts } from "./repair-facts.ts";
+
+/**
+ * Read a command's facts, with one read for each level of its family.
+ *
+ * @throws {StoreUnavailableError} if the store cannot be reached
+ */
+export async function loadFacts(
+  deps: OperationDependencies,
+  { kind, target: { letterId, machineId, subject } }: CommandRecord,
+): Promise<RepairFacts> {
+  const letter = letterId === undefined ? undefined : await deps.commands.findLetter(letterId);
+  const [key, parent] =
+    machineId !== undefined && subject !== undefined
+      ? [{ machineId, subject }]
+      : familyOfLetter(deps, letter);
+  const own = await readMembers(deps, key ? [key] : []);
+  const stored = [...own];
+  for (let above = own; above[0]; stored.unshift(...above)) {
+    const next = above[0].instance ? parentKeyOf(above[0].instance) : above === own && parent;
+    above = await readMembers(deps, next ? [next] : []);
+  }
+  for (let level = own; level.length > 0; stored.push(...level))
+    level = await readMembers(deps, childrenOf(level));
+  if (kind === "restart" && own[0]?.instance) {
+    const consumers = consumersOfRestart(deps, own[0].instance);
+    stored.push(
+      ...(await readMembers(
+        deps,
+        consumers.map((one) => ({ ...one, callKey: "" })),
+      )),
+    );
+  }
+  const byKey = new Map<string, Member>();
+  const member = (of: InstanceKey | undefined) => of && byKey.get(laneKey(of));
+  // Children first, because a ledger contains those of its children.
+  for (const one of stored.toReversed())
+    byKey.set(laneKey(one), await withLedger(deps, one, member));
+  return { letter, members: stored.flatMap((one) => member(one) ?? []), member };
+}
+
+/** The instance that a dead letter is about and, for a child that may never have started, its parent. An event has neither. */
+function familyOfLetter(
+  { keys }: OperationDependencies,
+  letter: LetterRecord | undefined,
+): readonly [own?: InstanceKey, parent?: MemberKey] {
+  if (letter === undefined) return [];
+  if (letter.source === "effect" || letter.source === "state") return [keyOfOwner(letter)];
+  const command = parentCommandIn(letter, keys);
+  return command ? [keyOfOwner(letter), command.parentKey] : [];
+}
+
+function childrenOf(parents: readonly FamilyMember[]): readonly InstanceKey[] {
+  const keys = parents.flatMap(({ past, work }) => [
+    ...(past?.calls.flatMap(({ child }) => child ?? []) ?? []),
+    ...work.calls.flatMap(({ call }) => awaitedChildOf(call.progress) ?? []),
+  ]);
+  return [...new Map(keys.map((key) => [laneKey(key), key])).values()];
+}
+
+async function readMembers(
+  deps: OperationDependencies,
+  keys: readonly MemberKey[],
+): Promise<readonly FamilyMember[]> {
+  if (keys.length === 0) return [];
+  const members = await (deps.lanes.findMembers?.(keys) ??
+    Promise.all(keys.map((key) => readWithoutVersion(deps, key))));
+  await deps.prepareCharts([
+    ...new Set(members.flatMap(({ instance }) => instance?.chartId ?? [])),
+  ]);
+  return members;
+}
+
+/** For a store without `findMembers`. The instance is read first, so that a later step makes the commit conflict. */
+async function readWithoutVersion(
+  { lanes, commands }: OperationDependencies,
+  key: MemberKey,
+): Promise<FamilyMember> {
+  const instance = (await lanes.load([key], [])).instance(key);
+  const work = await commands.findWork(key);
+  const past = await commands.findPast?.(key);
+  const keys = [...work.calls, ...(past?.calls ?? [])].map(({ idempotencyKey }) => idempotencyKey);
+  const keyCalls = (await lanes.findKeyCalls?.(key, keys)) ?? [];
+  return { ...key, instance, work, past, keyCalls, version: undefined };
+}
+
+async function withLedger(
+  { env, charts }: OperationDependencies,
+  stored: FamilyMember,
+  member: RepairFacts["member"],
+): Promise<Member> {
+  const { machineId, instance, callKey } = stored;
+  const lookup = versionOf(env.machines, { machineId, chartId: instance?.chartId });
+  if (!instance || !stored.past || callKey !== undefined)
+    return { ...stored, lookup, read: undefined };
+  const children = childrenOf([stored]).flatMap((key) => {
+    const { instance: child, read } = member(key) ?? {};
+    return child && read ? { ...key, phase: child.phase, ledger: read.ledger } : [];
+  });
+  const past = { ...stored.past, children: new Map(children.map((one) => [one.subject, one])) };
+  const record = lookup.kind === "missing" && (await charts.findChart(instance.chartId));
+  const saga =
+    lookup.kind === "found" ? lookup.runtime.saga : record && sagaModelOf(parseChart(record.chart));
+  return { ...stored, lookup, past, read: saga ? sagaLedgerOf(saga, instance, past) : undefined };
+}

@@ -1,0 +1,27 @@
+import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
+import type { FamilyMember } from "../../ports/family-members.ts";
+import type { LetterRecord } from "../../ports/records.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
+
+/** A member of a command's family. Its `past` has the ledgers of its children. */
+export interface Member extends FamilyMember {
+  /** Its compiled chart version, or the reason why this worker cannot run it. */
+  readonly lookup: MachineLookup;
+  /** Undefined unless it is a saga. Needs none of the saga's code. */
+  readonly read: SagaLedger | undefined;
+}
+
+/** Everything that a command's checks depend on and that can change. The command's commit fails if any of it has. */
+export interface RepairFacts {
+  /** The dead letter that the command names. */
+  readonly letter: LetterRecord | undefined;
+  /** The ancestors from the root down, the command's own instance, its descendants, and the consumers of a restart. */
+  readonly members: readonly Member[];
+  member(key: InstanceKey | undefined): Member | undefined;
+}
+
+/** The instance whose dead letter this is. */
+export function keyOfOwner({ consumer: machineId, subject }: LetterRecord): InstanceKey {
+  return { machineId, subject };
+}

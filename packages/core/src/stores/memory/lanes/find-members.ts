@@ -1,0 +1,41 @@
+import type { FamilyMember, MemberKey } from "../../../ports/family-members.ts";
+import type { MemoryDatabase } from "../memory-database.ts";
+import { findWork } from "../operations/find-work.ts";
+import type { EffectRow } from "../rows.ts";
+import { loadWork } from "./load-work.ts";
+import { findKeyCalls, findOwnPast } from "./read-ledger.ts";
+
+/** See `LaneStore.findMembers`. */
+export function findMember(db: MemoryDatabase, project: string, key: MemberKey): FamilyMember {
+  const instance = loadWork(db, [key], []).instance(key);
+  const work = findWork(db, project, key);
+  const member = { ...key, instance, work, version: versionOf(db, key) };
+  if (key.callKey !== undefined) {
+    const calls = work.calls.filter(({ idempotencyKey }) => idempotencyKey === key.callKey);
+    return { ...member, work: { calls, timers: [], letters: [] }, past: undefined, keyCalls: [] };
+  }
+  const keys = callsOf(db, key).map(({ idempotencyKey }) => idempotencyKey);
+  return { ...member, past: findOwnPast(db, key), keyCalls: findKeyCalls(db, key, keys) };
+}
+
+/** See `FamilyMember.version`. */
+export function versionOf(db: MemoryDatabase, key: MemberKey): string {
+  const calls = callsOf(db, key).flatMap(({ id, status, commandId, late, found, items }) => {
+    const facts = [commandId, late, found, items?.isSupplied, items?.answer];
+    const isTroubled = status === "dead" || facts.some((fact) => fact !== undefined);
+    return isTroubled ? JSON.stringify([id, status, facts]) : [];
+  });
+  const letters = db.letters
+    .rows()
+    .filter(({ consumer, subject }) => consumer === key.machineId && subject === key.subject)
+    .filter(({ source }) => source === "effect" || source === "state")
+    .map((row) => JSON.stringify([row.id, row.occurrences, row.resolution, row.sentOccurrence]));
+  return [...calls, ...letters].sort().join("");
+}
+
+function callsOf(db: MemoryDatabase, { machineId, subject, callKey }: MemberKey): EffectRow[] {
+  return db.effects
+    .rows()
+    .filter((row) => row.subject === subject && row.machineId === machineId)
+    .filter(({ idempotencyKey }) => (callKey ?? idempotencyKey) === idempotencyKey);
+}
