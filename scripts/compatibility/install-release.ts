@@ -31,6 +31,8 @@ export interface InstalledRelease {
     project: URL,
     settings?: Settings,
   ): WorkerProcess;
+  /** Delete the release's migration files, which a bundled worker lacks too. Its workers then start on a newer schema. */
+  dropMigrations(): void;
   /** Kill the release's workers, and delete the folder. */
   remove(): Promise<void>;
 }
@@ -66,6 +68,8 @@ export async function installRelease(release: Release): Promise<InstalledRelease
       workers.push(worker);
       return worker;
     },
+    dropMigrations: () =>
+      rmSync(path.join(installed, "dist/prisma/migrations"), { recursive: true }),
     async remove() {
       await Promise.all(workers.map((worker) => worker.kill()));
       rmSync(folder, { recursive: true });

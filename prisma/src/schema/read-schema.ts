@@ -40,7 +40,7 @@ const READ = `
     SELECT 'sequence ' || r.relname, format_type(s.seqtypid, NULL)
     FROM relation r JOIN pg_sequence s ON s.seqrelid = r.oid
     UNION ALL
-    SELECT 'function ' || p.proname || '(' || pg_get_function_identity_arguments(p.oid) || ')',
+    SELECT 'function ' || p.proname || '(' || replace(pg_get_function_identity_arguments(p.oid), 'sagascope.', '') || ')',
            pg_get_function_result(p.oid) || ' ' || l.lanname || ' ' || p.provolatile::text
            || coalesce(' ' || array_to_string(p.proconfig, ' '), '') || ' ' || md5(p.prosrc)
     FROM pg_proc p JOIN pg_language l ON l.oid = p.prolang

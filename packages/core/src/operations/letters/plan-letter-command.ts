@@ -41,10 +41,13 @@ export async function planLetterCommand(
 ): Promise<ReplayPlan | InstancePlan> {
   const letterId = command.target.letterId ?? "";
   const letter = deps.facts.letter;
-  if (letter === undefined) {
-    const unknown = { id: letterId, subject: "", consumer: "" };
-    return conclude(deps.env, command, unknown, refuse(`no dead letter with id '${letterId}'`));
+  const named = letter ?? { id: letterId, subject: "", consumer: "" };
+  if (!["replay", "resolve", "put-back", "lookup"].includes(command.kind)) {
+    const why = `this worker does not know the command '${command.kind}': upgrade the project's workers`;
+    return conclude(deps.env, command, named, refuse(why));
   }
+  if (letter === undefined)
+    return conclude(deps.env, command, named, refuse(`no dead letter with id '${letterId}'`));
   const target =
     letter.source === "effect" || letter.source === "state"
       ? await checkTarget(deps, command, keyOfOwner(letter), letter.id)
