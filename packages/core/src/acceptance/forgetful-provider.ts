@@ -4,7 +4,16 @@ import type { SimulatedClock } from "../testing/kit/simulated-clock.ts";
 import { HOUR_MS } from "./forward-shop.ts";
 
 /** What the provider does with the next request. */
-export type Fault = "lose response" | "lose request" | "lose refusal" | "hang" | "turn away";
+export type Fault =
+  | "lose response"
+  | "lose request"
+  | "lose refusal"
+  | "hang"
+  | "turn away"
+  /** The client loses the response, sends the request again, and reports the 429 of that. */
+  | "resend unseen"
+  /** The provider accepts the request and then refuses it. It answers a repeat with its acceptance. */
+  | "lose acceptance";
 
 interface Call {
   readonly idempotencyKey: string;
@@ -17,6 +26,7 @@ export function createForgetfulProvider(clock: SimulatedClock, ...faults: readon
   const nowMs = (): number => clock.now().getTime();
   const books: { readonly id: number; readonly key: string; readonly atMs: number }[] = [];
   const refused = new Set<string>();
+  const accepted = new Set<string>();
   const provider = {
     books,
     faults: [...faults],
@@ -36,11 +46,19 @@ export function createForgetfulProvider(clock: SimulatedClock, ...faults: readon
       const fault = provider.faults.shift();
       if (fault === "turn away")
         throw Object.assign(new Error("connect ECONNREFUSED"), { code: "ECONNREFUSED" });
+      if (accepted.has(key)) return { id: 0 };
+      if (fault === "lose acceptance") {
+        accepted.add(key);
+        refused.add(key);
+        throw lost();
+      }
       if (refused.has(key)) throw new NonRetryableError("declined");
       if (fault === "lose refusal") refused.add(key);
       if (fault === "lose request" || fault === "lose refusal") throw lost();
       const result = provider.apply(key);
       if (fault === "lose response") throw lost();
+      if (fault === "resend unseen")
+        throw Object.assign(new Error("too many requests"), { status: 429 });
       if (fault === "hang") await provider.hang();
       return result;
     },

@@ -3,6 +3,7 @@ import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { keyHistoryOf } from "../planner/saga/key-history.ts";
 import type { KeyCall } from "../ports/records.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
@@ -82,6 +83,20 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
     expect(provider.log).toEqual(["send", "ask", "ask", "send"]);
   });
 
+  it.each([
+    [{}, ["send", "ask"]],
+    [{ retry: retryEvery(1_000) }, ["send", "send", "ask"]],
+    [{ retry: retryEvery(1_000), pauseOn: "retryable-error" }, ["send", "send", "ask"]],
+    [
+      { retry: new RetryPolicy({ maxElapsedMs: 1_000, baseMs: 1_000, jitter: "none" }) },
+      ["send", "send", "ask"],
+    ],
+  ])("is asked before the attempts end with a 429, with %j", async (options, log) => {
+    const { summary, provider } = await start(["resend unseen", "resend unseen"], options);
+    expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+    expect(provider.log).toEqual(log);
+  });
+
   it("leaves the outcome unknown if it keeps failing, until an operator asks again", async () => {
     const { summary, provider, entry, run, kinds } = await start(
       ["lose response"],
@@ -115,8 +130,15 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
     expect(provider.books).toHaveLength(1);
   });
 
+  it("is not the first advice if the last attempt's own lookup found nothing", async () => {
+    const { kinds } = await start(["lose request"]);
+    expect(kinds()).toEqual(["replay", "resolve", "lookup"]);
+  });
+
   it("closes no dead letter with nothing, and is then no longer the first advice", async () => {
-    const { summary, entry, run, kinds } = await start(["lose request"]);
+    const { summary, entry, run, kinds, provider } = await start(["lose request"], {}, "pending");
+    expect(kinds()).toEqual(["lookup", "replay", "resolve"]);
+    provider.lookupFault = undefined;
     expect(await run("lookup")).toMatchObject({ outcome: "found_nothing" });
     expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
     expect(await entry()).toMatchObject({ state: "unknown" });

@@ -59,6 +59,8 @@ export interface ErrorRecord {
   readonly refusal?: "definite" | "inconclusive";
   /** Set if a lookup found the call's key refused. That also settles every earlier attempt with the key. */
   readonly found?: "refused";
+  /** Set if the attempt ran on code with a lookup, and so sent the reference that the lookup searches for. */
+  readonly hasLookup?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
   /** Set if the call read the outcome of a child saga that had ended, or found that it was never started. */

@@ -1,13 +1,16 @@
+import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { LookupRefusedError } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
-import type { EffectRecord, Found } from "../ports/records.ts";
+import type { Found, KeyNote } from "../ports/key-notes.ts";
+import type { EffectRecord } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";
 import { callService, spanOf } from "./call-service.ts";
 import { LookupFailedError, LookupPendingError } from "./errors.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
+import { whenAvailable } from "./when-available.ts";
 
 /** A lookup to run for a call. */
 export interface Question {
@@ -17,10 +20,10 @@ export interface Question {
   readonly timeoutMs: number;
 }
 
-/** What a lookup has found, and the outcome that this gives the attempt. `found` is undefined if the lookup failed. */
+/** What a lookup has found, and the outcome that this gives the attempt. */
 export type Reply =
   | { readonly found: "nothing" }
-  | { readonly found: Exclude<Found, "nothing"> | undefined; readonly outcome: EffectOutcome };
+  | { readonly found: Exclude<Found, "nothing"> | "failure"; readonly outcome: EffectOutcome };
 
 const FINDINGS: readonly unknown[] = ["applied", "refused", "pending", "nothing"] satisfies Found[];
 
@@ -39,6 +42,12 @@ export async function askProvider(
     if (!FINDINGS.includes(answer.found))
       throw new TypeError(`it must return { found } with one of '${FINDINGS.join("', '")}'`);
     found = answer.found as Found;
+    if (
+      found === "applied" &&
+      !("result" in answer) &&
+      effect.call.stepIdempotencyKey === undefined
+    )
+      log.foundNoResult(effect);
     return answer.result;
   };
   const calling = { machines: env.machines, timers, log, firstSentAtMs, code, onLate: () => {} };
@@ -51,7 +60,7 @@ export async function askProvider(
   if (!isAnswered) {
     const error = outcome.kind === "failed" ? outcome.error : undefined;
     const retryAfterMs = retryAfterMsOf(error, env.clock.now());
-    return failed(undefined, new LookupFailedError(effect.src, error, retryAfterMs));
+    return failed("failure", new LookupFailedError(effect.src, error, retryAfterMs));
   }
   if (found === "applied") return { found, outcome };
   if (found === "refused") return failed(found, new LookupRefusedError(effect.src));
@@ -60,6 +69,30 @@ export async function askProvider(
     : { found: "nothing" };
 }
 
-function failed(found: "refused" | "pending" | undefined, error: Error): Reply {
+/**
+ * Add a reply to the history of a call's key.
+ *
+ * @param refusal - added to the call's errors
+ */
+export async function recordReply(
+  { env, store }: CallRunDependencies,
+  { id }: EffectRecord,
+  reply: Reply,
+  place: Pick<KeyNote, "after"> & { readonly commandId?: string; readonly refusal?: ErrorRecord },
+  { signal, reason }: CallControl,
+): Promise<void> {
+  const { found } = reply;
+  const { refusal, ...fields } = place;
+  const outcome = found === "applied" ? reply.outcome : undefined;
+  const result = outcome?.kind === "answered" ? JSON.stringify(outcome.output) : undefined;
+  const at = env.clock.now().toISOString();
+  const note: KeyNote = { kind: "lookup", found, result, at, ...fields };
+  if (found !== "failure")
+    await whenAvailable(signal, async () => store.recordLookup?.(id, found, refusal, note));
+  else if (reason === undefined)
+    await whenAvailable(signal, async () => store.recordKeyNote?.(id, note));
+}
+
+function failed(found: "refused" | "pending" | "failure", error: Error): Reply {
   return { found, outcome: { kind: "failed", error } };
 }

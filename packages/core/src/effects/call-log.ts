@@ -8,6 +8,7 @@ export interface CallLog {
   /** @param error - already masked */
   failed(effect: EffectRecord, error: ErrorRecord): void;
   returnedResponse(effect: EffectRecord): void;
+  foundNoResult(effect: EffectRecord): void;
 }
 
 /**
@@ -38,6 +39,12 @@ export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
         effect,
         "a service returned a fetch Response, whose body is not stored; return its data",
         "response",
+      ),
+    foundNoResult: (effect) =>
+      warn(
+        effect,
+        "a lookup found a call applied but gave no result, so the step's result is null; return what invoke returns as result, even if that is undefined",
+        "result",
       ),
   };
 }

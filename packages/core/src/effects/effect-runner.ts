@@ -2,7 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { EffectCalls } from "../dispatcher/effect-calls.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { sleep } from "../kernel/wait.ts";
-import { effectError } from "../planner/plan-effect-result.ts";
+import { effectError } from "../planner/effect-error.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { createCallAdmission } from "./call-admission.ts";
 import { createCallBacklog } from "./call-backlog.ts";

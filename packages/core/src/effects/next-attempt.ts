@@ -1,9 +1,13 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import { type EffectPolicy, effectBackoffMs } from "../ports/effect-policy.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
 /** The most errors that a call keeps. Each attempt rewrites them all, and attempts may be unlimited. */
 const ERRORS_MAX = 100;
+
+/** The fields of an error that say what became of its key. */
+const EVIDENCE = ["refused", "refusal", "outcomeUnknown", "found", "hasLookup"] as const;
 
 /**
  * The delay before a failed call's next attempt; undefined if its attempts or its time are used up.
@@ -24,6 +28,26 @@ export function nextAttemptInMs(
   return failure.retryAfterMs ?? Math.min(effectBackoffMs(policy, attempts, random), leftMs);
 }
 
+/**
+ * Whether a saga's chart will call a failed step again. It errs towards false, because the key is older than the first failure.
+ *
+ * @param ageMs - of the call's key
+ */
+export function isRetriedByChart(
+  machines: MachineCatalog,
+  effect: EffectRecord,
+  { retryAfterMs = 0 }: ErrorRecord,
+  ageMs: number,
+): boolean {
+  const lookup = versionOf(machines, effect);
+  if (lookup.kind === "missing") return false;
+  const { saga, definition } = lookup.runtime;
+  const retry = definition.logic.steps?.[effect.ref]?.retry;
+  if (retry === undefined || saga?.calls.get(effect.ref)?.retryState === undefined) return false;
+  const failures = (effect.call.earlierAttempts ?? 0) + 1;
+  return failures < retry.maxAttempts && ageMs + retryAfterMs < (retry.maxElapsedMs ?? Infinity);
+}
+
 /** Add an error to a call's. Beyond the limit, drop the oldest one whose evidence a later error repeats. */
 export function withError(
   errors: readonly ErrorRecord[],
@@ -32,11 +56,8 @@ export function withError(
   const all = [...errors, added];
   if (all.length <= ERRORS_MAX) return all;
   const first = firstOfLatestRun(all);
-  const lastLike = ({ refused, refusal, outcomeUnknown }: ErrorRecord): ErrorRecord | undefined =>
-    all.findLast(
-      (one) =>
-        one.refused === refused && one.refusal === refusal && one.outcomeUnknown === outcomeUnknown,
-    );
+  const lastLike = (error: ErrorRecord): ErrorRecord | undefined =>
+    all.findLast((one) => EVIDENCE.every((field) => one[field] === error[field]));
   const dropped = all.find((one) => one !== first && one !== lastLike(one));
   return all.filter((one) => one !== dropped);
 }

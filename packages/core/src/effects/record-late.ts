@@ -1,7 +1,7 @@
 import type { JsonObject } from "../kernel/json.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { effectError } from "../planner/effect-error.ts";
 import { hasReturned } from "../planner/errors.ts";
-import { effectError } from "../planner/plan-effect-result.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -59,15 +59,22 @@ export function noteLate(
  * Record a result that arrived after its attempt's timeout, with the attempt number. The next attempt may be pending or
  * running, so this is not used as the call's result: that attempt may succeed too, and the instance must receive only
  * one.
+ *
+ * @param isFound - whether an operator's lookup has found the result
  */
 export async function recordLateAnswer(
   deps: LateResultDependencies,
   effect: EffectRecord,
   outcome: EffectOutcome,
+  isFound = false,
 ): Promise<void> {
-  const answer = { ...lateOf(deps, effect, outcome), attempt: effect.attempts };
+  const answer = {
+    ...lateOf(deps, effect, outcome),
+    attempt: effect.attempts,
+    ...(isFound && { isFound }),
+  };
   await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateAnswer(effect.id, answer));
-  await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect));
+  await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect, isFound));
 }
 
 /** {@link recordLateAnswer} without waiting. A failure is logged. */

@@ -7,6 +7,7 @@ import { type MachineRuntime, versionOf } from "../planner/machines/machine-runt
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { isItem } from "../planner/saga/item-groups.ts";
 import {
+  judgeFinding,
   judgeLateCompensation,
   judgeLateSuccess,
   wasUndoneByHand,
@@ -53,10 +54,11 @@ export interface LateSuccessDependencies {
 export async function reportLateSuccess(
   deps: LateSuccessDependencies,
   effect: EffectRecord,
+  isFound = false,
 ): Promise<void> {
   for (;;) {
     try {
-      return await reportOnce(deps, effect);
+      return await reportOnce(deps, effect, isFound);
     } catch (error) {
       if (!(error instanceof CommitConflictError)) throw error;
     }
@@ -66,6 +68,7 @@ export async function reportLateSuccess(
 async function reportOnce(
   { env, lanes, store }: LateSuccessDependencies,
   effect: EffectRecord,
+  isFound: boolean,
 ): Promise<void> {
   const lookup = versionOf(env.machines, effect);
   if (lookup.kind === "missing") return;
@@ -81,9 +84,10 @@ async function reportOnce(
   const key = step ? effect.idempotencyKey : effect.call.stepIdempotencyKey;
   const ledger = (await lanes.findLedger?.(instance)) ?? [];
   const entry = ledger.find((one) => one.key === key);
-  const outcome = !step
+  const late = !step
     ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
     : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
+  const outcome = late && isFound ? judgeFinding(late, entry) : late;
   const commit = (writes: Partial<StepCommit>) =>
     lanes.commit([ifUnchanged(settleOnly(instance, [], writes), line)]);
   if (outcome === undefined) return void (await commit({}));

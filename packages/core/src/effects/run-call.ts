@@ -1,15 +1,15 @@
-import type { KeyPolicy } from "../charts/logic.ts";
+import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { lengthOfResults } from "../kernel/context-texts.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
+import { effectError } from "../planner/effect-error.ts";
 import { endsAttempts } from "../planner/errors.ts";
 import { handlesError, versionOf } from "../planner/machines/machine-runtime.ts";
-import { effectError } from "../planner/plan-effect-result.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { itemGroupOf } from "../planner/saga/item-groups.ts";
-import { keyPolicyOf } from "../planner/saga/key-policy.ts";
+import { keyPolicyOf, keyPolicyOfCall } from "../planner/saga/key-policy.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import {
   type EffectPolicy,
@@ -35,7 +35,7 @@ import {
 } from "./errors.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
 import { withStoppedGroup } from "./item-calls.ts";
-import { nextAttemptInMs, withError } from "./next-attempt.ts";
+import { isRetriedByChart, nextAttemptInMs, withError } from "./next-attempt.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import { runLookup } from "./run-lookup.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
@@ -80,7 +80,7 @@ export async function runCall(
   if (ready === undefined) return;
   const child = childCallOf(deps.env, ready);
   if (child !== undefined) return runChildCall(deps, ready, child, controller);
-  const keys = keyPolicyOfCall(deps.env, ready);
+  const keys = keyPolicyOfCall(deps.env.machines, ready);
   if (keys !== undefined && deps.lanes.findKeyCalls === undefined) {
     const error = new NonRetryableError("keyLifetimeMs and lookup need a store with findKeyCalls");
     return deps.onResult(ready, { kind: "failed", error });
@@ -92,7 +92,7 @@ export async function runCall(
   const firstSentAtMs =
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
-  if (keys !== undefined || ready.call.asks !== undefined)
+  if (keys || ready.call.asks || ready.call.hasLookup || history?.finding)
     return runGuarded(deps, { ...attempt, ...keys, history }, policy, controller);
   const progress = new AttemptProgress(deps.store, ready, controller);
   const outcome = await call(
@@ -109,7 +109,7 @@ export async function runCall(
 /** Run an operator's lookup, or the attempt of a call that has a key policy. All its requests share one permit. */
 async function runGuarded(
   deps: CallRunDependencies,
-  attempt: Omit<GuardedAttempt, "send">,
+  attempt: Omit<GuardedAttempt, "send" | "isLast">,
   policy: EffectPolicy,
   controller: CallControl,
 ): Promise<void> {
@@ -129,25 +129,20 @@ async function runGuarded(
     effect = progress.effect;
     return outcome;
   };
+  const isLast = (failure: ErrorRecord): boolean => {
+    const ageMs = Date.parse(failure.at) - attempt.firstSentAtMs;
+    return (
+      nextAttemptInMs(policy, effect, failure, () => 0) === undefined &&
+      !isRetriedByChart(deps.env.machines, effect, failure, ageMs)
+    );
+  };
   const isAsked = effect.call.asks !== undefined;
   const outcome = await (isAsked
     ? runLookup(deps, attempt, controller)
-    : attemptWithKey(deps, { ...attempt, send }, controller)
+    : attemptWithKey(deps, { ...attempt, send, isLast }, controller)
   ).finally(onSettled);
   if (!isAsked) return settleAttempt(deps, effect, policy, controller, outcome);
   if (controller.reason === undefined) deps.onResult(effect, outcome);
-}
-
-function keyPolicyOfCall(
-  { machines }: PlanEnvironment,
-  effect: EffectRecord,
-): KeyPolicy | undefined {
-  const lookup = versionOf(machines, effect);
-  const { kind, ref, call } = effect;
-  const isService = kind === "invoke" || (call.replays ?? call.asks) !== undefined;
-  return lookup.kind === "found" && isService
-    ? keyPolicyOf(lookup.runtime, call.asks?.ref ?? ref)
-    : undefined;
 }
 
 /** Whether a call is that of a saga's step, and the saga's results have reached their limit. Compensations always run. */

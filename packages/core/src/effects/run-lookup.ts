@@ -1,10 +1,11 @@
+import { effectError } from "../planner/effect-error.ts";
 import { hasReturned } from "../planner/errors.ts";
-import { effectError } from "../planner/plan-effect-result.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { askProvider, type Question } from "./ask-provider.ts";
+import { askProvider, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
 import { UnknownServiceError } from "./errors.ts";
+import type { GuardedAttempt } from "./guard-key.ts";
 import { recordLateAnswer } from "./record-late.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
@@ -12,10 +13,7 @@ import { whenAvailable } from "./when-available.ts";
 /** Run an operator's lookup, and store its finding as evidence of the call that it asks about. Nothing is ever sent. */
 export async function runLookup(
   deps: CallRunDependencies,
-  {
-    lookup,
-    ...question
-  }: Omit<Question, "lookup"> & { readonly lookup?: Question["lookup"] | undefined },
+  { lookup, ...question }: Omit<GuardedAttempt, "send" | "isLast">,
   control: CallControl,
 ): Promise<EffectOutcome> {
   const { store, env } = deps;
@@ -29,15 +27,21 @@ export async function runLookup(
   const { effectId: id, ref, revision, attempts, isPaused } = asks;
   const asked: EffectRecord = { ...effect, id, token: "", ref, revision, attempts, kind: "invoke" };
   const reply = await askProvider(deps, { ...question, lookup, effect: asked }, control);
-  if (reply.found === undefined) return reply.outcome;
+  if (reply.found === "failure") return reply.outcome;
   const { found } = reply;
   const persist = <Result>(write: () => Promise<Result>) => whenAvailable(control.signal, write);
   const outcome =
     reply.found === "nothing" || reply.found === "pending" ? undefined : reply.outcome;
   const isRefusal = outcome?.kind === "failed" && reply.found === "refused" && !isPaused;
   const refusal = isRefusal ? effectError(env, asked, outcome.error) : undefined;
-  await persist(async () => store.recordLookup?.(id, found, refusal));
   const { commandId = "", replay = { actor: "" } } = effect;
+  await recordReply(
+    deps,
+    asked,
+    reply,
+    { after: asks.errorCount ?? attempts, commandId, refusal },
+    control,
+  );
   const paused =
     outcome && isPaused
       ? await persist(async () => store.leaseDeadCall?.(id, commandId, replay))
@@ -45,6 +49,6 @@ export async function runLookup(
   // Both results enter one lane, so the saga has taken its step when the operator's command ends.
   if (outcome && paused)
     deps.onResult({ ...paused, call: { ...paused.call, context: effect.call.context } }, outcome);
-  else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome);
+  else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome, true);
   return { kind: "answered", output: { found } };
 }

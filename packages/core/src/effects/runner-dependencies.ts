@@ -19,7 +19,13 @@ export interface EffectRunnerDependencies {
   /** Used to write the dead letter of a call that succeeds after its saga has abandoned it. */
   readonly lanes: Pick<
     LaneStore,
-    "load" | "commit" | "findLedger" | "findLetter" | "findKeyCalls" | "findMembers"
+    | "load"
+    | "commit"
+    | "findLedger"
+    | "findLetter"
+    | "findKeyCalls"
+    | "findMembers"
+    | "findPastLetters"
   >;
   /** Stores the events that callbacks and other code of XState machines send. */
   readonly intake: IntakeStore;

@@ -7,6 +7,7 @@ import type { PermitReport, QueuedCall } from "./call-limits.ts";
 import type { FamilyMember, MemberKey, ReadMember } from "./family-members.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
+import type { Found, KeyNote } from "./key-notes.ts";
 import type { LedgerEntry } from "./ledger-entry.ts";
 import type {
   ChartRecord,
@@ -14,7 +15,6 @@ import type {
   DeliveryRecord,
   EarlierCall,
   EffectRecord,
-  Found,
   InstanceRecord,
   InstanceWork,
   KeyCall,
@@ -278,8 +278,16 @@ export interface EffectStore extends Partial<ItemStore> {
    * Record what a lookup has found about a call, whatever its status.
    *
    * @param refusal - added to the call's errors
+   * @param note - stored in the same write, as by `recordKeyNote`
    */
-  recordLookup?(effectId: string, found: Found, refusal?: ErrorRecord): Promise<void>;
+  recordLookup?(
+    effectId: string,
+    found: Found,
+    refusal?: ErrorRecord,
+    note?: KeyNote,
+  ): Promise<void>;
+  /** Append a note to a call, whatever its status. */
+  recordKeyNote?(effectId: string, note: KeyNote): Promise<void>;
   /** Lease a dead-lettered call, to end it with what a lookup has found. Undefined if it is no longer dead-lettered. */
   leaseDeadCall?(
     effectId: string,

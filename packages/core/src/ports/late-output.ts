@@ -1,15 +1,32 @@
-import { isJsonObject, type JsonValue } from "../kernel/json.ts";
-import type { EarlierCall } from "./records.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import type { EarlierCall, PastCall } from "./records.ts";
 
 /** The first successful result among calls' recorded late outcomes, which may also include errors. */
 export function lateOutputOf(
   recorded: readonly JsonValue[],
 ): Pick<EarlierCall, "lateOutput" | "hasSucceededLate"> {
-  const outcomes = recorded
-    .filter(isJsonObject)
-    .flatMap((late) => [late, ...(Array.isArray(late.more) ? late.more : [])])
-    .filter(isJsonObject);
+  const outcomes = recorded.flatMap(successesOf);
   const answer = outcomes.find((late) => "output" in late);
   if (answer !== undefined) return { lateOutput: answer.output, hasSucceededLate: true };
-  return outcomes.some((late) => late.hasReturned) ? { hasSucceededLate: true } : {};
+  return outcomes.length > 0 ? { hasSucceededLate: true } : {};
+}
+
+/** What one call's recorded late outcomes show, without their results. */
+export function lateFactsOf(
+  recorded: JsonValue,
+): Pick<PastCall, "hasSucceededLate" | "hasLateResult" | "isOnlyFound"> {
+  const successes = successesOf(recorded);
+  if (successes.length === 0) return { hasSucceededLate: false };
+  return {
+    hasSucceededLate: true,
+    ...(successes.some((late) => "output" in late) && { hasLateResult: true }),
+    ...(successes.every(({ isFound }) => isFound) && { isOnlyFound: true }),
+  };
+}
+
+function successesOf(late: JsonValue): readonly JsonObject[] {
+  if (!isJsonObject(late)) return [];
+  return [late, ...(Array.isArray(late.more) ? late.more : [])]
+    .filter(isJsonObject)
+    .filter((one) => "output" in one || one.hasReturned);
 }

@@ -1,8 +1,8 @@
-import type { LookupResult } from "../charts/logic.ts";
 import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { Found, KeyNote } from "./key-notes.ts";
 import type { Answer, ChildLedger } from "./ledger-entry.ts";
 import type { EffectCall, InstancePhase, ReplayOrigin, ShardFence } from "./step-commit.ts";
 
@@ -275,19 +275,20 @@ export interface PastCall
   readonly child?: { readonly machineId: string; readonly subject: string } | undefined;
   /** The time from `startedAtMs` to the read. */
   readonly ageMs?: number;
-  /** What the latest recorded lookup found. */
+  /** What the latest recorded lookup found, unless an earlier one found the call applied. */
   readonly found?: Found;
+  readonly notes?: readonly KeyNote[];
+  /** Whether the result of its late success is stored. */
+  readonly hasLateResult?: true;
+  /** Set if only a lookup, and no response, has reported its late success. */
+  readonly isOnlyFound?: true;
+  /** See `EffectCall.hasLookup`. It may be missing unless the call was cancelled, or its worker crashed. */
+  readonly hasLookup?: true;
 }
 
-/** What a lookup can find. */
-export type Found = LookupResult["found"];
-
-/** A call, with what decides whether its idempotency key may be sent again. */
+/** A call, with what its service returned, in time or late. */
 export interface KeyCall extends PastCall {
-  /** What the service returned, in time or late. */
   readonly output?: JsonValue | undefined;
-  /** See `EffectCall.hasLookup`. It may be missing from any but the first call that sent a key. */
-  readonly hasLookup?: boolean | undefined;
 }
 
 /** A dead letter that a saga's ledger depends on. */
@@ -304,6 +305,8 @@ export interface PastLetter {
   readonly sentOccurrence?: number | null;
   /** Null while the dead letter is open. */
   readonly resolution: string | null;
+  /** The resolutions with an answer that have since been reopened or replaced, oldest first. */
+  readonly earlierAnswers?: readonly string[] | null;
   /** The instance's revision at the dead letter's latest occurrence. */
   readonly revision?: number | null;
 }

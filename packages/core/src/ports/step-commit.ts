@@ -264,6 +264,8 @@ export interface EffectCall {
     readonly ref: string;
     readonly revision: number;
     readonly attempts: number;
+    /** Release 0.6 did not store it. */
+    readonly errorCount?: number;
     /** Of the dead letter, when the lookup was requested. */
     readonly occurrences: number;
     /** Whether the saga still waits for the call. */

@@ -1,6 +1,7 @@
 // How a step's key lifetime and lookup change the advice. The conditions are those of the dry run.
 
-import { keyHistoryOf } from "../../planner/saga/key-history.ts";
+import { needsAnswer } from "../../planner/saga/key-decision.ts";
+import { findKeyHistory } from "../../planner/saga/key-history.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
@@ -8,14 +9,16 @@ import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { type Repairing, targetsOf } from "../commands/seen-facts.ts";
 import { stoppedIn } from "../instances/deepest-cause.ts";
 import { failedCallOf } from "../instances/family-commands.ts";
-import { needsAnswer } from "../keys/key-findings.ts";
-import { isKeptKey, keysOfCall } from "../keys/repeated-keys.ts";
+import type { RepeatedKey } from "../keys/key-findings.ts";
+import { keysOfCall } from "../keys/repeated-keys.ts";
 import { findAskable } from "../letters/plan-lookup.ts";
-import { onLetter, type SuggestedAction } from "./advice.ts";
+import { onInstance, onLetter, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";
 import { isAt } from "./place.ts";
 import { childrenOf } from "./situation.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
+
+type Key = Omit<RepeatedKey, "name">;
 
 /** A problem's actions, with a lookup if one can settle it, and with the answer that an expired key needs. */
 export function withKeyAdvice(
@@ -26,21 +29,19 @@ export function withKeyAdvice(
   const instance = facts.instances.find(isAt(at));
   const policyOf = instance && policiesOf(facts, instance);
   if (!instance?.reading || !policyOf) return actions;
-  const { calls, letters } = instance.reading.records;
-  const repeated = repeatedCallOf(calls, problem);
-  const isExpired = hasExpired(facts, instance, repeated);
-  const own = calls.filter(({ idempotencyKey }) => idempotencyKey === repeated?.idempotencyKey);
+  const { records } = instance.reading;
+  const keys = keysOf(facts, instance, repeatedCallOf(records.calls, problem));
+  const isExpired = keys.some(isExpiredKey);
   // The answer that an expired key needs would contradict an earlier one.
+  const isKept = keys.some((key) => isExpiredKey(key) && key.history.isKept);
   const advised = isExpired
-    ? withExpiredKey(actions, problem, at).filter(
-        ({ isKeyExpired }) => !(isKeyExpired && isKeptKey(own, letters)),
-      )
+    ? withExpiredKey(actions, problem, at).filter(({ isKeyExpired }) => !(isKeyExpired && isKept))
     : actions;
   const asked = problem.letterId ? findAskable(instance.reading, problem.letterId) : "";
   if (typeof asked === "string" || !policyOf(asked.call.ref).hasLookup) return advised;
   if (problem.kind === "stopped" && !problem.isInDoubt) return advised;
   const lookup = onLetter("lookup", problem.letterId ?? "");
-  if (asked.call.found === "nothing") return [...advised, lookup];
+  if (findKeyHistory(records, asked.entry.key)?.finding === "nothing") return [...advised, lookup];
   // A resume asks the provider too, and also goes on if it finds nothing.
   const place = asked.isPaused && !isExpired && advised[0]?.kind === "resume" ? 1 : 0;
   return advised.toSpliced(place, 0, lookup);
@@ -66,23 +67,27 @@ export function reachesExpiredKey(
     const ref = failedCallOf(below?.reading?.instance);
     const failed = calls.findLast((call) => call.ref === ref);
     const dead = calls.filter(({ status }) => status === "dead");
-    return below && [failed, ...dead].some((call) => hasExpired(facts, below, call));
+    return below && [failed, ...dead].some((call) => keysOf(facts, below, call).some(isExpiredKey));
   });
 }
 
-/** Whether making the call again needs an answer. */
-function hasExpired(
+/** The keys that making a call again would send. */
+function keysOf(
   facts: SubjectFacts,
   instance: InstanceFacts,
   call: PastCall | undefined,
-): boolean {
-  const calls = instance.reading?.records.calls ?? [];
+): readonly Key[] {
+  const { reading } = instance;
   const policy = call && policiesOf(facts, instance)?.(call.ref);
-  if (call === undefined || policy === undefined) return false;
-  return keysOfCall(calls, call).some((key) => {
-    const history = keyHistoryOf(calls.filter(({ idempotencyKey }) => idempotencyKey === key));
-    return history && needsAnswer({ history, policy });
+  if (!reading || !call || !policy) return [];
+  return keysOfCall(reading.records.calls, call).flatMap((key) => {
+    const history = findKeyHistory(reading.records, key, reading.instance.snapshot);
+    return history ? { history, policy } : [];
   });
+}
+
+function isExpiredKey({ history, policy }: Key): boolean {
+  return needsAnswer(history, policy);
 }
 
 function policiesOf(
@@ -120,7 +125,7 @@ function repeatedCallOf(
 function withExpiredKey(
   actions: readonly SuggestedAction[],
   problem: Explanation["problem"],
-  { machineId, subject }: Explanation["at"],
+  at: Explanation["at"],
 ): readonly SuggestedAction[] {
   const answered = actions.map((action): SuggestedAction => {
     const { request } = action;
@@ -132,12 +137,6 @@ function withExpiredKey(
     return { ...action, request: resume, isKeyExpired: true };
   });
   if (problem.kind !== "stopped" || actions.some(({ needsResult }) => needsResult)) return answered;
-  const action = { kind: "skip", call: problem.call?.ref } as const;
-  const request = { kind: "instance", target: { machineId, subject }, action } as const;
-  return answered.toSpliced(1, 0, {
-    kind: "skip",
-    request,
-    onlyIf: "took-effect",
-    needsResult: true,
-  });
+  const skip = onInstance("skip", at, { kind: "skip", call: problem.call?.ref });
+  return answered.toSpliced(1, 0, { ...skip, onlyIf: "took-effect", needsResult: true });
 }

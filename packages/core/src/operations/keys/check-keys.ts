@@ -9,7 +9,7 @@ import { callLabel } from "../../sagas/call-labels.ts";
 import type { Member, RepairFacts } from "../commands/repair-facts.ts";
 import type { Finding } from "../findings.ts";
 import { keyFindings, type Repeat, type RepeatedKey } from "./key-findings.ts";
-import { isKeptKey, type KeysOfInstance } from "./repeated-keys.ts";
+import type { KeysOfInstance } from "./repeated-keys.ts";
 
 /** Check the age of the keys that a repair sends again. */
 export function checkKeys(
@@ -30,21 +30,15 @@ function repeatedKeysOf(
   if (member?.instance === undefined || member.lookup.kind === "missing") return [];
   const { runtime } = member.lookup;
   const byKey = groupBy(member.keyCalls, (call) => call.idempotencyKey);
-  const histories = [...new Set(keys)].flatMap((key) => {
+  const answers = { letters: member.past?.letters, snapshot: member.instance.snapshot };
+  return [...new Set(keys)].flatMap((key) => {
     const own = byKey.get(key) ?? [];
-    const history = keyHistoryOf(own);
-    return history?.mayHaveTakenEffect
-      ? { history, own, ref: own[0]?.ref ?? "", src: own[0]?.src ?? "" }
-      : [];
+    const { ref = "", src = "" } = own[0] ?? {};
+    const history = keyHistoryOf(own, answers);
+    if (history === undefined || runtime.saga?.calls.get(callIdOf(ref))?.isReadOnly) return [];
+    const name = callLabel(runtime.saga ? callIdOf(ref) : src);
+    return { name, history, policy: keyFactsOf(keyPolicyOf(runtime, ref)) };
   });
-  return histories
-    .filter(({ ref }) => !runtime.saga?.calls.get(callIdOf(ref))?.isReadOnly)
-    .map(({ history, own, ref, src }) => ({
-      name: callLabel(runtime.saga ? callIdOf(ref) : src),
-      history,
-      isKept: isKeptKey(own, member.past?.letters ?? []),
-      policy: keyFactsOf(keyPolicyOf(runtime, ref)),
-    }));
 }
 
 /** Whether a resume or replay has the answer that its call had no effect. */

@@ -1,6 +1,12 @@
-// What a repair says about the idempotency keys that it repeats. `effects/guard-key.ts` enforces it.
+// What a repair says about the idempotency keys that it repeats.
 
-import { type KeyHistory, OLD_KEY_MS } from "../../planner/saga/key-history.ts";
+import {
+  isNothingTrusted,
+  isOld,
+  needsAnswer,
+  predictKey,
+} from "../../planner/saga/key-decision.ts";
+import type { KeyHistory } from "../../planner/saga/key-history.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
 import { type Finding, finding } from "../findings.ts";
 
@@ -10,8 +16,6 @@ export interface RepeatedKey {
   readonly name: string;
   readonly history: KeyHistory;
   readonly policy: KeyFacts;
-  /** Whether an operator has answered that the key took effect. */
-  readonly isKept?: boolean;
 }
 
 /** How a key is repeated. */
@@ -31,7 +35,7 @@ const UNITS = [
 /** When each call's oldest key was first sent, and what its age means. Keys that were turned away need neither. */
 export function keyFindings(keys: readonly RepeatedKey[], repeat: Repeat): readonly Finding[] {
   const open = keys
-    .filter(({ history }) => history.mayHaveTakenEffect)
+    .filter(({ history }) => history.mayHaveTakenEffect || history.isRefused)
     .toSorted((one, other) => other.history.ageMs - one.history.ageMs);
   const oldest = open.filter((key) => open.find(({ name }) => name === key.name) === key);
   // The answer for a `forEach` is about the items that have reported no success.
@@ -41,12 +45,6 @@ export function keyFindings(keys: readonly RepeatedKey[], repeat: Repeat): reado
       verdictOf(key, isForOthers && key.history.hasSucceeded ? { by: repeat.by } : repeat) ?? [],
   );
   return [...oldest.map(ageFinding), ...new Map(verdicts.map((one) => [one.detail, one])).values()];
-}
-
-/** Whether a call's key is sent again only after an operator's answer. */
-export function needsAnswer({ history, policy }: Omit<RepeatedKey, "name">): boolean {
-  const isExpired = history.mayHaveTakenEffect && history.ageMs >= (policy.lifetimeMs ?? Infinity);
-  return isExpired && !history.hasSucceeded && (!policy.hasLookup || history.wasWithheld);
 }
 
 /** A finding of its own, so that a job can group the warnings of many sagas. */
@@ -60,39 +58,37 @@ function ageFinding({ name, history: { ageMs, firstSentAtMs } }: RepeatedKey): F
 
 function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undefined {
   const { name, history, policy } = key;
-  const { lifetimeMs, hasLookup } = policy;
-  const isOld = history.ageMs >= (lifetimeMs ?? OLD_KEY_MS);
-  if (isChecked && key.isKept && !history.hasSucceeded)
-    return finding("Evidence", "refusal", `'${name}' cannot have had no effect: ${adviceOf(key)}`);
-  if (isChecked)
-    return history.hasSucceeded
-      ? finding("Evidence", "refusal", `its service has reported that '${name}' succeeded`)
-      : finding(
-          "Answer",
-          "fine",
-          `this records that '${name}' has had no effect, so its key is sent again${hasLookup ? " unless its lookup finds the call" : ""}`,
-        );
-  if (history.output !== undefined && (hasLookup || (isOld && lifetimeMs !== undefined)))
+  const { asks, decision } = predictKey(history, policy);
+  if (decision === "stop-refused")
+    return finding(
+      "Lookup",
+      "warning",
+      `a lookup has found that the provider refused '${name}' for good, so its key is not sent again and the call fails: do it by hand if it is still needed, and skip the call`,
+    );
+  if (isChecked) return checkFinding(key);
+  if (decision === "use-result")
     return finding(
       "Lookup",
       "fine",
       `'${name}' has succeeded before, so its stored result is used`,
     );
-  const isTrusted = history.hasReference && !history.hasSucceeded;
-  if (hasLookup && !needsAnswer(key) && (isTrusted || !isOld))
-    return finding("Lookup", "fine", `'${name}' is sent only if its lookup finds nothing`);
-  if (!isOld) return undefined;
-  if (lifetimeMs === undefined)
-    return finding(
-      "Old key",
-      "warning",
-      `the idempotency key of '${name}' is more than 24 hours old, and may have taken effect: a provider that has forgotten the key applies the call twice, so check the provider first`,
-    );
+  if (decision === "send") {
+    const isCovered = policy.lifetimeMs !== undefined || (asks && isNothingTrusted(history));
+    if (isOld(history, policy) && !isCovered)
+      return finding(
+        "Old key",
+        "warning",
+        `the idempotency key of '${name}' is more than 24 hours old, and may have taken effect: a provider that has forgotten the key applies the call twice, so check the provider first`,
+      );
+    return asks
+      ? finding("Lookup", "fine", `'${name}' is sent only if its lookup finds nothing`)
+      : undefined;
+  }
   const expired = `the idempotency key of '${name}' has expired, and may have taken effect`;
-  if (by === "call" && (needsAnswer(key) || !hasLookup))
-    return finding("Old key", "refusal", `${expired}: ${adviceOf(key)}`);
-  const unless = hasLookup
-    ? ", before its lookup was declared: unless the lookup finds the call, "
+  if (by === "call" && (needsAnswer(history, policy) || !asks))
+    return finding("Old key", "refusal", `${expired}: ${adviceOf(history)}`);
+  const unless = asks
+    ? ", before its lookup was declared or on code without it: unless the lookup finds the call, "
     : ": ";
   const end =
     by === "retry"
@@ -101,9 +97,22 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
   return finding("Old key", "warning", expired + unless + end);
 }
 
-function adviceOf({ history, isKept }: RepeatedKey): string {
+/** The operator's answer that the call had no effect. */
+function checkFinding({ name, history, policy }: RepeatedKey): Finding {
   if (history.hasSucceeded)
-    return "its service has reported a success, so skip the call with its result";
+    return finding("Evidence", "refusal", `its service has reported that '${name}' succeeded`);
+  if (history.isKept)
+    return finding(
+      "Evidence",
+      "refusal",
+      `'${name}' cannot have had no effect: ${adviceOf(history)}`,
+    );
+  const detail = `this records that '${name}' has had no effect, so its key is sent again${policy.hasLookup ? " unless its lookup finds the call" : ""}`;
+  return finding("Answer", "fine", detail);
+}
+
+function adviceOf({ hasSucceeded, isKept }: KeyHistory): string {
+  if (hasSucceeded) return "its service has reported a success, so skip the call with its result";
   return isKept
     ? "an operator has answered that it took effect, so skip the call with its result"
     : "check its provider. If it has no record of the key, repeat this with the answer no-effect. Otherwise the diagnosis shows how to go on without the call";

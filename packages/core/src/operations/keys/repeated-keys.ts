@@ -1,10 +1,9 @@
 // Which idempotency keys a repair sends again.
 
 import { groupRefOf } from "../../ports/item-groups.ts";
-import { answerOfResolution, type ChildLedger } from "../../ports/ledger-entry.ts";
+import type { ChildLedger } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
-import type { PastCall, PastLetter } from "../../ports/records.ts";
-import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
+import type { PastCall } from "../../ports/records.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 
 /** Keys of one instance. */
@@ -44,12 +43,4 @@ export function keysOfRestart({
     child && child.phase !== "completed" ? keysOfRestart(child) : [],
   );
   return [{ machineId, subject, keys }, ...below];
-}
-
-/** Whether the unknown outcome of these calls, which share a key, has the answer `kept`. */
-export function isKeptKey(calls: readonly PastCall[], letters: readonly PastLetter[]): boolean {
-  return letters
-    .filter(({ resolution }) => answerOfResolution(resolution) === "kept")
-    .map(abandonedCallOf)
-    .some((at) => calls.some(({ ref, revision }) => ref === at?.step && revision === at.revision));
 }

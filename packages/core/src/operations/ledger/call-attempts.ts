@@ -1,6 +1,8 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
+import { type KeyOutcome, keyOutcomeOf } from "../../planner/saga/key-history.ts";
+import { isAnswered } from "../../planner/saga/key-statements.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
@@ -21,11 +23,9 @@ const NOT_MADE: readonly unknown[] = [
 export function attemptsOfCalls(stored: readonly PastCall[], isPassed: boolean): Attempts {
   const calls = stored.map(withoutHarmlessInterruptions);
   const errors = calls.flatMap((call) => call.errors);
-  const outcome = outcomeOf(calls, isPassed);
-  const isFound =
-    outcome === "succeeded"
-      ? calls.some(({ found }) => found === "applied")
-      : outcome === "refused" && isFoundRefused(calls);
+  const settled = keyOutcomeOf(calls);
+  const outcome = outcomeOf(calls, settled, isPassed);
+  const isFound = settled.isFound || (outcome === "refused" && settled.isRefused);
   const doubt = isFound ? undefined : errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
   const error = doubt ?? errors.at(-1);
   return {
@@ -45,14 +45,13 @@ function withoutHarmlessInterruptions(call: PastCall): PastCall {
     : call;
 }
 
-/** Whether the service, and not an operator, gave the call's result. */
-export function isAnswered({ status, isSupplied }: PastCall): boolean {
-  return status === "done" && !isSupplied;
-}
-
-function outcomeOf(calls: readonly PastCall[], isPassed: boolean): Attempts["outcome"] {
+function outcomeOf(
+  calls: readonly PastCall[],
+  settled: KeyOutcome,
+  isPassed: boolean,
+): Attempts["outcome"] {
   if (calls.length === 0) return "unknown";
-  if (calls.some((call) => isAnswered(call) || call.hasSucceededLate)) return "succeeded";
+  if (settled.hasSucceeded) return "succeeded";
   if (isPassed || calls.some(({ isSupplied }) => isSupplied)) return "skipped";
   if (isFoundRefused(calls)) return "refused";
   if (calls.some(mayHaveTakenEffect)) return "unknown";

@@ -1,4 +1,6 @@
 import type { JsonObject } from "../../kernel/json.ts";
+import { keyOutcomeOf } from "../../planner/saga/key-history.ts";
+import { isAnswered } from "../../planner/saga/key-statements.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
 import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
@@ -7,7 +9,7 @@ import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import { hasTimedOut } from "../../sagas/saga-model.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
-import { attemptsOfCalls, isAnswered } from "./call-attempts.ts";
+import { attemptsOfCalls } from "./call-attempts.ts";
 import { type Attempts, type Evidence, errorOfFailure, latestAnswer } from "./evidence.ts";
 import type { StepProgress } from "./saga-progress.ts";
 
@@ -93,13 +95,21 @@ function answerOfItem(calls: readonly PastCall[]): RecordedAnswer | undefined {
 }
 
 function isUndoneSince(undoings: readonly PastCall[], skip: RecordedAnswer | undefined): boolean {
-  return undoings.some((call) => call.hasSucceededLate && call.revision < (skip?.revision ?? 0));
+  return succeededOf(undoings).some(
+    (call) => call.hasSucceededLate && call.revision < (skip?.revision ?? 0),
+  );
 }
 
 function isUndoneTwice(undoings: readonly PastCall[]): boolean {
-  const succeeded = undoings.filter((call) => isAnswered(call) || call.hasSucceededLate);
+  const succeeded = succeededOf(undoings);
   const keys = new Set(succeeded.map(({ idempotencyKey }) => idempotencyKey));
   return keys.size > 1 && succeeded.some(({ hasSucceededLate }) => hasSucceededLate);
+}
+
+/** The calls whose keys have succeeded. */
+function succeededOf(calls: readonly PastCall[]): readonly PastCall[] {
+  const byKey = groupBy(calls, (call) => call.idempotencyKey);
+  return [...byKey.values()].filter((own) => keyOutcomeOf(own).hasSucceeded).flat();
 }
 
 /** The key of the call whose unknown outcome a dead letter reports; undefined for any other dead letter. */

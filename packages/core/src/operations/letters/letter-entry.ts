@@ -1,10 +1,10 @@
+import { isAnswered } from "../../planner/saga/key-statements.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LetterRecord, PastLetter } from "../../ports/records.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
-import { isAnswered } from "../ledger/call-attempts.ts";
 import { keyOfLetter } from "../ledger/call-evidence.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";

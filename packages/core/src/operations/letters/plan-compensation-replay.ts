@@ -1,11 +1,10 @@
 import type { JsonObject } from "../../kernel/json.ts";
-import { idempotencyKeyOf, numberOfKey } from "../../planner/idempotency-key.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
 import { childFieldOf } from "../../planner/saga/child-links.ts";
 import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { lookupMarkOf } from "../../planner/saga/key-policy.ts";
-import { groupKeyOf } from "../../ports/item-groups.ts";
+import { type ReplayKey, replayKeyOf } from "../../planner/saga/replay-key.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
@@ -48,8 +47,9 @@ export async function planCompensationReplay(
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
   const found = findLetterEntry(deps.facts, letter, undoing.call.idempotencyKey);
-  const twice = doubleCompensationFindings(found, replayKeyOf(undoing));
-  const keys = undoing.call.call.child ? [] : [replayKeyOf(undoing)];
+  const replayKey = replayKeyOf(undoing.call, undoing.compensation.ref, found?.records);
+  const twice = doubleCompensationFindings(found, replayKey.key);
+  const keys = undoing.call.call.child ? [] : [replayKey.key];
   const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], {
     by: "call",
     isChecked: isChecked(command),
@@ -65,7 +65,7 @@ export async function planCompensationReplay(
     ],
     facts: key,
     prepare() {
-      const effect = compensationCall(command, letter, undoing, deps.env.clock.now());
+      const effect = compensationCall(command, letter, undoing, replayKey, deps.env.clock.now());
       const { kind, src, idempotencyKey } = effect;
       const effects = [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }];
       return {
@@ -159,26 +159,13 @@ function resultOf(
   return finding("Compensation", "warning", detail);
 }
 
-function replayKeyOf({ call, compensation: { ref } }: CompensationTarget): string {
-  const { machineId, subject, revision } = call;
-  const { forEach } = call.call;
-  // A compensation that ran before the call took effect was a no-op, so compensating a late success needs a different
-  // idempotency key.
-  const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
-  const ofStep =
-    forEach === undefined
-      ? call.idempotencyKey
-      : (forEach.groupKey ?? groupKeyOf(call.idempotencyKey));
-  return idempotencyKeyOf(machineId, subject, purpose, numberOfKey(ofStep) ?? revision);
-}
-
 function compensationCall(
   command: CommandRecord,
   letter: LetterRecord,
-  target: CompensationTarget,
+  { runtime, call, compensation }: CompensationTarget,
+  { key, isAfterSuccess }: ReplayKey,
   now: Date,
 ): EffectWrite {
-  const { runtime, call, compensation } = target;
   const { step, ref, src } = compensation;
   const { subject, revision, lateOutput, causeEventId, causeDepth } = call;
   const { context, forEach, input } = call.call;
@@ -200,10 +187,10 @@ function compensationCall(
       replays: {
         workKey: letter.workKey,
         occurrences: letter.occurrences,
-        ...(call.hasSucceededLate && { isAfterSuccess: true }),
+        ...(isAfterSuccess && { isAfterSuccess }),
       },
     },
-    idempotencyKey: replayKeyOf(target),
+    idempotencyKey: key,
     causeEventId,
     causeDepth,
     commandId: command.id,

@@ -1,7 +1,7 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { type MachineRuntime, versionOf } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
-import { keyHistoryOf } from "../../planner/saga/key-history.ts";
+import { findKeyHistory } from "../../planner/saga/key-history.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, EffectRecord, LetterRecord, PastCall } from "../../ports/records.ts";
@@ -38,12 +38,11 @@ export function findAskable(read: SagaLedger, letterId: string): Askable | strin
   const entry = isPaused
     ? paused && ledger.find(({ key }) => key === paused.idempotencyKey)
     : letterEntryOf(read, letterId)?.entry;
-  const calls = records.calls.filter(({ idempotencyKey }) => idempotencyKey === entry?.key);
-  const call = calls.at(-1);
+  const call = records.calls.findLast(({ idempotencyKey }) => idempotencyKey === entry?.key);
   if (entry === undefined || call === undefined) return NOT_ASKABLE;
   if (call.child !== undefined)
     return `step '${entry.step}' runs a child saga: look up the dead letters of that saga`;
-  if (keyHistoryOf(calls)?.hasSucceeded || letter.errorName === LATE_COMPENSATION)
+  if (findKeyHistory(records, entry.key)?.hasSucceeded || letter.errorName === LATE_COMPENSATION)
     return `its service has already reported what became of step '${entry.step}': diagnose the saga to see what is left to do`;
   if (!isPaused && entry.isPending)
     return `a call of step '${entry.step}' has not ended: wait for it`;
@@ -125,11 +124,19 @@ function lookupCall(
   { id: commandId, actor, reason }: CommandRecord,
   letter: LetterRecord,
   { subject, ref, revision, src, call, idempotencyKey, causeEventId, causeDepth }: EffectRecord,
-  { call: { id: effectId, attempts }, isPaused }: Askable,
+  { call: { id: effectId, attempts, errors }, isPaused }: Askable,
 ): EffectWrite {
   const { input, context, forEach, progress } = call;
   const { occurrences } = letter;
-  const asks = { effectId, ref, revision, attempts, occurrences, isPaused };
+  const asks = {
+    effectId,
+    ref,
+    revision,
+    attempts,
+    errorCount: errors.length,
+    occurrences,
+    isPaused,
+  };
   return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,
     ref: LOOKUP_PREFIX + commandId,

@@ -1,28 +1,41 @@
-// What the calls with one idempotency key show. The worker, the dry run and the diagnosis all judge a repeat here.
-
-import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import type { JsonValue } from "../../kernel/json.ts";
-import type { KeyCall } from "../../ports/records.ts";
+import type { Found } from "../../ports/key-notes.ts";
+import type { KeyCall, SagaRecords } from "../../ports/records.ts";
+import { type AnswerRecords, type KeyStatement, keyStatementsOf } from "./key-statements.ts";
 
-/** Many providers keep a key for this long. It is the age of an old key if its step declares no lifetime. */
-export const OLD_KEY_MS = 24 * 60 * 60 * 1_000;
-
-/** The earlier uses of an idempotency key. */
-export interface KeyHistory {
+/** What is known of an idempotency key that has been sent. */
+export interface KeyHistory extends KeyOutcome {
+  readonly statements: readonly KeyStatement[];
   readonly firstSentAtMs: number;
   readonly ageMs: number;
+  /** How much of its lifetime it has used. An operator's check starts the lifetime again. */
+  readonly lifeMs: number;
   /**
    * Whether an attempt succeeded, or was not turned away. An error that is only assumed to have had no effect counts too,
    * because that assumption is safe only while the provider recognises the key.
    */
   readonly mayHaveTakenEffect: boolean;
-  readonly hasSucceeded: boolean;
-  /** The stored result of an attempt that succeeded. */
+  /** Whether the result of its success is stored. */
+  readonly hasResult: boolean;
+  /** That result, if the calls were read with `findKeyCalls`. */
   readonly output: JsonValue | undefined;
-  /** Whether the first attempt had the reference that a lookup searches for, so that `nothing` can be trusted. */
+  /** Whether every attempt that the provider did not decline had the reference that a lookup searches for. */
   readonly hasReference: boolean;
-  /** Whether the latest attempt was not sent, because the key had expired. */
-  readonly wasWithheld: boolean;
+  /** What its latest lookup found. */
+  readonly finding: Found | "failure" | undefined;
+  /** Whether an operator's latest answer is that it took effect. */
+  readonly isKept: boolean;
+  /** The latest attempt or check. */
+  readonly latest: "attempt" | "withheld" | "checked" | undefined;
+}
+
+/** What a key's provider has settled. */
+export interface KeyOutcome {
+  readonly hasSucceeded: boolean;
+  /** Whether a lookup has found that it succeeded. */
+  readonly isFound: boolean;
+  /** Whether a lookup has found that it can never take effect. */
+  readonly isRefused: boolean;
 }
 
 /**
@@ -30,32 +43,66 @@ export interface KeyHistory {
  *
  * @param calls - the calls with the key, oldest first. The attempt that a pending call is about to make does not count.
  */
-export function keyHistoryOf(calls: readonly KeyCall[]): KeyHistory | undefined {
+export function keyHistoryOf(
+  calls: readonly KeyCall[],
+  answers: AnswerRecords = {},
+): KeyHistory | undefined {
   const sent = calls.filter(({ startedAtMs }) => startedAtMs !== undefined);
-  const [first] = sent;
-  if (first === undefined) return undefined;
-  const succeeded = sent.filter(
-    ({ status, isSupplied, hasSucceededLate }) =>
-      hasSucceededLate || (status === "done" && !isSupplied),
-  );
-  const latest = sent.findLast(({ status, errors }) => status !== "pending" || errors.length > 0);
-  const isRefused = latest?.errors.at(-1)?.found === "refused";
+  if (sent[0] === undefined) return undefined;
+  const { startedAtMs: firstSentAtMs = 0, ageMs = 0 } = sent[0];
+  const statements = keyStatementsOf(sent, answers);
+  const outcome = keyOutcomeOf(sent, statements);
+  const { hasSucceeded, isRefused } = outcome;
+  const attempts = statements.filter((one) => one.kind === "attempt");
+  const check = hasSucceeded ? undefined : statements.findLast((one) => one.kind === "checked");
+  const result = statements
+    .filter((one) => one.kind === "response" || one.kind === "lookup")
+    .find(({ hasResult }) => hasResult && hasSucceeded);
+  const isKept = statements.findLast((one) => one.kind === "answer")?.answer === "kept";
+  const isInDoubt = isKept || attempts.some((one) => one.outcome === "unconfirmed");
   return {
-    firstSentAtMs: first.startedAtMs ?? 0,
-    ageMs: first.ageMs ?? 0,
-    mayHaveTakenEffect: succeeded.length > 0 || (!isRefused && sent.some(leavesDoubt)),
-    hasSucceeded: succeeded.length > 0,
-    output: succeeded.find(({ output, isSupplied }) => output !== undefined && !isSupplied)?.output,
-    hasReference: first.hasLookup === true,
-    wasWithheld: latest?.errors.at(-1)?.code === "KEY_EXPIRED",
+    ...outcome,
+    statements,
+    firstSentAtMs,
+    ageMs,
+    lifeMs: check === undefined ? ageMs : Math.min(ageMs, firstSentAtMs + ageMs - check.atMs),
+    mayHaveTakenEffect: hasSucceeded || (isInDoubt && !isRefused),
+    hasResult: result !== undefined,
+    output: result?.output,
+    hasReference: attempts.every((one) => one.hasLookup || one.outcome === "declined"),
+    finding: statements.findLast((one) => one.kind === "lookup")?.found,
+    isKept,
+    latest: statements.findLast(
+      (one) => one.kind === "attempt" || one.kind === "withheld" || one.kind === "checked",
+    )?.kind,
   };
 }
 
-function leavesDoubt({ status, deaths, errors }: KeyCall): boolean {
-  return status === "cancelled" || status === "done" || deaths > 0 || !errors.every(wasTurnedAway);
+/** The history of one of a saga's keys. */
+export function findKeyHistory(
+  { calls, letters }: SagaRecords,
+  key: string | undefined,
+  snapshot?: JsonValue,
+): KeyHistory | undefined {
+  const own = calls.filter(({ idempotencyKey }) => idempotencyKey === key);
+  return keyHistoryOf(own, { letters, snapshot });
 }
 
-/** Whether an error shows that its attempt had no effect. */
-export function wasTurnedAway({ refusal, refused }: ErrorRecord): boolean {
-  return refusal !== undefined || refused === true;
+/**
+ * A success outranks a refusal, so that no effect is overlooked. The late response to a compensation does not, for the same
+ * reason: a provider may accept a refund, and then refuse it.
+ *
+ * @param calls - the calls with one key, oldest first
+ */
+export function keyOutcomeOf(
+  calls: readonly KeyCall[],
+  statements: readonly KeyStatement[] = keyStatementsOf(calls, {}),
+): KeyOutcome {
+  const hasFound = (found: Found): boolean =>
+    statements.some((one) => one.kind === "lookup" && one.found === found);
+  const [isFound, wasRefused] = [hasFound("applied"), hasFound("refused")];
+  const isLateVoid = wasRefused && calls.some((call) => call.stepIdempotencyKey !== undefined);
+  const hasSucceeded =
+    isFound || statements.some((one) => one.kind === "response" && !(one.isLate && isLateVoid));
+  return { hasSucceeded, isFound, isRefused: wasRefused && !hasSucceeded };
 }

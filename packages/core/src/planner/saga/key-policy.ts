@@ -1,8 +1,13 @@
 import type { KeyPolicy } from "../../charts/logic.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
+import type { EffectRecord } from "../../ports/records.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
-import type { MachineRuntime } from "../machines/machine-runtime.ts";
+import {
+  type MachineCatalog,
+  type MachineRuntime,
+  versionOf,
+} from "../machines/machine-runtime.ts";
 
 /** The lifetime and lookup that the code declares for a call, if any. */
 export function keyPolicyOf({ definition }: MachineRuntime, ref: string): KeyPolicy | undefined {
@@ -10,6 +15,19 @@ export function keyPolicyOf({ definition }: MachineRuntime, ref: string): KeyPol
   if (keys === undefined) return undefined;
   const id = callIdOf(ref);
   return Object.hasOwn(keys, id) ? keys[id] : undefined;
+}
+
+/** {@link keyPolicyOf} for a stored call, or for the call that an operator's lookup asks about. */
+export function keyPolicyOfCall(
+  machines: MachineCatalog,
+  effect: EffectRecord,
+): KeyPolicy | undefined {
+  const lookup = versionOf(machines, effect);
+  const { kind, ref, call } = effect;
+  const isService = kind === "invoke" || (call.replays ?? call.asks) !== undefined;
+  return lookup.kind === "found" && isService
+    ? keyPolicyOf(lookup.runtime, call.asks?.ref ?? ref)
+    : undefined;
 }
 
 /** The field of a new call that records that its code has a lookup. */

@@ -11,11 +11,27 @@ import {
   runOf,
   skipAnswersOf,
 } from "../../ports/saga-snapshot.ts";
-import type { Judgement } from "./report-unknown-outcome.ts";
+import type { Judgement, UnknownOutcome } from "./report-unknown-outcome.ts";
 
 /** A step's success that its saga no longer waited for. Reopening a dead letter discards its answer, which a replay needs to know of. */
 export function judgeLateSuccess(entry: LedgerEntry | undefined): Judgement {
   return { evidence: { kind: wasUndoneByHand(entry) ? "late-after-undo" : "late" } };
+}
+
+/**
+ * A step's success that a lookup has found. Unlike a late response, it does not suggest that the step took effect just now.
+ * So it reopens nothing that was settled on the understanding that the step took effect.
+ *
+ * @param asResponse - what a late response would have reported
+ */
+export function judgeFinding(
+  asResponse: UnknownOutcome,
+  entry: LedgerEntry | undefined,
+): UnknownOutcome | undefined {
+  const isUndoing = entry?.isPending === true && entry.compensation !== undefined;
+  const isAgreed = entry?.state === "undone" || entry?.answer === "kept" || wasUndoneByHand(entry);
+  if (isUndoing || isAgreed || asResponse.evidence.kind === "overtaken") return undefined;
+  return { ...asResponse, evidence: { kind: "found" } };
 }
 
 /** Whether an operator has answered `undone`, even if a late success has since reopened the dead letter. */
@@ -46,7 +62,9 @@ export function judgeLateCompensation(
   entry: LedgerEntry,
   { wasSentAfterSuccess, isUndoneAbove }: Circumstances,
 ): Judgement | undefined {
-  const { state, key = "", deadLetterId } = entry;
+  const { state, key = "", deadLetterId, compensation } = entry;
+  // The provider accepted the compensation, and a lookup has found that it then refused it.
+  if (compensation?.source === "lookup" && compensation.error !== undefined) return undefined;
   if (entry.error?.name === LATE_COMPENSATION) {
     if (awaitsOperator(entry)) return undefined;
     if (state === "undone" || !wasSentAfterSuccess) return { evidence: { kind: "undone-twice" } };

@@ -3,24 +3,17 @@ import { SagascopeError } from "../../kernel/errors.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { concluded, concludedAudit, doneSettlements, resolved } from "../conclude-call.ts";
+import { deadLetterCallPlan } from "../dead-letter-call.ts";
+import { effectError, isUnstorable } from "../effect-error.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { Plan } from "../plan.ts";
-import {
-  concluded,
-  concludedAudit,
-  deadLetterCallPlan,
-  doneSettlements,
-  type EffectResultWork,
-  effectError,
-  isUnstorable,
-  leavesNoDoubt,
-  resolved,
-  unconfirmedOf,
-} from "../plan-effect-result.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
+import type { EffectResultWork } from "../work/effect-result-work.ts";
 import { itemEnded, stepOfItem } from "./item-groups.ts";
 import { matchesPausePolicy } from "./pause-saga.ts";
 import { reportUnknownOutcome } from "./report-unknown-outcome.ts";
+import { leavesNoDoubt, unconfirmedOf } from "./unknown-outcome-letter.ts";
 
 /** Recorded for an item's attempt that was skipped because its group had stopped. */
 export class ItemStoppedError extends SagascopeError {

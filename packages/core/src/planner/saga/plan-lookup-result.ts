@@ -1,14 +1,11 @@
 import { LOOKED_UP, type LookupOutcome } from "../../dead-letters/lookups.ts";
-import type { Found } from "../../ports/records.ts";
+import type { Found } from "../../ports/key-notes.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { concluded, concludedAudit } from "../conclude-call.ts";
+import { effectError } from "../effect-error.ts";
 import type { Plan } from "../plan.ts";
-import {
-  concluded,
-  concludedAudit,
-  type EffectResultWork,
-  effectError,
-} from "../plan-effect-result.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
+import type { EffectResultWork } from "../work/effect-result-work.ts";
 
 /** End an operator's lookup, whose finding is already stored on the call that it asked about. A failure is not retried. */
 export function planLookupResult(

@@ -16,6 +16,8 @@ export type Evidence =
   | { readonly kind: "unconfirmed"; readonly why: string }
   /** It succeeded after the saga had abandoned it. */
   | { readonly kind: "late" }
+  /** A lookup has found that it took effect. */
+  | { readonly kind: "found" }
   /** It succeeded late, after an operator had answered that it was undone by hand. */
   | { readonly kind: "late-after-undo" }
   /** One attempt gave the result, and another succeeded after the compensation had started. */
@@ -105,6 +107,11 @@ function errorOf(
       return error(
         "LateSuccess",
         `succeeded after the saga had stopped waiting for it, and ${irreversible ?? "has not been compensated since"}`,
+      );
+    case "found":
+      return error(
+        "LateSuccess",
+        `took effect, as its lookup has found, and ${irreversible ?? "is not known to be compensated"}`,
       );
     case "late-after-undo":
       return error(

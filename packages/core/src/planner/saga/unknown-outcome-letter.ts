@@ -1,4 +1,7 @@
+import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import type { EffectRecord } from "../../ports/records.ts";
+import type { CallStep } from "../../sagas/saga-model.ts";
+import type { CallFacts } from "./saga-calls.ts";
 
 /** Why one of a failed call's attempts may have taken effect, or undefined if every attempt definitely failed. */
 export function unconfirmedBecause({
@@ -11,4 +14,29 @@ export function unconfirmedBecause({
   if (last?.child !== undefined) return last.outcomeUnknown ? last.message : undefined;
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
   return lost?.message ?? (deaths === 0 ? undefined : "a worker crashed during the call");
+}
+
+/**
+ * Describes a failed call that may have taken effect. Undefined if every attempt definitely failed, or if the call's
+ * child saga has reported what remains.
+ */
+export function unconfirmedOf(
+  { ref, attempts, deaths }: EffectRecord,
+  errors: readonly ErrorRecord[],
+): CallFacts["unconfirmed"] {
+  if (errors.at(-1)?.child?.isReported) return undefined;
+  const message = unconfirmedBecause({ errors, deaths });
+  return message === undefined ? undefined : { ref, attempts, message };
+}
+
+/** Whether a failed call needs no operator: it had no effect, can have none, or is compensated anyway. */
+export function leavesNoDoubt(
+  step: CallStep | undefined,
+  unconfirmed: CallFacts["unconfirmed"],
+): boolean {
+  return (
+    unconfirmed === undefined ||
+    step?.isReadOnly === true ||
+    step?.compensation?.isOnFailure === true
+  );
 }

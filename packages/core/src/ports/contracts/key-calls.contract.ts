@@ -45,6 +45,34 @@ export function keyCallsContract(options: EngineContractOptions): void {
       ]);
     });
 
+    it("keep their notes in order, once each, and no finding replaces applied", async () => {
+      const { effects } = bench().stores;
+      const { id } = await create("charge");
+      const { at } = failure;
+      const checked = { kind: "checked", checkedAt: at, after: 0, at } as const;
+      const result = JSON.stringify({ id: "pay\u0000" });
+      const applied = { kind: "lookup", found: "applied", result, after: 1, at } as const;
+      const nothing = { kind: "lookup", found: "nothing", after: 1, at } as const;
+
+      await effects.recordKeyNote?.(id, checked);
+      await effects.recordLookup?.(id, "applied", undefined, applied);
+      await effects.recordLookup?.(id, "nothing", undefined, nothing);
+      await effects.recordLookup?.(id, "nothing", undefined, { ...nothing, at: "2026-01-02" });
+
+      const [call] = await find("charge");
+      expect(call?.notes).toEqual([checked, applied, nothing]);
+      expect(call?.found).toBe("applied");
+    });
+
+    it("distinguish a lookup's finding from a late response", async () => {
+      const { effects } = bench().stores;
+      const { id } = await create("charge");
+      await effects.recordLateAnswer(id, { output: 1, isFound: true });
+      expect(await find("charge")).toMatchObject([{ isOnlyFound: true, hasLateResult: true }]);
+      await effects.recordLateAnswer(id, { output: 1 });
+      expect((await find("charge"))[0]).not.toHaveProperty("isOnlyFound");
+    });
+
     it("are leased while dead-lettered by one lookup, which may repeat its write", async () => {
       const { lanes, effects } = bench().stores;
       const { id: effectId, token } = await create("charge");

@@ -3,8 +3,9 @@ import type { JsonObject } from "../../kernel/json.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { Found, KeyNote } from "../../ports/key-notes.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
-import type { ChartRecord, CommandRecord, Found, InstanceRecord } from "../../ports/records.ts";
+import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
 import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
   EffectWrite,
@@ -140,6 +141,7 @@ export interface EffectRow extends Omit<EffectWrite, "call" | "commandId" | "rep
   /** When the call was first leased. */
   readonly startedAtMs?: number | undefined;
   readonly found?: Found;
+  readonly notes?: readonly KeyNote[] | undefined;
 }
 
 /** One attempt's share of its service's limits; see `PermitReport`. */
@@ -200,6 +202,7 @@ export interface LetterRow extends NewDeadLetter {
   readonly sentOccurrence?: number;
   readonly resolvedAtMs: number | undefined;
   readonly resolution: string | undefined;
+  readonly earlierAnswers?: readonly string[] | undefined;
 }
 
 export interface CommandRow extends CommandRecord {

@@ -45,6 +45,7 @@ export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
       ...seenAgain(letter),
       ...(letter.id === before.id && messageOf(letter)),
       ...seen,
+      earlierAnswers: answersSoFar(before),
       occurrences: before.occurrences + 1,
     });
   }
@@ -134,8 +135,13 @@ export function resolveLetter(
   if (resolution !== "compensated" && answerOfResolution(resolution) === undefined) return;
   // An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation.
   const row = db.letters.rows().find(({ id }) => id === resolved.letterId);
-  if (row && MANUAL_RESOLUTIONS.includes(row.resolution ?? ""))
-    db.letters.put(letterKey(row), { ...row, resolution });
+  if (row && MANUAL_RESOLUTIONS.includes(row.resolution ?? "") && row.resolution !== resolution)
+    db.letters.put(letterKey(row), { ...row, resolution, earlierAnswers: answersSoFar(row) });
+}
+
+/** The `earlierAnswers` of a dead letter whose resolution is being replaced. */
+function answersSoFar({ earlierAnswers, resolution = "" }: LetterRow): LetterRow["earlierAnswers"] {
+  return answerOfResolution(resolution) ? [...(earlierAnswers ?? []), resolution] : earlierAnswers;
 }
 
 /** Record that a replay has published a compensating command. */

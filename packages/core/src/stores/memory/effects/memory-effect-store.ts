@@ -1,6 +1,7 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
+import type { KeyNote } from "../../../ports/key-notes.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limits.ts";
 import { addCounts } from "../counts/add-counts.ts";
@@ -152,12 +153,22 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         if (row !== undefined) putEffect(db, { ...row, late: withAnswer(row.late, answer) });
       }),
 
-    recordLookup: async (effectId, found, refusal) =>
+    recordLookup: async (effectId, found, refusal, note) =>
       db.transaction(() => {
         const row = db.effects.get(effectId);
         if (row === undefined) return;
         const isNew = refusal && !row.errors.some((one) => one.found && one.at === refusal.at);
-        putEffect(db, { ...row, found, errors: isNew ? [...row.errors, refusal] : row.errors });
+        putEffect(db, {
+          ...(note ? withNote(row, note) : row),
+          found: row.found === "applied" ? row.found : found,
+          errors: isNew ? [...row.errors, refusal] : row.errors,
+        });
+      }),
+
+    recordKeyNote: async (effectId, note) =>
+      db.transaction(() => {
+        const row = db.effects.get(effectId);
+        if (row !== undefined) putEffect(db, withNote(row, note));
       }),
 
     leaseDeadCall: async (effectId, commandId, replay) =>
@@ -248,6 +259,15 @@ function withAnswer(late: JsonObject | undefined, answer: JsonObject): JsonObjec
   if (late === undefined) return answer;
   const { more } = late;
   return { ...late, more: [...(Array.isArray(more) ? more : []), answer] };
+}
+
+function withNote(row: EffectRow, note: KeyNote): EffectRow {
+  const { notes = [] } = row;
+  const fields = Object.entries(note).filter(
+    ([name, value]) => name !== "at" && value !== undefined,
+  );
+  const isKnown = notes.some((one) => fields.every(([name, value]) => Object(one)[name] === value));
+  return isKnown ? row : { ...row, notes: [...notes, note] };
 }
 
 function withoutLease(row: EffectRow): EffectRow {

@@ -20,8 +20,8 @@ export function findMember(db: MemoryDatabase, project: string, key: MemberKey):
 
 /** See `FamilyMember.version`. */
 export function versionOf(db: MemoryDatabase, key: MemberKey): string {
-  const calls = callsOf(db, key).flatMap(({ id, status, commandId, late, found, items }) => {
-    const facts = [commandId, late, found, items?.isSupplied, items?.answer];
+  const calls = callsOf(db, key).flatMap(({ id, status, commandId, late, found, notes, items }) => {
+    const facts = [commandId, late, found, notes, items?.isSupplied, items?.answer];
     const isTroubled = status === "dead" || facts.some((fact) => fact !== undefined);
     return isTroubled ? JSON.stringify([id, status, facts]) : [];
   });

@@ -4,7 +4,7 @@ import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts
 import { type SagaLedger, sagaLedgerOf } from "../../../operations/ledger/saga-ledger.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { lateOutputOf } from "../../../ports/late-output.ts";
+import { lateFactsOf, lateOutputOf } from "../../../ports/late-output.ts";
 import type {
   KeyCall,
   PastCall,
@@ -78,18 +78,18 @@ export function findKeyCalls(
         row.status === "done"
           ? JSON.parse(row.output ?? "null")
           : lateOutputOf([row.late ?? null]).lateOutput,
-      hasLookup: toEffectRecord(db, row).call.hasLookup,
     }));
 }
 
 function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
   const { call, ...record } = toEffectRecord(db, row);
-  const { hasSucceededLate = false } = lateOutputOf([row.late ?? null]);
   return {
     ...record,
     ...(row.startedAtMs !== undefined && { ageMs: db.nowMs() - row.startedAtMs }),
     ...(row.found && { found: row.found }),
-    hasSucceededLate,
+    ...(row.notes && { notes: row.notes }),
+    ...(call.hasLookup && { hasLookup: true }),
+    ...lateFactsOf(row.late ?? null),
     isSupplied: row.items?.isSupplied === true,
     answer: row.items?.answer ?? null,
     status: row.status,
@@ -142,6 +142,7 @@ export function findPastLetters(
       const errorName = toLetterRecord(row).errorName ?? null;
       const isSent = row.sentOccurrence === row.occurrences;
       const sent = { isSent, sentOccurrence: row.sentOccurrence ?? null };
-      return { id, workKey, source, effectId, errorName, ...sent, resolution, revision };
+      const answers = { resolution, earlierAnswers: row.earlierAnswers ?? null };
+      return { id, workKey, source, effectId, errorName, ...sent, ...answers, revision };
     });
 }

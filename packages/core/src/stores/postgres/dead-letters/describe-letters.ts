@@ -5,7 +5,7 @@ import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { failureIn } from "../../../operations/failures/step-failure.ts";
 import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
 import { callIdOf, itemIndexOf } from "../../../ports/item-groups.ts";
-import type { Found } from "../../../ports/records.ts";
+import type { Found } from "../../../ports/key-notes.ts";
 import type { DeclaredKeys } from "../../../projects/declared-keys.ts";
 import { workLabel } from "../../../sagas/call-labels.ts";
 import { findStep, type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";

@@ -3,10 +3,13 @@ import type { Sql } from "../sql.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import type { EffectOwner } from "./lease-effects.ts";
 
-/** A write that is repeated after a lost response adds no second refusal. */
-const RECORD_LOOKUP = `
+/** A write that is repeated after a lost response adds no second refusal or note. Workers of 0.6 read only `found`. */
+const RECORD_NOTE = `
   UPDATE sagascope.effect
-  SET found = $2, errors = CASE WHEN $3::jsonb IS NULL OR errors::jsonb @> $3::jsonb THEN errors ELSE (errors::jsonb || $3::jsonb)::json END
+  SET found = CASE WHEN found = 'applied' THEN found ELSE coalesce($2, found) END,
+      errors = CASE WHEN $3::jsonb IS NULL OR errors::jsonb @> $3::jsonb THEN errors ELSE (errors::jsonb || $3::jsonb)::json END,
+      notes = CASE WHEN $4::jsonb IS NULL OR notes @> jsonb_build_array($4::jsonb - 'at') THEN notes
+              ELSE coalesce(notes, '[]') || $4::jsonb END
   WHERE id = $1`;
 
 const LEASE_DEAD_CALL = `
@@ -20,11 +23,21 @@ const LEASE_DEAD_CALL = `
 export function postgresCallLookups(
   sql: Sql,
   { workerId, effectLeaseMs }: EffectOwner,
-): Pick<EffectStore, "recordLookup" | "leaseDeadCall"> {
+): Pick<EffectStore, "recordLookup" | "recordKeyNote" | "leaseDeadCall"> {
   return {
-    async recordLookup(effectId, found, refusal) {
+    async recordLookup(effectId, found, refusal, note) {
       const added = refusal === undefined ? null : JSON.stringify([refusal]);
-      await sql.query("record a lookup", RECORD_LOOKUP, [effectId, found, added]);
+      const noted = note === undefined ? null : JSON.stringify(note);
+      await sql.query("record a lookup", RECORD_NOTE, [effectId, found, added, noted]);
+    },
+
+    async recordKeyNote(effectId, note) {
+      await sql.query("record a note on a key", RECORD_NOTE, [
+        effectId,
+        null,
+        null,
+        JSON.stringify(note),
+      ]);
     },
 
     async leaseDeadCall(effectId, commandId, replay) {

@@ -18,10 +18,10 @@ export const MEMBER_KEYS =
 
 /** The `FamilyMember.version` of `k`. It is derived from the rows, so it also shows what earlier releases write. */
 export const MEMBER_VERSION = `coalesce(md5(nullif(concat(
-  (SELECT string_agg(row(e.id, e.status, e.command_id, e.late, e.found, e.items -> 'isSupplied', e.items -> 'answer')::text, '' ORDER BY e.id)
+  (SELECT string_agg(row(e.id, e.status, e.command_id, e.late, e.found, e.notes, e.items -> 'isSupplied', e.items -> 'answer')::text, '' ORDER BY e.id)
    FROM sagascope.effect e
    WHERE e.machine_id = k.machine_id AND e.subject = k.subject AND ${IS_MEANT_CALL}
-     AND (e.status = 'dead' OR num_nonnulls(e.command_id, e.late, e.found, e.items -> 'isSupplied', e.items -> 'answer') > 0)),
+     AND (e.status = 'dead' OR num_nonnulls(e.command_id, e.late, e.found, e.notes, e.items -> 'isSupplied', e.items -> 'answer') > 0)),
   (SELECT string_agg(row(l.id, l.occurrences, l.resolution, l.sent_occurrence)::text, '' ORDER BY l.id)
    FROM sagascope.dead_letter l
    WHERE l.subject = k.subject AND (l.consumer = k.machine_id AND l.source IN ('effect', 'state')) IS TRUE)), '')), '')`;

@@ -1,25 +1,27 @@
 import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { lateOutputOf } from "../../../ports/late-output.ts";
-import type { Found, KeyCall, PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
+import type { Found, KeyNote } from "../../../ports/key-notes.ts";
+import { lateFactsOf, lateOutputOf } from "../../../ports/late-output.ts";
+import type { KeyCall, PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { COMPENSATION_PREFIX, LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
 import { AGE_MS, STARTED_AT_MS } from "../effects/effect-row.ts";
 import { childOfCall } from "../instances/family-sql.ts";
 import type { Sql } from "../sql.ts";
 
-type Optional = "startedAtMs" | "ageMs" | "found";
+type Optional = "startedAtMs" | "ageMs" | "found" | "notes";
 
 interface PastCallRow
   extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate" | "child" | Optional> {
   readonly startedAtMs: number | null;
   readonly ageMs: number | null;
   readonly found: Found | null;
+  readonly notes: readonly KeyNote[] | null;
   readonly child: InstanceKey | null;
   readonly late: JsonObject | null;
-  /** The stored call; set only for a compensation. */
-  readonly call: { readonly stepIdempotencyKey?: string } | null;
+  /** The stored call; set only for a compensation, or if an attempt was interrupted. */
+  readonly call: Pick<EffectCall, "stepIdempotencyKey" | "hasLookup"> | null;
 }
 
 /** The value of {@link SAGA_RECORDS}. */
@@ -30,11 +32,12 @@ export interface SagaRecordsRow {
 
 const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
 
+/** A call is read whole, because a JSON operator fails on a context that holds a NUL. */
 const CALL_COLUMNS = `
   e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
-  e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer, e.found,
+  e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer, e.found, e.notes,
   ${STARTED_AT_MS} AS "startedAtMs", ${AGE_MS} AS "ageMs",
-  CASE WHEN ${IS_COMPENSATION} THEN e.call END AS call, ${childOfCall("e")} AS child`;
+  CASE WHEN ${IS_COMPENSATION} OR e.deaths > 0 OR e.status = 'cancelled' THEN e.call END AS call, ${childOfCall("e")} AS child`;
 
 /** A replayed compensation is stored as an action. */
 const CALLS = `
@@ -42,10 +45,8 @@ const CALLS = `
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status <> 'waiting' AND (e.kind = 'invoke' OR ${IS_COMPENSATION})
   ORDER BY e.revision, e.id`;
 
-/** The first call with a key is read whole, because a JSON operator fails on a context that holds a NUL. */
 export const keyCallsOf = (machineId: string, subject: string, condition = "true"): string => `
-  SELECT ${CALL_COLUMNS}, CASE WHEN e.status = 'done' THEN e.output::text END AS output,
-         CASE WHEN row_number() OVER (PARTITION BY e.idempotency_key ORDER BY e.started_at IS NULL, e.id) = 1 THEN e.call END AS first
+  SELECT ${CALL_COLUMNS}, CASE WHEN e.status = 'done' THEN e.output::text END AS output
   FROM sagascope.effect e
   WHERE e.machine_id = ${machineId} AND e.subject = ${subject} AND ${condition} AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
   ORDER BY e.id`;
@@ -53,16 +54,13 @@ export const keyCallsOf = (machineId: string, subject: string, condition = "true
 const FIND_KEY_CALLS = keyCallsOf("$1", "$2", "e.idempotency_key = ANY ($3::text[])");
 
 /** A row of {@link keyCallsOf}. */
-export type KeyCallRow = PastCallRow & {
-  readonly output: string | null;
-  readonly first: EffectCall | null;
-};
+export type KeyCallRow = PastCallRow & { readonly output: string | null };
 
 /** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
   SELECT l.id, l.work_key AS "workKey", l.source, l.revision, l.effect_id::text AS "effectId",
          CASE WHEN l.source = 'state' OR l.reason = 'unknown_outcome' THEN l.errors -> -1 ->> 'name' END AS "errorName",
-         (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent", l.sent_occurrence AS "sentOccurrence",
+         (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent", l.sent_occurrence AS "sentOccurrence", l.earlier_answers AS "earlierAnswers",
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
   WHERE l.subject = i.subject AND l.consumer = i.machine_id AND (l.resolved_at IS NULL OR l.resolved_at >= i.started_at)
@@ -108,22 +106,22 @@ export async function findKeyCalls(
   return rows.map(toKeyCall);
 }
 
-export function toKeyCall({ output, first, ...row }: KeyCallRow): KeyCall {
+export function toKeyCall({ output, ...row }: KeyCallRow): KeyCall {
   return {
     ...toPastCall(row),
     output: output === null ? lateOutputOf([row.late]).lateOutput : JSON.parse(output),
-    hasLookup: first?.hasLookup,
   };
 }
 
 function toPastCall(stored: PastCallRow): PastCall {
-  const { late, call, child, startedAtMs, ageMs, found, ...row } = stored;
-  const { hasSucceededLate = false } = lateOutputOf([late]);
+  const { late, call, child, startedAtMs, ageMs, found, notes, ...row } = stored;
   return {
     ...row,
     ...(startedAtMs !== null && ageMs !== null && { startedAtMs, ageMs }),
     ...(found && { found }),
-    hasSucceededLate,
+    ...(notes && { notes }),
+    ...(call?.hasLookup && { hasLookup: true }),
+    ...lateFactsOf(late),
     stepIdempotencyKey: call?.stepIdempotencyKey,
     child: child ?? undefined,
   };

@@ -1,0 +1,80 @@
+// The only place that decides whether an idempotency key is sent again. The worker obeys it, and dry runs and diagnoses predict with it.
+
+import type { Found } from "../../ports/key-notes.ts";
+import type { KeyFacts } from "../../projects/declared-keys.ts";
+import type { KeyHistory } from "./key-history.ts";
+
+/** Many providers keep a key for this long. It is the age of an old key if its step declares no lifetime. */
+const OLD_KEY_MS = 24 * 60 * 60 * 1_000;
+
+/**
+ * What an attempt does with a key that has been sent before.
+ *
+ * - `use-result`: end with the stored result, which the provider would repeat if it still had the key.
+ * - `use-reply`: end with what the lookup has just found, or with its failure.
+ * - `stop-refused`: fail, because the provider could answer a repeat with the acceptance that preceded its refusal.
+ * - `stop-expired`: fail with an unknown outcome.
+ */
+export type KeyDecision =
+  | "send"
+  | "ask"
+  | "use-result"
+  | "use-reply"
+  | "stop-refused"
+  | "stop-expired";
+
+/** The latest lookup of the attempt that is being decided. Times count from the read of the history. */
+export interface Asked {
+  readonly found: Found | "failure";
+  readonly startedMs: number;
+  readonly endedMs: number;
+}
+
+/** Decide an attempt's next move. After `ask`, decide again with the reply. */
+export function decideKey(history: KeyHistory, policy: KeyFacts, asked?: Asked): KeyDecision {
+  const { hasLookup, lifetimeMs = Infinity } = policy;
+  const { mayHaveTakenEffect, isRefused } = history;
+  const isExpiredAt = (elapsedMs = 0): boolean => history.lifeMs + elapsedMs >= lifetimeMs;
+  const isExpired = isExpiredAt(asked?.endedMs);
+  if (asked === undefined) {
+    if (history.hasResult && (isExpired || hasLookup || history.isFound)) return "use-result";
+    if (hasLookup && (mayHaveTakenEffect || isRefused || isOld(history, policy))) return "ask";
+  } else if (asked.found !== "nothing" && asked.found !== "failure") return "use-reply";
+  if (isRefused) return "stop-refused";
+  // A key that was turned away may hide a request that its client resent, so it waits for the lookup once it has expired.
+  if (asked?.found === "failure" && (mayHaveTakenEffect || isExpired))
+    return history.latest === "checked" && !isExpired ? "send" : "use-reply";
+  if (asked?.found === "nothing") {
+    // A lookup may lag. Only the key covers that, unless the key had expired before the lookup began.
+    if (isExpired && !isExpiredAt(asked.startedMs)) return "ask";
+    if (isNothingTrusted(history)) return "send";
+  }
+  return mayHaveTakenEffect && isExpired ? "stop-expired" : "send";
+}
+
+/** What an attempt would do now, if its lookup found nothing. */
+export function predictKey(
+  history: KeyHistory,
+  policy: KeyFacts,
+): { readonly asks: boolean; readonly decision: KeyDecision } {
+  const asks = decideKey(history, policy) === "ask";
+  const asked = asks ? ({ found: "nothing", startedMs: 0, endedMs: 0 } as const) : undefined;
+  return { asks, decision: decideKey(history, policy, asked) };
+}
+
+/** Whether a key is sent again only after an operator's answer. A lookup first gets one attempt to find the call. */
+export function needsAnswer(history: KeyHistory, policy: KeyFacts): boolean {
+  const { asks, decision } = predictKey(history, policy);
+  const isSettled = history.hasSucceeded || (asks && history.latest !== "withheld");
+  return decision === "stop-expired" && !isSettled;
+}
+
+/** Whether the provider may have forgotten the key. */
+export function isOld({ ageMs }: KeyHistory, { lifetimeMs = OLD_KEY_MS }: KeyFacts): boolean {
+  return ageMs >= lifetimeMs;
+}
+
+/** Whether a lookup would find the call if it had taken effect. */
+export function isNothingTrusted({ hasReference, hasSucceeded }: KeyHistory): boolean {
+  return hasReference && !hasSucceeded;
+}

@@ -1,0 +1,28 @@
+import type { LookupResult } from "../charts/logic.ts";
+
+/** What a lookup can find. */
+export type Found = LookupResult["found"];
+
+/**
+ * Something that is known of a call's idempotency key, and that the call's errors and result do not show. Notes are only
+ * appended, and workers before 0.7 leave them alone.
+ */
+export type KeyNote = {
+  /** How many of the call's errors precede the note. */
+  readonly after: number;
+  /** In ISO 8601. A note that an earlier one repeats in everything else is not stored. */
+  readonly at: string;
+} & (
+  | {
+      readonly kind: "lookup";
+      readonly found: Found | "failure";
+      /** The JSON text of the result that it found. */
+      readonly result?: string | undefined;
+      /** The operator's command that asked for it. */
+      readonly commandId?: string | undefined;
+    }
+  /** An operator found that the key had had no effect, and had it sent again. */
+  | { readonly kind: "checked"; readonly checkedAt: string }
+  /** The call was planned with a lookup, and is about to be sent by code that has none. */
+  | { readonly kind: "without-lookup" }
+);
