@@ -1,6 +1,7 @@
 import os from "node:os";
 import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { sized } from "./packages/core/src/testing/fixtures/soak.ts";
 import { FileOrder } from "./scripts/vitest/file-order.ts";
 import { otherClients } from "./scripts/vitest/other-clients.ts";
 import { selectTier, TIER } from "./scripts/vitest/test-tier.ts";
@@ -36,7 +37,7 @@ function project({
       setupFiles: [SETUP],
       include: files.include,
       exclude: [...exclude, ...files.exclude, ...NEVER],
-      testTimeout: 180_000,
+      testTimeout: sized(180_000, 1_800_000), // at full size, a test does up to 100 times the work
       hookTimeout: 180_000,
       ...test,
     },
