@@ -6,7 +6,7 @@
 import { keyOfChild } from "../kernel/share.ts";
 import { parentOf } from "./child-calls.ts";
 import type { InstanceKey } from "./engine-store.ts";
-import type { InstanceRecord, InstanceWork, KeyCall, LetterRecord, SagaPast } from "./records.ts";
+import type { InstanceRecord, InstanceWork, LetterRecord, PastCall, SagaPast } from "./records.ts";
 import type { Settlement, ShardFence, StepCommit } from "./step-commit.ts";
 
 export interface MemberKey extends InstanceKey {
@@ -20,8 +20,8 @@ export interface FamilyMember extends MemberKey {
   readonly work: InstanceWork;
   /** Without the children. */
   readonly past: SagaPast | undefined;
-  /** See `LaneStore.findKeyCalls`. */
-  readonly keyCalls: readonly KeyCall[];
+  /** The side effects, which `past` leaves out. */
+  readonly actions: readonly PastCall[];
   /**
    * Changes with each dead letter of a call or state, and with each late result, finding, answer and replay. Empty if the
    * instance has none of these. A call's ordinary progress does not change it. Undefined if the store has no versions.

@@ -12,6 +12,8 @@ import { parentCommandIn } from "../letters/parent-command-letter.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { keyOfOwner, type Member, type RepairFacts } from "./repair-facts.ts";
 
+type Members = readonly FamilyMember[];
+
 /**
  * Read a command's facts, with one read for each level of its family.
  *
@@ -26,23 +28,18 @@ export async function loadFacts(
     machineId !== undefined && subject !== undefined
       ? [{ machineId, subject }]
       : familyOfLetter(deps, letter);
-  const own = await readMembers(deps, key ? [key] : []);
-  const stored = [...own];
-  for (let above = own; above[0]; stored.unshift(...above)) {
-    const next = above[0].instance ? parentKeyOf(above[0].instance) : above === own && parent;
-    above = await readMembers(deps, next ? [next] : []);
-  }
-  for (let level = own; level.length > 0; stored.push(...level))
-    level = await readMembers(deps, childrenOf(level));
-  if (kind === "restart" && own[0]?.instance) {
-    const consumers = consumersOfRestart(deps, own[0].instance);
-    stored.push(
-      ...(await readMembers(
-        deps,
-        consumers.map((one) => ({ ...one, callKey: "" })),
-      )),
-    );
-  }
+  const [own] = await readMembers(deps, key ? [key] : []);
+  const consumers =
+    kind === "restart" && own?.instance ? consumersOfRestart(deps, own.instance) : [];
+  const stored = [
+    ...(await readAncestors(deps, own?.instance ? parentKeyOf(own.instance) : parent)),
+    ...(await withDescendants(deps, own ? [own] : [])),
+    // No call has this key, so only their instances are read.
+    ...(await readMembers(
+      deps,
+      consumers.map((one) => ({ ...one, callKey: "" })),
+    )),
+  ];
   const byKey = new Map<string, Member>();
   const member = (of: InstanceKey | undefined) => of && byKey.get(laneKey(of));
   // Children first, because a ledger contains those of its children.
@@ -62,7 +59,21 @@ function familyOfLetter(
   return command ? [keyOfOwner(letter), command.parentKey] : [];
 }
 
-function childrenOf(parents: readonly FamilyMember[]): readonly InstanceKey[] {
+async function readAncestors(
+  deps: OperationDependencies,
+  key: MemberKey | undefined,
+): Promise<Members> {
+  const [parent] = await readMembers(deps, key ? [key] : []);
+  if (parent === undefined) return [];
+  return [...(await readAncestors(deps, parent.instance && parentKeyOf(parent.instance))), parent];
+}
+
+async function withDescendants(deps: OperationDependencies, level: Members): Promise<Members> {
+  if (level.length === 0) return [];
+  return [...level, ...(await withDescendants(deps, await readMembers(deps, childrenOf(level))))];
+}
+
+function childrenOf(parents: Members): readonly InstanceKey[] {
   const keys = parents.flatMap(({ past, work }) => [
     ...(past?.calls.flatMap(({ child }) => child ?? []) ?? []),
     ...work.calls.flatMap(({ call }) => awaitedChildOf(call.progress) ?? []),
@@ -73,7 +84,7 @@ function childrenOf(parents: readonly FamilyMember[]): readonly InstanceKey[] {
 async function readMembers(
   deps: OperationDependencies,
   keys: readonly MemberKey[],
-): Promise<readonly FamilyMember[]> {
+): Promise<Members> {
   if (keys.length === 0) return [];
   const members = await (deps.lanes.findMembers?.(keys) ??
     Promise.all(keys.map((key) => readWithoutVersion(deps, key))));
@@ -91,9 +102,14 @@ async function readWithoutVersion(
   const instance = (await lanes.load([key], [])).instance(key);
   const work = await commands.findWork(key);
   const past = await commands.findPast?.(key);
-  const keys = [...work.calls, ...(past?.calls ?? [])].map(({ idempotencyKey }) => idempotencyKey);
-  const keyCalls = (await lanes.findKeyCalls?.(key, keys)) ?? [];
-  return { ...key, instance, work, past, keyCalls, version: undefined };
+  const keys = work.calls.filter(
+    ({ kind, call }) => kind === "action" && !call.stepIdempotencyKey && !call.asks,
+  );
+  const actions = await lanes.findKeyCalls?.(
+    key,
+    keys.map((one) => one.idempotencyKey),
+  );
+  return { ...key, instance, work, past, actions: actions ?? [], version: undefined };
 }
 
 async function withLedger(

@@ -1,7 +1,7 @@
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember } from "../../ports/family-members.ts";
-import type { LetterRecord } from "../../ports/records.ts";
+import type { LetterRecord, PastCall } from "../../ports/records.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 
 /** A member of a command's family. Its `past` has the ledgers of its children. */
@@ -19,6 +19,11 @@ export interface RepairFacts {
   /** The ancestors from the root down, the command's own instance, its descendants, and the consumers of a restart. */
   readonly members: readonly Member[];
   member(key: InstanceKey | undefined): Member | undefined;
+}
+
+/** A member's service calls and side effects, of any status. */
+export function callsOf(member: Member | undefined): readonly PastCall[] {
+  return [...(member?.past?.calls ?? []), ...(member?.actions ?? [])];
 }
 
 /** The instance whose dead letter this is. */

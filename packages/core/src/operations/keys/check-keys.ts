@@ -6,7 +6,7 @@ import type { CommandRecord } from "../../ports/records.ts";
 import type { ReplayOrigin } from "../../ports/step-commit.ts";
 import { keyFactsOf } from "../../projects/declared-keys.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
-import type { Member, RepairFacts } from "../commands/repair-facts.ts";
+import { callsOf, type Member, type RepairFacts } from "../commands/repair-facts.ts";
 import type { Finding } from "../findings.ts";
 import { keyFindings, type Repeat, type RepeatedKey } from "./key-findings.ts";
 import type { KeysOfInstance } from "./repeated-keys.ts";
@@ -29,7 +29,7 @@ function repeatedKeysOf(
 ): readonly RepeatedKey[] {
   if (member?.instance === undefined || member.lookup.kind === "missing") return [];
   const { runtime } = member.lookup;
-  const byKey = groupBy(member.keyCalls, (call) => call.idempotencyKey);
+  const byKey = groupBy(callsOf(member), (call) => call.idempotencyKey);
   const answers = { letters: member.past?.letters, snapshot: member.instance.snapshot };
   return [...new Set(keys)].flatMap((key) => {
     const own = byKey.get(key) ?? [];

@@ -5,7 +5,7 @@ import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
-import { keyOfOwner } from "../commands/repair-facts.ts";
+import { callsOf, keyOfOwner } from "../commands/repair-facts.ts";
 import { checkRestartOfCall } from "../failures/child-restart.ts";
 import { finding } from "../findings.ts";
 import type { CheckedTarget, InstancePlan } from "../instances/action-context.ts";
@@ -122,9 +122,10 @@ async function planReplay(
 function planCallReplay(deps: Planning, command: CommandRecord, letter: LetterRecord): Proposal {
   const { env, facts } = deps;
   const key = keyOfOwner(letter);
-  const { instance, work, keyCalls } = facts.member(key) ?? {};
+  const member = facts.member(key);
+  const { instance, work } = member ?? {};
   const effect = work?.calls.find(({ id }) => id === letter.effectId);
-  const status = (effect ?? keyCalls?.find(({ id }) => id === letter.effectId))?.status;
+  const status = (effect ?? callsOf(member).find(({ id }) => id === letter.effectId))?.status;
   const parent = instance?.phase === "running" ? parentIn(facts, instance) : undefined;
   const child = effect && instance && checkRestartOfCall(deps, instance, effect);
   const keys = effect?.status === "dead" && !effect.call.child ? [effect.idempotencyKey] : [];

@@ -47,7 +47,10 @@ export function familyMembersContract(options: EngineContractOptions): void {
       const { stores } = bench();
       const { a } = await start("o-1");
       const context = { note: "a\0b" };
-      const effects = [effectWrite("c", { revision: 2, call: { ...a.call, context } })];
+      const effects = [
+        effectWrite("c", { revision: 2, call: { ...a.call, context } }),
+        effectWrite("mail", { revision: 2, kind: "action" }),
+      ];
       const deadLetters = [letterOf("l-1", { ...UNKNOWN, effectId: a.id })];
       await commit(step("o-1", 2, { effects, deadLetters, timers: [timerWrite("t")] }));
 
@@ -56,9 +59,10 @@ export function familyMembersContract(options: EngineContractOptions): void {
       expect(missing).toMatchObject({ subject: "o-2", instance: undefined, version: "" });
       expect(own?.instance).toEqual((await stores.lanes.load([OWN], [])).instance(OWN));
       expect(own?.work).toEqual(await stores.commands.findWork(OWN));
-      expect(own?.work.calls.at(-1)?.call.context).toEqual(context);
+      expect(own?.work.calls[2]?.call.context).toEqual(context);
       expect(own?.work.letters).toEqual([await stores.commands.findLetter("l-1")]);
       expect(own?.past?.calls.map(({ ref }) => ref)).toEqual(["a", "b", "c"]);
+      expect(own?.actions.map(({ ref }) => ref)).toEqual(["mail"]);
       expect(own?.past?.letters).toEqual(await stores.lanes.findPastLetters?.(OWN));
       expect(above?.work).toEqual({ calls: own?.work.calls.slice(0, 1), timers: [], letters: [] });
     });

@@ -1,9 +1,10 @@
 import type { FamilyMember, MemberKey } from "../../../ports/family-members.ts";
+import { LOOKUP_PREFIX, stepOfCompensation } from "../../../sagas/saga-names.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { findWork } from "../operations/find-work.ts";
 import type { EffectRow } from "../rows.ts";
 import { loadWork } from "./load-work.ts";
-import { findKeyCalls, findOwnPast } from "./read-ledger.ts";
+import { findOwnPast, toPastCall } from "./read-ledger.ts";
 
 /** See `LaneStore.findMembers`. */
 export function findMember(db: MemoryDatabase, project: string, key: MemberKey): FamilyMember {
@@ -12,10 +13,13 @@ export function findMember(db: MemoryDatabase, project: string, key: MemberKey):
   const member = { ...key, instance, work, version: versionOf(db, key) };
   if (key.callKey !== undefined) {
     const calls = work.calls.filter(({ idempotencyKey }) => idempotencyKey === key.callKey);
-    return { ...member, work: { calls, timers: [], letters: [] }, past: undefined, keyCalls: [] };
+    return { ...member, work: { calls, timers: [], letters: [] }, past: undefined, actions: [] };
   }
-  const keys = callsOf(db, key).map(({ idempotencyKey }) => idempotencyKey);
-  return { ...member, past: findOwnPast(db, key), keyCalls: findKeyCalls(db, key, keys) };
+  const actions = callsOf(db, key)
+    .filter(({ kind, ref }) => kind === "action" && stepOfCompensation(ref) === undefined)
+    .filter(({ ref }) => !ref.startsWith(LOOKUP_PREFIX))
+    .map((row) => toPastCall(db, row));
+  return { ...member, past: findOwnPast(db, key), actions };
 }
 
 /** See `FamilyMember.version`. */

@@ -81,7 +81,7 @@ export function findKeyCalls(
     }));
 }
 
-function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
+export function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
   const { call, ...record } = toEffectRecord(db, row);
   return {
     ...record,

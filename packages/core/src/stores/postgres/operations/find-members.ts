@@ -2,12 +2,12 @@ import type { FamilyMember, MemberKey } from "../../../ports/family-members.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 import {
+  ACTIONS,
   IS_CANCELLATION,
-  type KeyCallRow,
-  keyCallsOf,
+  type PastCallRow,
   SAGA_RECORDS,
   type SagaRecordsRow,
-  toKeyCall,
+  toPastCall,
   toSagaRecords,
 } from "./find-past.ts";
 import { IS_MEANT_CALL, toWork, WORK, type WorkRow } from "./find-work.ts";
@@ -32,7 +32,7 @@ const FIND_MEMBERS = `
            'machineId', i.machine_id, 'subject', i.subject, 'chartId', i.chart_id, 'revision', i.revision, 'status', i.status,
            'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot, 'correlationId', i.correlation_id) END AS instance,
          ${WORK} AS work, ${MEMBER_VERSION} AS version, CASE WHEN k.call_key IS NULL THEN ${SAGA_RECORDS} END AS records,
-         CASE WHEN k.call_key IS NULL THEN (SELECT json_agg(r) FROM (${keyCallsOf("k.machine_id", "k.subject")}) r) END AS key_calls,
+         CASE WHEN k.call_key IS NULL THEN (SELECT json_agg(r) FROM (${ACTIONS}) r) END AS actions,
          k.call_key IS NULL AND EXISTS (SELECT FROM sagascope.event e WHERE e.subject = k.subject AND ${IS_CANCELLATION} OFFSET 0) AS is_cancel_requested
   FROM ${MEMBER_KEYS} LEFT JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
@@ -43,7 +43,7 @@ interface Row {
   readonly records: SagaRecordsRow | null;
   readonly version: string;
   readonly work: WorkRow;
-  readonly key_calls: readonly KeyCallRow[] | null;
+  readonly actions: readonly PastCallRow[] | null;
   readonly is_cancel_requested: boolean;
 }
 
@@ -70,7 +70,7 @@ export async function findMembers(
     past: row.records
       ? { ...toSagaRecords(row.records), isCancelRequested: row.is_cancel_requested }
       : undefined,
-    keyCalls: row.key_calls?.map(toKeyCall) ?? [],
+    actions: row.actions?.map(toPastCall) ?? [],
     version: row.version,
   }));
 }

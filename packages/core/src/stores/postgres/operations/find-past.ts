@@ -12,7 +12,7 @@ import type { Sql } from "../sql.ts";
 
 type Optional = "startedAtMs" | "ageMs" | "found" | "notes";
 
-interface PastCallRow
+export interface PastCallRow
   extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate" | "child" | Optional> {
   readonly startedAtMs: number | null;
   readonly ageMs: number | null;
@@ -45,16 +45,20 @@ const CALLS = `
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status <> 'waiting' AND (e.kind = 'invoke' OR ${IS_COMPENSATION})
   ORDER BY e.revision, e.id`;
 
-export const keyCallsOf = (machineId: string, subject: string, condition = "true"): string => `
-  SELECT ${CALL_COLUMNS}, CASE WHEN e.status = 'done' THEN e.output::text END AS output
-  FROM sagascope.effect e
-  WHERE e.machine_id = ${machineId} AND e.subject = ${subject} AND ${condition} AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
+/** The other calls of a row `i` of `sagascope.instance`, except for lookups. */
+export const ACTIONS = `
+  SELECT ${CALL_COLUMNS} FROM sagascope.effect e
+  WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.kind = 'action' AND NOT ${IS_COMPENSATION}
+    AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
   ORDER BY e.id`;
 
-const FIND_KEY_CALLS = keyCallsOf("$1", "$2", "e.idempotency_key = ANY ($3::text[])");
+const FIND_KEY_CALLS = `
+  SELECT ${CALL_COLUMNS}, CASE WHEN e.status = 'done' THEN e.output::text END AS output
+  FROM sagascope.effect e
+  WHERE e.machine_id = $1 AND e.subject = $2 AND e.idempotency_key = ANY ($3::text[]) AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
+  ORDER BY e.id`;
 
-/** A row of {@link keyCallsOf}. */
-export type KeyCallRow = PastCallRow & { readonly output: string | null };
+type KeyCallRow = PastCallRow & { readonly output: string | null };
 
 /** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
@@ -106,14 +110,14 @@ export async function findKeyCalls(
   return rows.map(toKeyCall);
 }
 
-export function toKeyCall({ output, ...row }: KeyCallRow): KeyCall {
+function toKeyCall({ output, ...row }: KeyCallRow): KeyCall {
   return {
     ...toPastCall(row),
     output: output === null ? lateOutputOf([row.late]).lateOutput : JSON.parse(output),
   };
 }
 
-function toPastCall(stored: PastCallRow): PastCall {
+export function toPastCall(stored: PastCallRow): PastCall {
   const { late, call, child, startedAtMs, ageMs, found, notes, ...row } = stored;
   return {
     ...row,
