@@ -88,7 +88,12 @@ it("the commands in the guide 'change a deployed saga' run as written and print 
   await deploy();
   await guide.followUntil("## If a bug pauses sagas");
   await send("order.placed", "order-8", { cents: 60_000, currency: "EUR" });
-  await idle();
+  await eventually("order-8 to use up its retries", async () => {
+    const { rows } = await database.pool.query(
+      "SELECT FROM sagascope.dead_letter WHERE subject = 'order-8'",
+    );
+    return rows.length > 0;
+  });
   await guide.followUntil("Deploy, then replay.");
   await deploy();
   await guide.followUntil();
