@@ -1,4 +1,4 @@
-import type { Broker } from "@sagascope/core";
+import { type Broker, BrokerUnavailableError } from "@sagascope/core";
 import {
   createTestDatabase,
   eventually,
@@ -44,7 +44,7 @@ describe.concurrent.each(KINDS)("the shop on $name, with faults", ({ isMissing, 
     async () => {
       const server = await open();
       const [sender, broker] = [server.connect(), server.connect()];
-      await sender.createTopics([COMMANDS_AT_BROKER, EVENTS_AT_BROKER]);
+      await createTopicsOnceAvailable(sender);
       await sendUntilAccepted(sender, orders.slice(0, SENT_FIRST));
       const killConsumer = await holdSomeOrders(server);
       const engine = await startTestEngine(database, shopOn(broker));
@@ -83,6 +83,16 @@ describe.concurrent.each(KINDS)("the shop on $name, with faults", ({ isMissing, 
     },
   );
 });
+
+/** A server that has just started, such as the run's Kafka, may miss the timeout of the first connection. */
+async function createTopicsOnceAvailable(sender: Broker): Promise<void> {
+  await eventually("the topics to be created", () =>
+    sender.createTopics([COMMANDS_AT_BROKER, EVENTS_AT_BROKER]).then(
+      () => true,
+      (error: unknown) => (error instanceof BrokerUnavailableError ? false : Promise.reject(error)),
+    ),
+  );
+}
 
 /** Resend each order until it is accepted, as an at-least-once producer would. */
 async function sendUntilAccepted(sender: Broker, orders: readonly string[]): Promise<void> {

@@ -79,7 +79,10 @@ async function startRunner(fields: Partial<FeedDefinition>): Promise<void> {
   await runner.start();
 }
 
-/** A worker that crashes during its second batch, after the sink has accepted it and before the cursor advances. */
+/**
+ * A worker that crashes during a later batch than its first, after the sink has accepted it and before the cursor advances.
+ * It never crashes on a redelivery, because several crashes on one event rightly block the feed.
+ */
 async function startCrashingWorker(
   name: string,
   destination: Destination,
@@ -89,8 +92,9 @@ async function startCrashingWorker(
   let isDead = false;
   const sink = async (batch: readonly FeedRecord[]) => {
     batches += 1;
+    const isRedelivery = destination.seen.some(({ id }) => id === batch[0]?.id);
     destination.take(batch);
-    if (batches < 2) return;
+    if (batches < 2 || isRedelivery) return;
     isDead = true;
     onDeath();
     await new Promise(() => undefined);

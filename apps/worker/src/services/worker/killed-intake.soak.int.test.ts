@@ -66,8 +66,11 @@ for (const { name, url, open, settings } of BROKERS) {
         TEST_TOPIC: topic,
         TEST_BROKER: JSON.stringify({ ...settings, url: proxied.href, shards: SHARDS }),
       };
-      const startWorkers = async (): Promise<void> => {
+      const addWorkers = (): void => {
         while (workers.length < 2) workers.push(startWorker(database.url, "", PROJECT, variables));
+      };
+      const startWorkers = async (): Promise<void> => {
+        addWorkers();
         await Promise.all(workers.map(({ started }) => started));
       };
       const stored = async () =>
@@ -89,13 +92,14 @@ for (const { name, url, open, settings } of BROKERS) {
         await fault();
         await pool.query(`SELECT pg_terminate_backend(pid) ${BLOCKED_WRITES}`);
         await lock.query("COMMIT");
-        const started = startWorkers();
+        addWorkers();
+        await Promise.race(workers.map(({ started }) => started));
         await eventually(
           "progress",
           async () => (await stored()).length > before + 2 * SUBJECTS.length,
         );
         proxy.cut();
-        await started;
+        await startWorkers();
         await eventually(
           "every message",
           async () => (await stored()).length === sent * SUBJECTS.length,

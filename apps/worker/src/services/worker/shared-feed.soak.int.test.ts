@@ -57,6 +57,13 @@ async function shares(): Promise<Map<number, number>> {
   }
   return byPid;
 }
+/** How many times a partition's lease was acquired. */
+async function leaderships(): Promise<number> {
+  const { rows } = await database.pool.query(
+    "SELECT sum(token)::int AS sum FROM sagascope.feed_cursor",
+  );
+  return rows[0].sum;
+}
 /**
  * Whether all four partitions have a leader, and no process leads more than its share, rounded up. With three
  * processes, one may therefore lead none.
@@ -79,6 +86,7 @@ it("a shared feed reassigns a killed worker's partitions to other workers, losin
     kill = workers.find(({ pid }) => service === `far-${pid}`)?.kill();
     await kill; // the sink has accepted the batch, but the worker dies before it sees the response
   };
+  const leadershipsBefore = await leaderships();
   await publish(1, 8);
   await eventually("every event to arrive", async () => firsts().length === SUBJECTS * 8);
   await eventually("two processes to lead all", () => isShared(2));
@@ -89,7 +97,9 @@ it("a shared feed reassigns a killed worker's partitions to other workers, losin
     expect(own).toEqual(Array.from({ length: 8 }, (_event, n) => `s${s}.${n + 1}`));
   }
   expect(arrived().length - firsts().length).toBeGreaterThan(0);
-  expect(arrived().length - firsts().length).toBeLessThanOrEqual(2 * BATCH); // at most one duplicate batch for each partition that the killed process led
+  // A leader repeats at most one batch. A partition gets a new leader after the kill, and after a sink's timeout.
+  const takeovers = (await leaderships()) - leadershipsBefore;
+  expect(arrived().length - firsts().length).toBeLessThanOrEqual(takeovers * BATCH);
   const used = new Set(services.calls.map(({ service }) => service));
   expect(used.size).toBe(3);
 });
