@@ -73,7 +73,9 @@ async function forward(broker: Broker, from: BrokerAddress, to: BrokerAddress) {
   }
   const engine = await start(from, to);
   onTestFinished(() => engine.stop(0));
-  const hasDepth = ["rabbitmq", "nats", "sqs"].some((kind) => broker.name.startsWith(kind));
+  const hasDepth = ["rabbitmq", "nats", "sqs", "kafka"].some((kind) =>
+    broker.name.startsWith(kind),
+  );
   await eventually("the intake's status", async () =>
     engine
       .inputs?.()
