@@ -12,7 +12,7 @@ const SECONDS_OF_OTHERS = 20;
 export const TOOL_BY_NAME = {
   "sqs-moto.soak.int.test.ts": "moto",
   "helm-chart.soak.int.test.ts": "kubernetes",
-  "installed-package.soak.spec.ts": "image",
+  "installed-image.soak.spec.ts": "image",
 };
 
 /** The tenth, from 1 to 10, that CI runs on a commit. It depends only on the hash, so a shallow clone chooses the same. */
