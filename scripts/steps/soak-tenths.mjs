@@ -4,8 +4,23 @@ import { isSoakOnly, listTestFiles } from "./test-files.mjs";
 
 export const TENTHS = 10;
 
-/** The approximate seconds of the longest files at normal size, from `npm run slowest`. They only balance the tenths. */
-export const SECONDS_BY_NAME = {};
+/** The estimated seconds of the longest files, at normal size on two cores. They only balance the tenths. */
+export const SECONDS_BY_NAME = {
+  "installed-from-git.soak.spec.ts": 300,
+  "installed-image.soak.spec.ts": 300,
+  "installed-billing.soak.spec.ts": 240,
+  "installed-with-pnpm.soak.spec.ts": 180,
+  "installed-on-newer-node.soak.spec.ts": 180,
+  "kafka-cluster.soak.int.test.ts": 180,
+  "kafka-faults.soak.int.test.ts": 150,
+  "killed-import.soak.int.test.ts": 150,
+  "run-up.soak.int.test.ts": 120,
+  "helm-chart.soak.int.test.ts": 90,
+  "misread-commands.soak.int.test.ts": 90,
+  "start-embedded-postgres.soak.int.test.ts": 70,
+  "installed-contracts.soak.spec.ts": 60,
+  "mixed-faults.soak.int.test.ts": 60,
+};
 const SECONDS_OF_OTHERS = 20;
 
 /** What a file needs beyond the tools of the slow tier; see `.ci/run`. */
