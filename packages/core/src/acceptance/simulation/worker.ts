@@ -21,7 +21,7 @@ import { createMortality } from "../mortal-engine.ts";
 import { readAnswer } from "./behaviours.ts";
 import { findOrder } from "./children.ts";
 import { takeStartsBetweenRounds } from "./hand-over.ts";
-import { describeProject, PROJECT, type Release } from "./project.ts";
+import { describeProject, type Pace, PROJECT, type Release } from "./project.ts";
 import { type Caller, createProviders } from "./providers.ts";
 import { createRemoteService, type RemoteService } from "./remote-service.ts";
 import {
@@ -90,6 +90,11 @@ export interface Worker {
   idle(): Promise<void>;
 }
 
+interface WorkerOptions extends Pick<Pace, "defaultTimeoutMs"> {
+  /** Wraps the stores. `idle` does not count a call that waits in this wrapper as in flight. */
+  readonly intercept?: (stores: EngineStores) => EngineStores;
+}
+
 /**
  * Start a simulated worker. It runs the same rounds as the once-runner, but does not use that runner because it cannot
  * be stopped gracefully.
@@ -98,6 +103,7 @@ export async function startWorker(
   world: SimulatedWorld,
   sagas: readonly Saga[],
   release: Release,
+  { intercept = (stores) => stores, defaultTimeoutMs }: WorkerOptions = {},
 ): Promise<Worker> {
   const { backend, providers, tickNow } = world;
   const { clock } = backend;
@@ -112,7 +118,10 @@ export async function startWorker(
             .call(caller, order, step, isCompensation, call)
             .then((behaviour) => readAnswer(behaviour, call.idempotencyKey));
     };
-  const project = defineProject(describeProject(sagas, release, serviceOf, world.remote.receive));
+  const pace = { tickMs: TICK_MS, defaultTimeoutMs };
+  const project = defineProject(
+    describeProject(sagas, release, serviceOf, world.remote.receive, pace),
+  );
   const charts = await backend.register(project);
   const mortality = createMortality();
   const own = backend.storesOf({
@@ -133,11 +142,13 @@ export async function startWorker(
     fences = balanced.shards;
     return balanced;
   };
-  const stores = mortality.wrapStores({
-    ...own,
-    workers: { ...own.workers, balance },
-    effects: { ...own.effects, claimEffects },
-  });
+  const stores = intercept(
+    mortality.wrapStores({
+      ...own,
+      workers: { ...own.workers, balance },
+      effects: { ...own.effects, claimEffects },
+    }),
+  );
   const callCount = () => providers.requests.length + providers.lookups.length + claimCount;
   await stores.workers.register({ host: "simulation", pid: 0, version: "0", machines: [] });
   const context = createRoundContext(

@@ -1,0 +1,126 @@
+// Plays two moves on a family of their own: one after the other, or one while a write of the other is held.
+import { serve } from "./bank.ts";
+import { commandNamed, type Move, type Start } from "./moves.ts";
+import { type Outcome, readOutcomes } from "./outcome.ts";
+import type { Family, Stage } from "./stage.ts";
+import { TIMEOUT_MS, type Trouble } from "./troubles.ts";
+
+/** Longer than a worker postpones work, and much shorter than a timeout. */
+const PAUSE_MS = 600;
+
+/**
+ * The bank answers no new request from the start of the first move until both have landed, so that a move is not
+ * spread over the saga's later steps. `servesBetween` is the exception: the move that lands first then runs to its end.
+ */
+export interface Play {
+  readonly moves: readonly [Move, Move];
+  /** The move that starts first. */
+  readonly first: 0 | 1;
+  /** Which write of that move is held while the other lands, counting from 1. */
+  readonly heldAt?: number;
+  readonly isInside?: boolean;
+  readonly handsOver?: boolean;
+  readonly servesBetween?: boolean;
+}
+
+export interface Played {
+  readonly outcome: Outcome;
+  /** The store method that was held. */
+  readonly held?: string | undefined;
+  /** How many writes the first move made, if none was held. */
+  readonly writeCount: number;
+  /** Whether requests waited at the bank between the moves. */
+  readonly hasCalls: boolean;
+}
+
+export async function bringIntoTrouble(
+  stage: Stage,
+  { story }: Trouble,
+  count: number,
+): Promise<readonly Family[]> {
+  const families = await stage.start(count);
+  await stage.run();
+  for (const event of story) {
+    if (event === "timeout") await stage.backend.advance(TIMEOUT_MS);
+    else if (event === "charge")
+      await Promise.all(families.map(({ account }) => account.queued?.decide("succeeds")));
+    else {
+      const members = await stage.read(families);
+      const start = async (family: Family, at: number) =>
+        (await commandNamed(event).prepare(family, members[at] ?? []))();
+      await Promise.all(families.map(start));
+    }
+    await stage.run();
+  }
+  return families;
+}
+
+/** The families share the rounds before and after their races, which is most of the work. */
+export async function playAll(
+  stage: Stage,
+  trouble: Trouble,
+  plays: readonly Play[],
+): Promise<readonly Played[]> {
+  if (plays.length === 0) return [];
+  const families = await bringIntoTrouble(stage, trouble, plays.length);
+  const members = await stage.read(families);
+  const prepared = [];
+  for (const [at, family] of families.entries()) {
+    const play = plays[at] as Play;
+    family.account.waiting = [];
+    const starts: Start[] = [];
+    for (const move of play.moves) starts.push(await move.prepare(family, members[at] ?? []));
+    prepared.push({ family, play, starts });
+  }
+  await stage.run();
+  const results = [];
+  for (const { family, play, starts } of prepared) {
+    family.account.asked = family.account.waiting?.pop();
+    results.push({ family, ...(await playOne(family, play, starts)) });
+  }
+  const pause = () => stage.backend.advance(PAUSE_MS).then(stage.run);
+  await pause();
+  for (const { account } of families) serve(account);
+  await stage.run();
+  await pause();
+  const outcomes = await readOutcomes(results);
+  return results.map((result, at) => ({ ...result, outcome: outcomes[at] as Outcome }));
+}
+
+async function playOne({ stage, account }: Family, play: Play, starts: readonly Start[]) {
+  const { first, heldAt, isInside = false, handsOver, servesBetween } = play;
+  const { gate } = stage;
+  const ids: unknown[] = [undefined, undefined];
+  const land = async (at: number): Promise<void> => {
+    ids[at] = await starts[at]?.();
+    await stage.run();
+  };
+  const writesBefore = gate.writeCount();
+  const hold = heldAt === undefined ? undefined : gate.hold(heldAt, isInside);
+  const landing = land(first);
+  await Promise.race([landing, hold?.reached ?? landing]);
+  const held = await hold?.find();
+  const writeCount = gate.writeCount() - writesBefore;
+  const other = async () => {
+    await stage.idle();
+    if (handsOver) await stage.handOver();
+    await land(1 - first);
+  };
+  let crossing: Promise<void> | undefined;
+  if (held !== undefined) {
+    crossing = other();
+    await hold?.outlast(crossing);
+  }
+  const hasCalls = Boolean(account.waiting?.length);
+  if (servesBetween) {
+    serve(account);
+    await stage.run();
+    account.waiting = [];
+  }
+  // As in a sequential order, the calls that a commit starts reach the bank before the next commit can end them.
+  await hold?.release(stage.run);
+  await Promise.all([landing, crossing ?? other()]);
+  if (hold) await stage.run();
+  hold?.end();
+  return { ids, held, writeCount, hasCalls };
+}
