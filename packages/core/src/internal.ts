@@ -125,6 +125,7 @@ export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";
 export {
+  awaitsDecision,
   DISPOSITIONS,
   type Disposition,
   dispositionOf,

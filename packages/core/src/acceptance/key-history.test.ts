@@ -1,14 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
+import { onInstance } from "../operations/diagnosis/advice.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
+import { createBank } from "./family-shop.ts";
 import { createForgetfulProvider, type Fault } from "./forgetful-provider.ts";
 import { HOUR_MS } from "./forward-shop.ts";
+import { CHARGE, startIncident } from "./incident-shop.ts";
 import { DAY_MS, type Provider, retryEvery, startKeyShop } from "./key-shop.ts";
 
 const ship = { invoke: () => Promise.reject(new NonRetryableError("no van")) };
+const ORDER = { machineId: "order", subject: "o-1" };
 const DOWN = new Error("search is down");
 const sendsOf = ({ log }: Provider): number => log.filter((one) => one === "send").length;
 
@@ -38,9 +42,10 @@ describe.each([
   it.each([undefined, "nothing", DOWN] as const)(
     "is not sent again if the lookup's fault is then %s",
     async (fault) => {
-      const { run, provider, summary } = await start();
+      const { run, provider, summary, kinds } = await start();
+      expect(kinds()).toEqual(["skip"]);
       provider.lookupFault = fault;
-      const { warnings } = await run("resume");
+      const { warnings } = await run(onInstance("resume", ORDER, { kind: "resume" }));
       expect(warnings).toContainEqual(expect.stringContaining("refused 'undo charge' for good"));
       expect(await summary()).toMatchObject({
         state: "compensationFailed",
@@ -152,10 +157,11 @@ describe("a lookup that finds a charge", () => {
   }
 
   it("gives a refund whose response was lost no second key", async () => {
-    const { run, provider, refunds, summary } = await start("lose response");
+    const { run, provider, refunds, summary, diagnose } = await start("lose response");
     await run("replay");
     provider.lookupFault = undefined;
     await run("lookup");
+    expect(diagnose().summary).toContain("as its lookup has found, and its compensation failed");
     await run("replay");
     expect(await summary()).toMatchObject({ entries: ["charge: undone"], letters: 0 });
     expect(refunds.books).toHaveLength(1);
@@ -205,4 +211,29 @@ it("an operator's check of an expired key also covers the step's later attempts"
   await run("resume");
   expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
   expect(provider.books).toHaveLength(1);
+});
+
+describe("the reply to a request that an operator has confirmed", () => {
+  const start = (options: object) =>
+    startIncident(createBank(), [
+      sagaBuilder("order")
+        .request("charge", { ...CHARGE, ...options })
+        .machine(),
+    ]);
+
+  it("needs no replay if it differs from the operator's", async () => {
+    const { run, work, kinds } = await start({ pivot: true, compensate: undefined });
+    await run(
+      onInstance("send-reply", ORDER, { kind: "send", event: "charged", payload: { id: 1 } }),
+    );
+    await work();
+    expect(kinds()).toEqual(["resolve"]);
+  });
+
+  it("is first to be kept again, if the answer was kept", async () => {
+    const { run, work, kinds } = await start({});
+    await run("resolve", { answer: "kept" });
+    await work();
+    expect(kinds()).toEqual(["resolve", "replay"]);
+  });
 });

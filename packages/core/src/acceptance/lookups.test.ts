@@ -98,7 +98,7 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
   });
 
   it("leaves the outcome unknown if it keeps failing, until an operator asks again", async () => {
-    const { summary, provider, entry, run, kinds } = await start(
+    const { summary, provider, entry, run, kinds, diagnose, advice } = await start(
       ["lose response"],
       { retry: retryEvery(1_000) },
       new Error("search is down"),
@@ -114,6 +114,13 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
     expect(await entry()).toMatchObject({ hasSucceeded: true, source: "lookup" });
     expect(await summary()).toMatchObject({ letters: 1 });
     expect(kinds()).toEqual(["replay", "resolve"]);
+    expect(diagnose().summary).toMatch(
+      /Took effect, and not compensated.*took effect, as its lookup has found.*to keep the step/,
+    );
+    expect(diagnose().summary).not.toMatch(/may have taken effect/i);
+    expect(diagnose().inEffect).toMatchObject([{ step: "charge", isConfirmed: true }]);
+    expect(advice("replay").onlyIf).toBeUndefined();
+    expect(advice("resolve").answers?.toSorted()).toEqual(["kept", "undone"]);
     expect((await run("replay")).warnings).toEqual([]);
     expect(await summary()).toMatchObject({ letters: 0 });
     expect(provider.log.filter((one) => one === "send")).toHaveLength(1);

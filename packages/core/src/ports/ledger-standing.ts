@@ -98,6 +98,11 @@ export function isConfirmed({ state, hasSucceeded }: LedgerEntry): boolean {
   return state === "applied" || hasSucceeded === true;
 }
 
+/** Whether an `unknown` entry is known to be in effect, so that an operator only has to undo or keep it. */
+export function awaitsDecision({ state, hasSucceeded, compensation, error }: LedgerEntry): boolean {
+  return state === "unknown" && hasSucceeded === true && !compensation && !error;
+}
+
 /** Whether an entry is, or may be, in effect. */
 export function remainsInEffect(entry: Judged): boolean {
   const standing = standingOf(entry);

@@ -159,9 +159,9 @@ function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
     return `The service confirmed late that it undid ${step}, after an operator had answered for that step`;
   const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
   return [
-    problem.hasSucceeded
-      ? `${step} ${problem.isFound ? "took effect, as its lookup has found" : "succeeded after the saga had stopped waiting for it"}`
-      : `${step} may have taken effect${because(error)}${replay}`,
+    problem.isFound
+      ? `${step} took effect, as its lookup has found${replay}`
+      : `${step} ${problem.hasSucceeded ? "succeeded after the saga had stopped waiting for it" : `may have taken effect${because(error)}${replay}`}`,
     isDuplicate && "It has also run under another key, so this effect would be a duplicate",
     compensation === "sent" && "Its compensation was sent, and the service has not replied yet",
   ]

@@ -67,7 +67,10 @@ function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEf
 
 function Row({ effect, isBrief }: { readonly effect: RemainingEffect; readonly isBrief: boolean }) {
   const { path, key, result, isIrreversible, disposition } = effect;
-  const { label, tone, meaning } = effectStyle(disposition, false);
+  const { label, tone, meaning } = effectStyle(
+    effect.isConfirmed ? "confirmed" : disposition,
+    false,
+  );
   return (
     <li className="flex flex-wrap items-baseline gap-x-2 text-12 wrap-anywhere">
       <b className="text-13 font-strong">{stepName(effect)}</b>{" "}

@@ -78,7 +78,8 @@ export function choicesOf(
         stepName(targetOf(cause, inEffect)) || "the step",
       );
       if (words === undefined) return [];
-      const isFinding = Boolean(answer ?? onlyIf ?? action.isKeyExpired);
+      const isFinding =
+        Boolean(answer ?? onlyIf ?? action.isKeyExpired) || isKnownToHaveSucceeded(cause);
       return {
         ...words,
         label: isKnownToHaveSucceeded(cause) ? withoutYes(words.label) : words.label,
@@ -121,6 +122,7 @@ export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
   if (problem.kind === "stopped" && problem.pivot === "after" && !problem.isInDoubt) return false;
   const first = firstAnswerable(actions);
   return (
+    (problem.kind === "unknown-outcome" && problem.hasSucceeded === true && actions.length > 0) ||
     (first?.kind === "resolve" && first.answers !== undefined) ||
     actions.some(({ onlyIf }) => onlyIf)
   );
@@ -135,6 +137,8 @@ export function isKnownToHaveSucceeded({ problem }: DiagnosedCause): boolean {
 export function instructionOf({ problem }: DiagnosedCause): string {
   if (problem.kind === "unknown-outcome" && problem.compensation === "confirmed")
     return "Check the step in its service, and correct it there if necessary.";
+  if (problem.kind === "compensation-failed" && problem.isKeyRefused)
+    return "Its key cannot be sent again. Undo the step in its service, or keep it.";
   return problem.isRetryRefused
     ? "A retry was refused too. Settle the step in its service, or fix the cause first."
     : "Fix the cause first, or settle the step in its service.";
@@ -225,15 +229,16 @@ function wordsOf(
     };
   }
   const cancel = button("Cancel and compensate", "st-compensated");
+  const isChosen = onlyIf !== undefined || unknown?.replayError === undefined;
   switch (kind) {
     case "replay":
       return unknown
         ? {
-            label: onlyIf ? undoLabelOf(unknown) : "Retry the compensation",
-            effect: onlyIf ? `undo ${step}` : `retry ${undo}`,
-            action: onlyIf ? `undoing ${step}` : `retrying ${undo}`,
+            label: isChosen ? undoLabelOf(unknown) : "Retry the compensation",
+            effect: isChosen ? `undo ${step}` : `retry ${undo}`,
+            action: isChosen ? `undoing ${step}` : `retrying ${undo}`,
             isUndo: true,
-            confirmation: button(onlyIf ? "Undo the step" : "Retry the compensation", "replay"),
+            confirmation: button(isChosen ? "Undo the step" : "Retry the compensation", "replay"),
           }
         : {
             label: "Replay the dead letter",

@@ -34,7 +34,7 @@ export function isProminent(step: StepRun): boolean {
     isCurrent(step) ||
     step.tolerated !== undefined ||
     step.compensation !== undefined ||
-    hasEffect(step, "unknown")
+    hasEffect(step, "unknown", "confirmed")
   );
 }
 
@@ -53,7 +53,7 @@ export function caveatOf({ steps, isAbandoned }: SagaRun): string | undefined {
   if (!isAbandoned)
     return steps.some(({ tolerated }) => tolerated) ? "With item errors" : undefined;
   if (has("compensation-skipped")) return "Compensation skipped";
-  if (has("applied")) return "Not fully undone";
+  if (has("applied", "confirmed")) return "Not fully undone";
   if (has("child-missing")) return effectStyle("child-missing", true).label;
   return has("unknown", ...DECLARED) ? "Outcome unconfirmed" : undefined;
 }
@@ -92,6 +92,8 @@ function styleOf(step: StepRun, isUndone: boolean): Style {
     return { label: "Undone", tone: "violet", glyph: "st-compensated" };
   if (["done", "failed", "stopped"].includes(step.status) && hasEffect(step, "unknown"))
     return { label: "Unknown", tone: "red", glyph: "alert" };
+  if (["done", "failed", "stopped"].includes(step.status) && hasEffect(step, "confirmed"))
+    return { label: effectStyle("confirmed", false).label, tone: "red", glyph: "alert" };
   if (hasEffect(step, "child-missing") && step.status === "done") {
     const { label, tone } = effectStyle("child-missing", false);
     return { label, tone, glyph: "alert" };

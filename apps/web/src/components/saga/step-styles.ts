@@ -47,6 +47,11 @@ interface EffectStyle extends Omit<Style, "glyph"> {
 
 const EFFECTS: Record<Effect, EffectStyle> = {
   unknown: { label: "Unknown", tone: "red", meaning: "It may be in effect." },
+  confirmed: {
+    label: "Took effect",
+    tone: "red",
+    meaning: "It took effect, but the saga did not use its result. Undo it or keep it.",
+  },
   "child-missing": {
     label: "Child not visible",
     tone: "amber",

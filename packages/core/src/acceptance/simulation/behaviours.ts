@@ -33,9 +33,17 @@ export const BEHAVIOURS = {
     answer: failure({ status: 503, code: "BUSY", headers: { "retry-after": "1" } }),
     refusal: "inconclusive",
   },
+  /** The answer is lost, and a lookup then finds a refusal. */
+  acceptsThenRefuses: { takesEffect: false, answer: failure({ code: "ECONNRESET" }) },
+  repeatsAcceptance: { takesEffect: false, answer: "result" },
 } as const satisfies Record<string, Treatment>;
 
 export type Behaviour = keyof typeof BEHAVIOURS;
+
+/** The behaviours that any request can meet. `bank-keys.ts` chooses the others, which only a lookup reveals. */
+export const DRAWN_BEHAVIOURS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter(
+  (name) => name !== "acceptsThenRefuses" && name !== "repeatsAcceptance",
+);
 
 export function refusalOf(behaviour: Behaviour): Treatment["refusal"] {
   return (BEHAVIOURS[behaviour] as Treatment).refusal;

@@ -28,6 +28,8 @@ export interface Release {
   readonly version: number;
   /** Whether the release lists its earlier versions under `previous`. If not, their instances are held. */
   readonly listsPrevious: boolean;
+  /** Whether its code lacks the steps' lookups, as after a rollback. */
+  readonly lacksLookups?: boolean;
 }
 
 /** The code of a step's call, or of its lookup. */

@@ -1,7 +1,7 @@
 import type { LookupResult, ServiceCall } from "../../charts/logic.ts";
 import type { Timers } from "../../kernel/clock.ts";
 import { createBankKeys } from "./bank-keys.ts";
-import { BEHAVIOURS, type Behaviour, errorMessageOf } from "./behaviours.ts";
+import { BEHAVIOURS, type Behaviour, DRAWN_BEHAVIOURS, errorMessageOf } from "./behaviours.ts";
 import { placeOf, rootOf } from "./children.ts";
 import {
   createDice,
@@ -12,7 +12,7 @@ import {
   TICK_MS,
 } from "./scenario.ts";
 
-const FAULTS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter((name) => name !== "succeeds");
+const FAULTS = DRAWN_BEHAVIOURS.filter((name) => name !== "succeeds");
 const LATE_SUCCESS = {
   behaviour: "succeeds",
   timing: "lateEffect",
@@ -29,6 +29,7 @@ export interface Caller {
   endTick?: number;
   /** Whether it is another process, so that the providers cannot tell which answers it recorded. */
   readonly isRemote?: boolean;
+  readonly lacksLookups?: boolean | undefined;
 }
 
 export interface Request {
@@ -50,6 +51,8 @@ export interface Request {
   answer?: { readonly tick: number; readonly error?: string; readonly isLate: boolean };
   /** Set if it was sent after the bank had forgotten that its key took effect. A real bank would apply it again. */
   isForgotten?: boolean;
+  /** Set once a lookup has asked about its key. */
+  isLookedUp?: boolean;
 }
 
 /** An entry in a provider's books: a charge, reservation, shipment or incoming payment. */
@@ -220,8 +223,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         const isDecided = requests.some(
           (one) => one.key === key && one.behaviour === "resendsUnseen",
         );
-        const behaviour =
-          isDecided && drawn.behaviour === "declines" ? "succeeds" : drawn.behaviour;
+        const usual = isDecided && drawn.behaviour === "declines" ? "succeeds" : drawn.behaviour;
+        const isRefund = isCompensation && step.keys === "lookup" && !caller.isRemote;
+        const behaviour = isRefund ? keys.treatRefund(key, usual) : usual;
         const request: Request = {
           order,
           step,
@@ -274,7 +278,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         const found = keys.find(key, fault === "lags");
         const answer =
           found.found === "refused" && isQueued ? ({ found: "nothing" } as const) : found;
+        for (const one of requests) if (one.key === key) one.isLookedUp = true;
         lookups.push({ order, key, found: fault === "fails" ? "failure" : answer.found });
+        if (answer.found === "refused" && fault === "none") keys.noteRefusalShown(key);
         if (fault === "fails") return reject(new Error("the bank's search is down"));
         after(fault === "late" ? dice.int(1, isCompensation ? 1 : 2) : 0, () => resolve(answer));
       }),

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
-import { BEHAVIOURS } from "./behaviours.ts";
+import { DRAWN_BEHAVIOURS } from "./behaviours.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { findViolations } from "./oracle.ts";
 import { buildScenario } from "./scenario.ts";
@@ -12,7 +12,7 @@ import type { Backend } from "./worker.ts";
 
 /** The faults and outcomes that must each occur in some scenario. Otherwise the rules could pass vacuously. */
 const SITUATIONS = [
-  ...[...Object.keys(BEHAVIOURS), "lateAnswer", "lateEffect"].flatMap((fault) => [
+  ...[...DRAWN_BEHAVIOURS, "lateAnswer", "lateEffect"].flatMap((fault) => [
     `step ${fault}`,
     `compensation ${fault}`,
   ]),

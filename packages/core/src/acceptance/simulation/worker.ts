@@ -21,7 +21,7 @@ import { createMortality } from "../mortal-engine.ts";
 import { readAnswer } from "./behaviours.ts";
 import { findOrder } from "./children.ts";
 import { takeStartsBetweenRounds } from "./hand-over.ts";
-import { describeProject, type Pace, PROJECT, type Release } from "./project.ts";
+import { describeProject, type Pace, PROJECT, type Release, type ServiceOf } from "./project.ts";
 import { type Caller, createProviders } from "./providers.ts";
 import { createRemoteService, type RemoteService } from "./remote-service.ts";
 import {
@@ -107,7 +107,7 @@ export async function startWorker(
 ): Promise<Worker> {
   const { backend, providers, tickNow } = world;
   const { clock } = backend;
-  const caller: Caller = {};
+  const caller: Caller = { lacksLookups: release.lacksLookups };
   const serviceOf =
     (step: Step, isCompensation: boolean, isLookup?: boolean): Service =>
     (call) => {
@@ -118,9 +118,13 @@ export async function startWorker(
             .call(caller, order, step, isCompensation, call)
             .then((behaviour) => readAnswer(behaviour, call.idempotencyKey));
     };
+  const codeOf: ServiceOf = (step, isCompensation, isLookup) =>
+    isLookup && release.lacksLookups
+      ? (undefined as never)
+      : serviceOf(step, isCompensation, isLookup);
   const pace = { tickMs: TICK_MS, defaultTimeoutMs };
   const project = defineProject(
-    describeProject(sagas, release, serviceOf, world.remote.receive, pace),
+    describeProject(sagas, release, codeOf, world.remote.receive, pace),
   );
   const charts = await backend.register(project);
   const mortality = createMortality();

@@ -82,7 +82,11 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
         ({ ending, isCompensating }) =>
           !isCompensating && (ending?.kind ?? "completed") === "completed",
       );
-      return unknownOutcomeActions(at, problem, isWanted && !problem.isDuplicate);
+      return unknownOutcomeActions(
+        at,
+        problem,
+        (isWanted || problem.wasKept === true) && !problem.isDuplicate,
+      );
     }
     case "dead-letter":
       return letterActions(at, problem);
@@ -212,7 +216,11 @@ function unknownOutcomeActions(
   // An operator has already decided to undo the step, and another replay repeats that call with its key.
   if (replayError !== undefined && compensation === "available")
     return withRetry(problem, onLetter("replay", letterId), [resolve]);
-  const replay = { ...onLetter("replay", letterId), onlyIf: "took-effect" } as const;
+  const isKnown = problem.isFound && problem.hasSucceeded;
+  const replay = {
+    ...onLetter("replay", letterId),
+    ...(!isKnown && { onlyIf: "took-effect" as const }),
+  };
   const isUndoFirst = compensation === "available" && !isWanted && !isRetryRefused;
   return isUndoFirst ? [replay, resolve] : [resolve, replay];
 }
@@ -231,13 +239,13 @@ function letterActions(
 ): readonly SuggestedAction[] {
   const { letterId, source, reason, ref, isRetryRefused } = problem;
   if (letterId === undefined) return [];
+  const resolve = onLetter("resolve", letterId);
   // The dead letter stays open if a repeat of the call fails and the instance moves on.
   if (reason === "unstorable_result")
     return at.ending === undefined
       ? [{ ...onInstance("skip", at, { kind: "skip", call: ref }), needsResult: true }]
-      : [onLetter("resolve", letterId)];
-  if (UNREPLAYABLE.includes(reason) || problem.hasMovedOn) return [onLetter("resolve", letterId)];
-  const resolve = onLetter("resolve", letterId);
+      : [resolve];
+  if (UNREPLAYABLE.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);
   const resume = onInstance("resume", at, { kind: "resume", letterId });
   return isRetryRefused ? [resolve, resume] : [resume];

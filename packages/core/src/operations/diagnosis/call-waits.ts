@@ -1,16 +1,10 @@
 import { attemptText, retriedName } from "../../kernel/display-status.ts";
+import { TIME_UNITS } from "../../kernel/time-units.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import type { CallRate } from "../../projects/project.ts";
 import type { RetryInProgress } from "./explanation.ts";
 import type { LimitFacts } from "./subject-facts.ts";
-
-const UNITS = [
-  ["day", 86_400_000],
-  ["hour", 3_600_000],
-  ["minute", 60_000],
-  ["second", 1_000],
-] as const;
 
 /**
  * Describe the limits that block a call, as text to follow "is waiting for". Between two claims, it is possible that
@@ -49,7 +43,7 @@ export function describeLimits({
 }
 
 function rateText({ limit, perMs }: CallRate): string {
-  const [unit, unitMs] = UNITS.find(([, ms]) => perMs % ms === 0) ?? ["millisecond", 1];
+  const [unit, unitMs] = TIME_UNITS.find(([, ms]) => perMs % ms === 0) ?? ["millisecond", 1];
   return `${limit} per ${perMs === unitMs ? unit : `${perMs / unitMs} ${unit}s`}`;
 }
 

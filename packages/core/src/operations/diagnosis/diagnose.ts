@@ -1,9 +1,10 @@
+import { omit } from "../../kernel/omit.ts";
 import { childSagasOf } from "../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
-import { type FollowedCause, followCauses } from "./follow-causes.ts";
+import { followCauses } from "./follow-causes.ts";
 import { letterCause } from "./letter-causes.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
@@ -11,20 +12,20 @@ import { stoppedByChild } from "./restart-advice.ts";
 import { childrenOf, notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
+const UNSHOWN = [
+  "chart",
+  "calls",
+  "timers",
+  "timerDueAt",
+  "wakeAt",
+  "consumed",
+  "ledger",
+  "reading",
+  "effects",
+] as const;
+
 /** A subject's instance in one machine, with its diagnosis. */
-export interface DiagnosedInstance
-  extends Omit<
-    InstanceFacts,
-    | "chart"
-    | "calls"
-    | "timers"
-    | "timerDueAt"
-    | "wakeAt"
-    | "consumed"
-    | "ledger"
-    | "reading"
-    | "effects"
-  > {
+export interface DiagnosedInstance extends Omit<InstanceFacts, (typeof UNSHOWN)[number]> {
   readonly diagnosis: Diagnosis;
 }
 
@@ -50,24 +51,10 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       found: causesOf(inquiry, instance),
       below: lettersBelow(inquiry, instance),
     }));
-  const instances = own.map(({ instance, found, below }) => {
-    const {
-      chart: _chart,
-      calls: _calls,
-      timers: _timers,
-      timerDueAt: _due,
-      wakeAt: _wake,
-      consumed: _ids,
-      ledger: _ledger,
-      reading: _reading,
-      effects: _effects,
-      ...shown
-    } = instance;
-    return {
-      ...shown,
-      diagnosis: toDiagnosis(facts, [...found, ...below], effectsOf(facts, [instance])),
-    };
-  });
+  const instances = own.map(({ instance, found, below }) => ({
+    ...omit(instance, UNSHOWN),
+    diagnosis: toDiagnosis(facts, [...found, ...below], effectsOf(facts, [instance])),
+  }));
   const causes = own.flatMap(({ found }) => found);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
@@ -141,7 +128,9 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
   const at = situationOf(facts, instance);
   const found = instance.failure ? [] : followCauses(facts, instance);
   const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
-  const causes = mostUrgent((live.length > 0 ? live : found.slice(0, 1)).map(withoutDetails));
+  const causes = mostUrgent(
+    (live.length > 0 ? live : found.slice(0, 1)).map((cause) => omit(cause, ["hops", "isDeadEnd"])),
+  );
   const [first] = causes;
   // A resume cannot run a machine's failed saga again until what that saga has left open is settled.
   if (first?.problem.kind === "dead-letter" && first.problem.source === "state") {
@@ -162,10 +151,6 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
   return [
     { ...first, deadEnd: { links: stranded.links, at: stranded.at, problem: stranded.problem } },
   ];
-}
-
-function withoutDetails({ hops: _hops, isDeadEnd: _end, ...cause }: FollowedCause): FoundCause {
-  return cause;
 }
 
 /**

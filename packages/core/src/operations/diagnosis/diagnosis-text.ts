@@ -1,13 +1,9 @@
 // The wording of a diagnosis's `text` and `summary`. Nothing reads these sentences back.
 
-import { reasonTextsOf } from "../../dead-letters/reasons.ts";
-import { retriedName } from "../../kernel/display-status.ts";
-import { countOfItems, progressText } from "../../ports/item-groups.ts";
-import { serviceOfGroup } from "../../sagas/saga-names.ts";
-import { awaitedLimits, retryClause } from "./call-waits.ts";
-import type { Ending, Explanation, Link, Problem, ProblemOf, Situation } from "./explanation.ts";
-import { compensationText, remainderText } from "./failure-text.ts";
-import type { StepPlace } from "./place.ts";
+import { progressText } from "../../ports/item-groups.ts";
+import type { Explanation, Link, ProblemOf, Situation } from "./explanation.ts";
+import { compensationAdvice, endClause, endedSentences, endingSentences } from "./failure-text.ts";
+import { because, clauseOf, stepText, unknownOutcomeAdvice, whereText } from "./problem-text.ts";
 
 type Worded = Explanation & { readonly status?: string };
 type ChildLink = Extract<Link, { readonly kind: "child" }>;
@@ -145,17 +141,6 @@ function leadOf(
     : `${name} has not started`;
 }
 
-/** `at step pay` for a saga, and `in paying` for any other machine. A chart without states has only its root. */
-function whereText({ states, steps = [], isCompensating }: Situation): string {
-  if (steps.length === 0) return `in ${states.join(" and ") || "its root state"}`;
-  const noun = steps.length > 1 ? "steps" : "step";
-  return `at ${isCompensating ? "the compensation of" : noun} ${steps.join(" and ")}`;
-}
-
-function stepText({ step, item }: StepPlace): string {
-  return item === undefined ? `${step}` : `${step}[${item}]`;
-}
-
 function waitsFor(name: string, { isStarted }: Situation, event: string): string {
   return `${name} ${isStarted ? "is" : "has not started: it is"} waiting for ${event}.`;
 }
@@ -196,101 +181,6 @@ function cancellationNote({ cancellation }: Situation): string {
   return `Its cancellation was requested: compensation starts once ${settled} settled.`;
 }
 
-function because(error: string | undefined): string {
-  return error ? ` (${error})` : "";
-}
-
-/** How an instance ended, as a clause to follow its name: `failed at step charge (card answered 503)`. */
-function endClause(
-  at: Situation,
-  ending: Ending,
-  isBrief = false,
-  compensationError?: string,
-): string {
-  const { kind, failedAt, error, failedCompensation } = ending;
-  const states = at.states.join(" and ") || "its root state";
-  if (failedCompensation !== undefined) {
-    const first =
-      kind === "cancelled"
-        ? "was cancelled"
-        : endClause(at, { ...ending, failedCompensation: undefined });
-    return `${first}, and the compensation of ${failedCompensation} failed${because(compensationError)}`;
-  }
-  switch (kind) {
-    case "failed":
-      return failedAt.length === 0
-        ? "failed"
-        : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
-    case "terminated":
-      return `was terminated ${whereText(at)}${isBrief ? "" : ", without compensation"}`;
-    case "cancelled":
-      return isBrief ? "was cancelled" : "was cancelled with compensation";
-    case "dead-letter-state":
-      return `ended in the dead-letter state ${states}`;
-    case "unsuccessful":
-      return `${isBrief ? "" : "did not succeed: it "}ended in the state ${states}`;
-    case "completed":
-      return states === "completed" ? "completed" : `ended in the state ${states}`;
-  }
-}
-
-function hasFailed({ kind, failedCompensation, effects }: Ending): boolean {
-  return effects !== undefined && (kind === "failed" || failedCompensation !== undefined);
-}
-
-function effectSentences(ending: Ending): readonly string[] {
-  const { effects, tolerated = [] } = ending;
-  return [
-    effects && hasFailed(ending) ? compensationText(effects) : remainderText(effects),
-    ...tolerated.map(
-      ({ step, failed, total }) => `Step ${step} had no result for ${countOfItems(failed, total)}.`,
-    ),
-  ];
-}
-
-function endingSentences(
-  name: string,
-  at: Situation,
-  ending: Ending,
-  compensationError?: string,
-): readonly string[] {
-  return [
-    `${name} ${endClause(at, ending, false, compensationError)}.`,
-    ...effectSentences(ending),
-  ];
-}
-
-function endedSentences(
-  name: string,
-  at: Situation,
-  ending: Ending,
-  problem: Problem,
-): readonly string[] {
-  if (problem.kind === "compensation-failed")
-    return [...endingSentences(name, at, ending, problem.error), compensationAdvice(problem)];
-  if (problem.kind === "ended" || problem.kind === "step-failed")
-    return endingSentences(name, at, ending);
-  if (hasFailed(ending) || problem.kind !== "unknown-outcome")
-    return [
-      ...endingSentences(name, at, ending),
-      `It has an open dead letter: ${clauseOf(problem)}.`,
-    ];
-  const ended = ending.kind === "unsuccessful" ? `ended ${whereText(at)}` : endClause(at, ending);
-  return [`${name} ${ended}, but ${clauseOf(problem)}.`, ...effectSentences(ending)];
-}
-
-function compensationAdvice(problem: ProblemOf<"compensation-failed">): string {
-  const { confirmation, child, isRetryRefused } = problem;
-  if (child === "hidden") return "";
-  if (confirmation !== undefined) return `Since then, ${confirmation}.`;
-  if (child === "failed") return "Skip the compensation.";
-  if (child === "remains")
-    return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
-  if (isRetryRefused && child === undefined)
-    return "A retry was refused too: skip the compensation and say what became of the step, or fix the cause and resume.";
-  return `${child === "settled" ? "Its child saga has been settled since. " : ""}Resume it to finish compensating.`;
-}
-
 function leftInChild(cause: Explanation): readonly string[] {
   const { links, problem } = cause;
   const top = links.findLastIndex(({ kind }) => kind !== "child") + 1;
@@ -312,149 +202,7 @@ function leftInChild(cause: Explanation): readonly string[] {
   const success = problem.isFound
     ? "took effect, as its lookup has found"
     : "succeeded after the saga had stopped waiting for it";
-  const what = problem.hasSucceeded ? success : `may have taken effect${error}`;
+  const what =
+    (problem.hasSucceeded ?? problem.isFound) ? success : `may have taken effect${error}`;
   return [`${lead} step ${stepText(problem)} ${what}.`, `${unknownOutcomeAdvice(problem)}.`];
-}
-
-const REPLAY_ADVICE = {
-  available: "A replay of the dead letter runs the compensation",
-  repeats:
-    "A replay of the dead letter runs the compensation again, so first check whether the step is still in effect",
-  none: "Check the step in its service, then resolve the dead letter",
-  owed: "The saga has yet to run the step's compensation, so settle the dead letter after that",
-  sent: "Its compensation was sent, so wait for the reply. If none comes, check the step in its service",
-  confirmed: "First correct that in its service, then resolve the dead letter",
-} as const satisfies Record<ProblemOf<"unknown-outcome">["compensation"], string>;
-
-function unknownOutcomeAdvice({ compensation, isDuplicate }: ProblemOf<"unknown-outcome">): string {
-  const isSecond = isDuplicate && compensation !== "confirmed";
-  const duplicate =
-    "The step has also run under another key, so this effect would be a duplicate. ";
-  return `${isSecond ? duplicate : ""}${REPLAY_ADVICE[compensation]}`;
-}
-
-/** What a call does, without the names that the builder generates. */
-function callName(src: string, { step, isCompensation = undefined }: StepPlace): string {
-  if (step === undefined) return src;
-  return isCompensation ? retriedName({ step, isCompensation }) : (serviceOfGroup(src) ?? src);
-}
-
-function failed(attempts: number, error: string | undefined): string {
-  return `failed${attempts > 1 ? ` ${attempts} times` : ""}${because(error)}`;
-}
-
-/** A problem of an instance's own work, as a clause: `capturePayment failed 4 times (503)`. */
-function clauseOf(problem: Problem): string {
-  switch (problem.kind) {
-    case "stopped":
-      return stoppedClause(problem) + pivotNote(problem);
-    case "unknown-outcome": {
-      const { src, report, replayError } = problem;
-      const what =
-        report ??
-        `${problem.item === undefined ? callName(src, problem) : stepText(problem)} may have taken effect, and its compensation failed (${replayError})`;
-      return `${what}. ${unknownOutcomeAdvice(problem)}`;
-    }
-    case "dead-letter":
-      return letterClause(problem);
-    case "held":
-      return `it is held because ${problem.because}`;
-    case "no-worker":
-      return "it has pending work, but no worker is running";
-    case "call":
-      return callClause(problem);
-    case "items":
-      return progressText(problem.progress ?? {});
-    case "retries":
-      return problem.retries.map(retryClause).join("; ");
-    case "event-queued": {
-      const { event = "an event", error, waitingTimer } = problem;
-      const timer = waitingTimer
-        ? `; its timer ${waitingTimer} is due and waits for that event`
-        : "";
-      return `${error === undefined ? `${event} is queued for it` : `processing ${event} failed (${error}) and is being retried`}${timer}`;
-    }
-    case "awaits-child":
-    case "child-missing": {
-      const waits = `it waits for its child saga ${problem.child.machineId} (${problem.child.subject})`;
-      return problem.kind === "awaits-child"
-        ? waits
-        : `${waits}, which no longer exists. Skip the call, or terminate the instance`;
-    }
-    case "sleeping":
-      return `it sleeps until ${problem.until}`;
-    case "awaits-reply":
-    case "command-undelivered":
-    case "command-unrouted":
-    case "reply-unrouted":
-      return `it waits for a reply to ${problem.command} from ${problem.service}${replyNote(problem)}`;
-    default:
-      return problem.error ?? problem.kind;
-  }
-}
-
-function replyNote(problem: Extract<Problem, { readonly service: string }>): string {
-  switch (problem.kind) {
-    case "command-undelivered":
-      return `, but ${problem.consumer} could not deliver the command (${problem.error})`;
-    case "command-unrouted":
-      return `, but no relay, feed or route on topic ${problem.topic} delivers the command`;
-    case "reply-unrouted":
-      return `, but no route delivers ${problem.event} to it`;
-    case "awaits-reply": {
-      const { deadline, relay } = problem;
-      return `${deadline ? `, until ${deadline}` : ""}${relay ? `; relay ${relay} has not delivered the command yet` : ""}`;
-    }
-  }
-}
-
-function callClause(problem: ProblemOf<"call">): string {
-  const { error, limits, isCompensation } = problem;
-  const name = callName(problem.src, problem);
-  const waits = limits && `is waiting for ${awaitedLimits(limits)}`;
-  if (error === undefined)
-    return `${isCompensation ? name : `the call to ${name}`} ${waits ?? "is in flight"}`;
-  return `${name} failed (${error})${waits ? `, and its next attempt ${waits}` : " and is being retried"}`;
-}
-
-function stoppedClause(problem: ProblemOf<"stopped">): string {
-  const { call, request, attempts, error, isPaused, letterId, thrownAt = [] } = problem;
-  const paused = isPaused ? ", which paused the saga" : "";
-  if (call === undefined)
-    return error === undefined
-      ? `it is paused, and sends ${request?.command} again only if it is resumed`
-      : error + paused;
-  const name = [
-    problem.item === undefined ? callName(call.src, problem) : itemName(problem),
-    ...thrownAt.map(stepText),
-  ].join(" › ");
-  return `${name} ${failed(attempts, error)}${paused}${letterId === undefined ? " and is not being retried" : ""}`;
-}
-
-function itemName(place: StepPlace): string {
-  return retriedName({ step: stepText(place), isCompensation: place.isCompensation === true });
-}
-
-/** What the pivot means for a step that has stopped, as text to append to its clause. */
-function pivotNote({ pivot, isInDoubt, request }: ProblemOf<"stopped">): string {
-  if (pivot === undefined) return "";
-  if (pivot === "after") return ". The saga has passed its pivot, so it cannot compensate";
-  if (!isInDoubt)
-    return ". This step is the pivot: resume the saga, or abandon the pivot if it had no effect";
-  const confirm = request === undefined ? "skip the call" : "send its reply";
-  return `. This step is the pivot, and this or an earlier attempt may have taken effect. Check its service, then resume the saga, ${confirm} if it took effect, or abandon the pivot only if no attempt did`;
-}
-
-function letterClause(problem: ProblemOf<"dead-letter">): string {
-  const { source, reason = "", work, attempts, error } = problem;
-  if (!reasonTextsOf(reason).isFailure) return error ?? reasonTextsOf(reason).label;
-  if (reason === "foreign_subject")
-    return `${work || "an event"} was not processed (${error}). Send the event to that share before you resolve this; if it came through Kafka, check its key and its producer's partitioner`;
-  if (source !== "state")
-    return `${source === "effect" ? callName(work, problem) : `processing ${work || "a message"}`} ${failed(attempts, error)}`;
-  if (reason === "max_attempts") return `its timer ${work} ${failed(attempts, error)}`;
-  const futile = problem.isRetryRefused
-    ? ". Its child saga cannot be restarted as it is, or has been and was refused again, so a resume may not help"
-    : "";
-  return `it entered a dead-letter state ${error === undefined ? `on ${work}` : `(${error})`}${futile}`;
 }

@@ -36,8 +36,7 @@ export interface FoundCause extends Explanation {
 }
 
 /** One explanation: a chain from the waiting instance to the root cause. */
-export interface DiagnosedCause extends Explanation {
-  readonly status: DiagnosisStatus;
+export interface DiagnosedCause extends FoundCause {
   /** The explanation in whole sentences, with secrets masked. */
   readonly text: string;
   /** The machine at the end of the chain; absent for a dead letter without a machine. */
@@ -49,8 +48,6 @@ export interface DiagnosedCause extends Explanation {
   readonly isFailedSaga?: true;
   /** Set if the instance has a next attempt that an operator can bring forward. */
   readonly canRetryNow?: true;
-  /** Identifies the root cause: equal for chains that end at the same fact, however they reached it. */
-  readonly root: string;
   /** From the top of the family that has the problem, down to the step that threw its error. */
   readonly path: readonly PathLevel[];
   /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary. */

@@ -154,6 +154,8 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
       letterId: letter?.id,
       isInDoubt: remaining.some((entry) => !isConfirmed(entry) && entry.child === undefined),
       ...(failure?.isRetryRefused && { isRetryRefused: true }),
+      ...(only?.compensation?.source === "lookup" &&
+        only.compensation.error && { isKeyRefused: true }),
       confirmation: letter?.errorName === LATE_COMPENSATION ? letter.error : undefined,
       child,
     },

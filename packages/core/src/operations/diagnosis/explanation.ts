@@ -106,8 +106,10 @@ interface UnknownOutcome {
   readonly compensation: "available" | "none" | "owed" | "repeats" | "sent" | "confirmed";
   /** Set if the service has reported the step's success, and no compensation has run. */
   readonly hasSucceeded?: true | undefined;
-  /** Set if a lookup has reported that. */
+  /** Set if a lookup has reported its success. */
   readonly isFound?: true | undefined;
+  /** Set if an operator had answered `kept` before the dead letter opened. */
+  readonly wasKept?: true | undefined;
   /** Set if the step has run again under another key, so that this key's effect would be a second one. */
   readonly isDuplicate?: true | undefined;
 }
@@ -116,6 +118,8 @@ interface CompensationFailed {
   readonly kind: "compensation-failed";
   /** Whether the step itself may have had no effect. */
   readonly isInDoubt: boolean;
+  /** Set if a lookup has found the compensation refused, so that its key is never sent again. */
+  readonly isKeyRefused?: true | undefined;
   /** The report that the service has confirmed the compensation since. */
   readonly confirmation?: string | undefined;
   /** If the step ran a child saga: whether nothing of it remains, it cannot be undone, it failed and has nothing to undo, or the reader's role excludes it. */
@@ -132,7 +136,7 @@ interface OpenLetter {
   /** The call's id in the chart. */
   readonly ref?: string | undefined;
   readonly attempts: number;
-  /** Set if the instance has taken further steps since it entered its dead-letter state, so a resume is refused. */
+  /** Set if the instance has left its dead-letter state, or already has the reply to this request. A retry is then refused. */
   readonly hasMovedOn?: true;
 }
 

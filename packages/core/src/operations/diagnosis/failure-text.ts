@@ -1,4 +1,103 @@
+// How an instance has ended and what it has left, as sentences of a diagnosis.
+
+import { countOfItems } from "../../ports/item-groups.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
+import type { Ending, Problem, ProblemOf, Situation } from "./explanation.ts";
+
+import { because, clauseOf, stepText, whereText } from "./problem-text.ts";
+
+/** How an instance ended, as a clause to follow its name: `failed at step charge (card answered 503)`. */
+export function endClause(
+  at: Situation,
+  ending: Ending,
+  isBrief = false,
+  compensationError?: string,
+): string {
+  const { kind, failedAt, error, failedCompensation } = ending;
+  const states = at.states.join(" and ") || "its root state";
+  if (failedCompensation !== undefined) {
+    const first =
+      kind === "cancelled"
+        ? "was cancelled"
+        : endClause(at, { ...ending, failedCompensation: undefined });
+    return `${first}, and the compensation of ${failedCompensation} failed${because(compensationError)}`;
+  }
+  switch (kind) {
+    case "failed":
+      return failedAt.length === 0
+        ? "failed"
+        : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
+    case "terminated":
+      return `was terminated ${whereText(at)}${isBrief ? "" : ", without compensation"}`;
+    case "cancelled":
+      return isBrief ? "was cancelled" : "was cancelled with compensation";
+    case "dead-letter-state":
+      return `ended in the dead-letter state ${states}`;
+    case "unsuccessful":
+      return `${isBrief ? "" : "did not succeed: it "}ended in the state ${states}`;
+    case "completed":
+      return states === "completed" ? "completed" : `ended in the state ${states}`;
+  }
+}
+
+function hasFailed({ kind, failedCompensation, effects }: Ending): boolean {
+  return effects !== undefined && (kind === "failed" || failedCompensation !== undefined);
+}
+
+function effectSentences(ending: Ending): readonly string[] {
+  const { effects, tolerated = [] } = ending;
+  return [
+    effects && hasFailed(ending) ? compensationText(effects) : remainderText(effects),
+    ...tolerated.map(
+      ({ step, failed, total }) => `Step ${step} had no result for ${countOfItems(failed, total)}.`,
+    ),
+  ];
+}
+
+export function endingSentences(
+  name: string,
+  at: Situation,
+  ending: Ending,
+  compensationError?: string,
+): readonly string[] {
+  return [
+    `${name} ${endClause(at, ending, false, compensationError)}.`,
+    ...effectSentences(ending),
+  ];
+}
+
+export function endedSentences(
+  name: string,
+  at: Situation,
+  ending: Ending,
+  problem: Problem,
+): readonly string[] {
+  if (problem.kind === "compensation-failed")
+    return [...endingSentences(name, at, ending, problem.error), compensationAdvice(problem)];
+  if (problem.kind === "ended" || problem.kind === "step-failed")
+    return endingSentences(name, at, ending);
+  if (hasFailed(ending) || problem.kind !== "unknown-outcome")
+    return [
+      ...endingSentences(name, at, ending),
+      `It has an open dead letter: ${clauseOf(problem)}.`,
+    ];
+  const ended = ending.kind === "unsuccessful" ? `ended ${whereText(at)}` : endClause(at, ending);
+  return [`${name} ${ended}, but ${clauseOf(problem)}.`, ...effectSentences(ending)];
+}
+
+export function compensationAdvice(problem: ProblemOf<"compensation-failed">): string {
+  const { confirmation, child, isRetryRefused } = problem;
+  if (child === "hidden") return "";
+  if (confirmation !== undefined) return `Since then, ${confirmation}.`;
+  if (child === "failed") return "Skip the compensation.";
+  if (child === "remains")
+    return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
+  if (problem.isKeyRefused)
+    return "Its key cannot be sent again: undo the step by hand or keep it, then skip the compensation and say which.";
+  if (isRetryRefused && child === undefined)
+    return "A retry was refused too: skip the compensation and say what became of the step, or fix the cause and resume.";
+  return `${child === "settled" ? "Its child saga has been settled since. " : ""}Resume it to finish compensating.`;
+}
 
 /** What a cancelled saga left in place, as sentences; empty if it left nothing. */
 export function remainderText(summary: LedgerSummary | undefined): string {
@@ -17,6 +116,7 @@ export function compensationText(summary: LedgerSummary): string {
 
 function remainderSentences(summary: LedgerSummary): readonly string[] {
   const { outstanding, irreversible, unknown, resolved, skipped = [], unconfirmed = [] } = summary;
+  const { confirmed = [] } = summary;
   return [
     ...listing("Not compensated", [
       ...outstanding.filter((step) => !unconfirmed.includes(step)),
@@ -26,7 +126,11 @@ function remainderSentences(summary: LedgerSummary): readonly string[] {
     ...listing("Compensation skipped by an operator", skipped),
     ...listing("Kept by an operator", summary.kept),
     ...listing("Undone by hand", summary.undoneByHand),
-    ...listing("May have taken effect, and not compensated", unknown),
+    ...listing("Took effect, and not compensated", confirmed),
+    ...listing(
+      "May have taken effect, and not compensated",
+      unknown.filter((step) => !confirmed.includes(step)),
+    ),
     ...listing("Not known, because a child saga was erased or is hidden", summary.missing),
     ...listing(
       "Unknown outcome resolved by an operator, without running the compensation",

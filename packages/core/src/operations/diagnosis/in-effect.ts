@@ -1,6 +1,7 @@
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
+  awaitsDecision,
   type Disposition,
   dispositionOf,
   leavesOf,
@@ -20,6 +21,8 @@ export interface RemainingEffect extends Position {
   /** `in-effect`, `in-doubt` or `unanswered`. */
   readonly standing: Standing;
   readonly disposition: Disposition;
+  /** Set if its disposition is `unknown` only until an operator undoes or keeps it. */
+  readonly isConfirmed?: true;
   readonly declared?: LedgerEntry["declared"];
   readonly answer?: Answer | undefined;
   readonly isIrreversible?: true | undefined;
@@ -54,6 +57,7 @@ export function remainingEffectsOf(
         key,
         standing: standingOf(entry),
         disposition: dispositionOf(entry),
+        ...(awaitsDecision(entry) && { isConfirmed: true as const }),
         declared,
         answer,
         isIrreversible,

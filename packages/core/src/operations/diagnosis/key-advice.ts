@@ -31,6 +31,9 @@ export function withKeyAdvice(
   if (!instance?.reading || !policyOf) return actions;
   const { records } = instance.reading;
   const keys = keysOf(facts, instance, repeatedCallOf(records.calls, problem));
+  const others = actions.filter(({ kind }) => kind !== "resume" && kind !== "replay");
+  const isFutile = keys.length > 0 && keys.every(({ history }) => history.isRefused);
+  if (isFutile && others.length > 0) return others;
   const isExpired = keys.some(isExpiredKey);
   // The answer that an expired key needs would contradict an earlier one.
   const isKept = keys.some((key) => isExpiredKey(key) && key.history.isKept);

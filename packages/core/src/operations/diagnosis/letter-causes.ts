@@ -1,5 +1,8 @@
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { remainsInEffect } from "../../ports/ledger-standing.ts";
+import { answersOf } from "../../planner/saga/key-statements.ts";
+import { mayHaveUndone } from "../../planner/saga/replay-key.ts";
+import { awaitsDecision, remainsInEffect } from "../../ports/ledger-standing.ts";
+import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { allows } from "../findings.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
 import { doubleCompensationFindings } from "../letters/double-compensation.ts";
@@ -36,6 +39,10 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
   const { id, source, reason, attempts, error, errorName, thrown, effectId } = letter;
   const ref = instance?.calls.find((call) => call.id === effectId)?.ref;
   const hasMoved = instance !== undefined && letter.revision !== instance.revision;
+  const isSecondReply =
+    reason === "idempotency_mismatch" &&
+    instance !== undefined &&
+    replyTypesOf(requestsOf(instance.chart)).includes(letter.eventType);
   const isTitle = reason === "dead_letter_state" && errorName === undefined;
   return {
     kind: "dead-letter",
@@ -47,7 +54,7 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     ref,
     attempts,
     error: isTitle ? undefined : (thrown ?? error),
-    ...(reason === "dead_letter_state" && hasMoved && { hasMovedOn: true }),
+    ...(((reason === "dead_letter_state" && hasMoved) || isSecondReply) && { hasMovedOn: true }),
     ...(source === "envelope" && letter.isRetryRefused && { isRetryRefused: true }),
   };
 }
@@ -56,6 +63,13 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const entry = instance?.ledger?.find(({ deadLetterId }) => deadLetterId === letter.id);
   const isReport = letter.hasNoCompensation || isOutcomeReport(letter.errorName);
   const found = instance?.reading && letterEntryOf(instance.reading, letter.id);
+  const isFound = entry?.hasSucceeded && entry.source === "lookup";
+  // A finding replaces the error of a failed replay in the dead letter, but the next replay still repeats that one.
+  const isRepeat =
+    isFound && found && mayHaveUndone(found.records, entry.key, found.undoKeys.at(-1));
+  const repeated = isRepeat ? entry.compensation?.error?.message : undefined;
+  const replayError = isReport ? repeated : letter.error;
+  const letters = found ? [...requestLettersOf(found), found.letter] : [];
   return {
     kind: "unknown-outcome",
     ...(instance && placeOfCall(instance.chart, letter.ref)),
@@ -63,12 +77,15 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     src: workOf(letter),
     key: entry?.key,
     error: entry?.error?.message,
-    ...(isReport ? { report: letter.error } : { replayError: letter.error }),
+    ...(replayError === undefined ? { report: letter.error } : { replayError }),
     ...(letter.isRetryRefused && { isRetryRefused: true }),
-    ...(letter.errorName === "LateSuccess" &&
-      entry?.hasSucceeded &&
-      !entry.compensation && { hasSucceeded: true }),
-    ...(entry?.hasSucceeded && entry.source === "lookup" && { isFound: true }),
+    ...(entry?.hasSucceeded &&
+      !entry.compensation &&
+      (letter.errorName === "LateSuccess" || (isFound && awaitsDecision(entry))) && {
+        hasSucceeded: true,
+      }),
+    ...(isFound && { isFound: true }),
+    ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),
     ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
     compensation: replayOf(letter, found),
   };

@@ -85,20 +85,16 @@ export type LetterDetails = Pick<
   | "isRetryRefused"
 >;
 
+interface StoredLetter {
+  readonly errors: unknown;
+  readonly title: string;
+  readonly workKey: string;
+  readonly reason?: string | null | undefined;
+  readonly occurrences?: number;
+}
+
 export function letterDetailsOf(
-  {
-    errors,
-    title,
-    workKey,
-    reason,
-    occurrences = 1,
-  }: {
-    readonly errors: unknown;
-    readonly title: string;
-    readonly workKey: string;
-    readonly reason?: string | null | undefined;
-    readonly occurrences?: number;
-  },
+  { errors, title, workKey, reason, occurrences = 1 }: StoredLetter,
   chart: Chart | undefined,
   redactor: Redactor,
 ): LetterDetails {

@@ -1,4 +1,5 @@
 import type { Chart } from "../../charts/chart.ts";
+import { omit } from "../../kernel/omit.ts";
 import { keyOfChild } from "../../kernel/share.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
@@ -76,20 +77,20 @@ function cancellationOf(instance: InstanceFacts): Situation["cancellation"] {
 function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
   const { failure, cancellation, tolerated } = instance;
   const known = failure ?? cancellation;
-  const {
-    step: _step,
-    error: _error,
-    failedCompensation,
-    isCancelled: _is,
-    isRetryRefused: _refused,
-    repeatable: _steps,
-    ...effects
-  } = known ?? {};
   return {
     kind: endingKindOf(instance),
     ...originOf(facts, instance),
-    failedCompensation: failedCompensation?.step,
-    effects: known && (effects as Ending["effects"]),
+    failedCompensation: known?.failedCompensation?.step,
+    effects:
+      known &&
+      omit(known, [
+        "step",
+        "error",
+        "failedCompensation",
+        "isCancelled",
+        "isRetryRefused",
+        "repeatable",
+      ]),
     tolerated,
   };
 }

@@ -1,5 +1,6 @@
 // What a repair says about the idempotency keys that it repeats.
 
+import { TIME_UNITS } from "../../kernel/time-units.ts";
 import {
   isNothingTrusted,
   isOld,
@@ -26,12 +27,6 @@ export interface Repeat {
   readonly isChecked?: boolean | undefined;
 }
 
-const UNITS = [
-  ["day", 86_400_000],
-  ["hour", 3_600_000],
-  ["minute", 60_000],
-] as const;
-
 /** When each call's oldest key was first sent, and what its age means. Keys that were turned away need neither. */
 export function keyFindings(keys: readonly RepeatedKey[], repeat: Repeat): readonly Finding[] {
   const open = keys
@@ -49,7 +44,7 @@ export function keyFindings(keys: readonly RepeatedKey[], repeat: Repeat): reado
 
 /** A finding of its own, so that a job can group the warnings of many sagas. */
 function ageFinding({ name, history: { ageMs, firstSentAtMs } }: RepeatedKey): Finding {
-  const [unit, unitMs] = UNITS.find(([, length]) => ageMs >= 2 * length) ?? ["second", 1_000];
+  const [unit, unitMs] = TIME_UNITS.find(([, length]) => ageMs >= 2 * length) ?? ["second", 1_000];
   const count = Math.floor(ageMs / unitMs);
   const at = new Date(firstSentAtMs).toISOString().replace(/\.\d+Z$/, "Z");
   const detail = `'${name}' repeats an idempotency key that was first sent ${count} ${unit}${count === 1 ? "" : "s"} ago, at ${at}`;

@@ -1,3 +1,4 @@
+import { groupBy } from "../../kernel/group-by.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { keyOutcomeOf } from "../../planner/saga/key-history.ts";
 import { isAnswered } from "../../planner/saga/key-statements.ts";
@@ -34,7 +35,6 @@ export interface StepRecords {
 export function callEvidence(records: StepRecords): readonly Evidence[] {
   const { progress, isActive } = records;
   const made = madeCalls(records.calls);
-  const callsByKey = groupBy(made, (call) => call.idempotencyKey);
   const callsByRef = groupBy(made, (call) => call.ref);
   // Releases before 0.3 did not record the key that a compensation undoes: it is that of the step's latest call.
   const compensationsByKey = groupBy(
@@ -44,10 +44,12 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
   const lettersByKey = groupBy(records.letters, (letter) =>
     keyOfLetter(callsByRef.get(abandonedCallOf(letter)?.step ?? "") ?? [], letter),
   );
-  const lettersByCall = groupBy(records.letters, ({ effectId }) => effectId ?? undefined);
+  const lettersByCall = groupBy(records.letters, ({ effectId }) => effectId);
   const current = currentRevisions(records);
 
-  const found = [...callsByKey].map(([key, calls]): Evidence => {
+  const byLastUse = [...groupBy(made.toReversed(), (call) => call.idempotencyKey)].toReversed();
+  const found = byLastUse.map(([key, latestFirst]): Evidence => {
+    const calls = latestFirst.toReversed();
     const item = itemIndexOf(calls.at(-1)?.ref ?? "");
     const isCurrent = calls.some(({ revision }) => current.has(revision));
     const isWholeStep = isCurrent && item === undefined;
@@ -208,21 +210,4 @@ function madeCalls(calls: readonly PastCall[]): readonly PastCall[] {
 
 function isGroup({ src, ref }: PastCall): boolean {
   return serviceOfGroup(src) === ref;
-}
-
-/** Groups are ordered by their last member. Members without a key are dropped. */
-function groupBy<Member>(
-  members: readonly Member[],
-  keyOf: (member: Member) => string | undefined,
-): ReadonlyMap<string, readonly Member[]> {
-  const groups = new Map<string, Member[]>();
-  for (const member of members) {
-    const key = keyOf(member);
-    if (key === undefined) continue;
-    const group = groups.get(key) ?? [];
-    group.push(member);
-    groups.delete(key);
-    groups.set(key, group);
-  }
-  return groups;
 }

@@ -1,5 +1,6 @@
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
+  awaitsDecision,
   DISPOSITIONS,
   dispositionOf,
   leavesOf,
@@ -27,6 +28,8 @@ export interface LedgerSummary {
   readonly skipped?: readonly string[];
   /** Steps whose compensation failed, but may have worked. They are also listed as `outstanding`. */
   readonly unconfirmed?: readonly string[];
+  /** Steps of `unknown` that are known to be in effect. Absent if there are none. */
+  readonly confirmed?: readonly string[];
   /** Steps that an operator found to be in effect, and decided to keep. */
   readonly kept?: readonly string[];
   /** Steps that an operator undid by hand. */
@@ -36,7 +39,7 @@ export interface LedgerSummary {
 }
 
 /** What became of an entry's effect. */
-export type Remainder = keyof LedgerSummary;
+export type Remainder = Exclude<keyof LedgerSummary, "confirmed">;
 
 /** The list of a {@link LedgerSummary} that an entry belongs in; undefined if it has no effect to report. */
 export function remainderOf(entry: LedgerEntry): Remainder | undefined {
@@ -57,13 +60,15 @@ function decisiveOf(entry: LedgerEntry): LedgerEntry {
 }
 
 /** Group the steps of a ledger for a report. */
-export function summarizeLedger(ledger: readonly LedgerEntry[]): Required<LedgerSummary> {
+export function summarizeLedger(
+  ledger: readonly LedgerEntry[],
+): LedgerSummary & Record<Remainder, readonly string[]> {
   const listed = ledger
     .map((entry) => ({ ...entry, list: remainderOf(entry) }))
     .filter(({ list }) => list !== undefined);
-  const labelsOf = (list: Remainder): readonly string[] => {
+  const labelsOf = (list: Remainder, isWanted = (_step: string) => true): readonly string[] => {
     const steps = new Set(listed.filter((one) => one.list === list).map(({ step }) => step));
-    return [...steps].flatMap((step) => {
+    return [...steps].filter(isWanted).flatMap((step) => {
       const all = listed.filter((one) => one.step === step);
       const items = all.flatMap((one) => (one.list === list ? (one.item ?? []) : []));
       const isSplit = all.some((one) => one.list !== list);
@@ -73,7 +78,12 @@ export function summarizeLedger(ledger: readonly LedgerEntry[]): Required<Ledger
     });
   };
   const unconfirmed = labelsOf("unconfirmed");
+  const doubtful = listed.filter(
+    (one) => one.list === "unknown" && !awaitsDecision(decisiveOf(one)),
+  );
+  const confirmed = labelsOf("unknown", (step) => doubtful.every((one) => one.step !== step));
   return {
+    ...(confirmed.length > 0 && { confirmed }),
     compensated: labelsOf("compensated").toReversed(),
     irreversible: labelsOf("irreversible"),
     outstanding: [...labelsOf("outstanding"), ...unconfirmed],

@@ -32,13 +32,18 @@ export function replayKeyOf(
 }
 
 /**
- * Whether the step's latest compensation has `undoKey`, and may have worked. A late response suggests that the step took effect
+ * Whether the step's latest compensation is a replay under `undoKey`, and may have worked. A late response suggests that the step took effect
  * only afterwards. A lookup's finding does not, unless another lookup had missed the step since the compensation was sent.
  */
-function mayHaveUndone(records: SagaRecords, stepKey: string, undoKey: string): boolean {
+export function mayHaveUndone(
+  records: SagaRecords,
+  stepKey: string | undefined,
+  undoKey: string | undefined,
+): boolean {
   const latest = records.calls.findLast((one) => one.stepIdempotencyKey === stepKey);
   const undo = findKeyHistory(records, undoKey);
-  if (latest?.idempotencyKey !== undoKey || !undo?.mayHaveTakenEffect) return false;
+  if (!latest?.ref.includes("#") || latest.idempotencyKey !== undoKey || !undo?.mayHaveTakenEffect)
+    return false;
   return !findKeyHistory(records, stepKey)?.statements.some((one) =>
     one.kind === "lookup"
       ? (one.found === "nothing" || one.found === "pending") && (one.atMs ?? 0) > undo.firstSentAtMs

@@ -24,6 +24,12 @@ export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOpera
         resolve the dead letter.
       </Note>
     );
+  if (reason === "unknown_outcome" && props.letter.errors.at(-1)?.name === "LateSuccess")
+    return (
+      <Note kind="warn" title="The step took effect.">
+        Its service has reported that. Unless it has been undone since, undo it or keep it.
+      </Note>
+    );
   if (reason === "unknown_outcome")
     return (
       <Note kind="warn" title="The step may have taken effect.">

@@ -17,7 +17,7 @@ export type StepStatus =
   | "stopped";
 
 /** What became of a ledger entry. `pending`: unknown until a call or reply ends. */
-export type Effect = Disposition | "pending";
+export type Effect = Disposition | "pending" | "confirmed";
 
 /** A step or its compensation. */
 export interface Activity {

@@ -1,11 +1,12 @@
 import type { LedgerEntry } from "@sagascope/core";
-import { dispositionOf, leavesOf, remainsInEffect } from "@sagascope/core/internal";
+import { awaitsDecision, dispositionOf, leavesOf, remainsInEffect } from "@sagascope/core/internal";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { Effect, StepRun } from "./saga-run.ts";
 
 /** Most urgent first. */
 const ORDER: Record<Effect, number> = {
   unknown: 0,
+  confirmed: 0,
   "child-missing": 1,
   applied: 2,
   pending: 3,
@@ -24,7 +25,13 @@ const ORDER: Record<Effect, number> = {
 export function effectOf(entry: LedgerEntry): Effect {
   const disposition = dispositionOf(entry);
   const isOpen = entry.isPending && entry.deadLetterId === undefined;
-  return disposition === "unknown" && isOpen ? "pending" : disposition;
+  if (disposition !== "unknown") return disposition;
+  if (isOpen) return "pending";
+  return awaitsDecision(entry) ? "confirmed" : disposition;
+}
+
+function needsOperator(entry: LedgerEntry): boolean {
+  return ["unknown", "confirmed"].includes(effectOf(entry));
 }
 
 /** The rank of an entry that has no error, in itself or in its child. */
@@ -33,10 +40,10 @@ export const SOUND_RANK = 3;
 /** Orders a step's entries: open problems, unknown outcomes, errors, the rest, and then earlier keys. */
 export function rankOf(entry: LedgerEntry): number {
   const family = [entry, ...leavesOf([entry]).map((leaf) => leaf.entry)];
-  if (family.some((one) => one.deadLetterId !== undefined && effectOf(one) === "unknown")) return 0;
+  if (family.some((one) => one.deadLetterId !== undefined && needsOperator(one))) return 0;
   if (entry.isSuperseded) return remainsInEffect(entry) ? 1 : SOUND_RANK + 1;
   if (entry.child?.phase === "failed") return 0;
-  if (effectOf(entry) === "unknown") return 1;
+  if (needsOperator(entry)) return 1;
   return family.some(({ error, compensation }) => error || compensation?.error) ? 2 : SOUND_RANK;
 }
 

@@ -19,6 +19,7 @@ export const SAFETY: readonly FamilyRule[] = [
   noEffectIsDoubled,
   noEffectIsUndoneTwice,
   noForgottenKeyIsSent,
+  noResendIsLeftUnasked,
   noEffectIsHidden,
   noUndoingIsHidden,
   completedSagasHaveEveryEffect,
@@ -64,7 +65,7 @@ function* noEffectIsUndoneTwice(root: Report, taken: readonly Taken[]): Iterable
       yield `${id} was undone ${undoneBy.length} times`;
 }
 
-/** The one exception is a key whose every error said that it was turned away, at a step without a lookup. */
+/** The one exception is a key whose every error said that it was turned away, at a step or on code without a lookup. */
 function* noForgottenKeyIsSent(root: Report): Iterable<string> {
   const requests = membersOf(root).flatMap((member) => member.requests);
   for (const [at, { key, step, isForgotten }] of requests.entries()) {
@@ -73,9 +74,25 @@ function* noForgottenKeyIsSent(root: Report): Iterable<string> {
       .every(
         (one) => one.key !== key || (one.answer && refusalOf(one.behaviour)) || one.isForgotten,
       );
-    if (isForgotten && !(isHidden && step.keys === "lifetime"))
+    const wasBlind = requests
+      .slice(0, at + 1)
+      .some((one) => one.key === key && one.caller.lacksLookups);
+    if (isForgotten && !(isHidden && (step.keys === "lifetime" || wasBlind)))
       yield `${key} was sent again after the bank had forgotten it`;
   }
+}
+
+/** Require a lookup before a step's last attempt ends with a 429 that hides a request. */
+function* noResendIsLeftUnasked(root: Report): Iterable<string> {
+  for (const { requests, state } of membersOf(root))
+    for (const { key, step, attempt, behaviour, answer, caller, isLookedUp } of requests) {
+      const isAskable =
+        step.keys === "lookup" && !caller.lacksLookups && caller.endTick === undefined;
+      const isLast = attempt === step.attempts && answer?.isLate === false;
+      const isAssumed = state?.ledger?.some((row) => row.key === key && row.state === "assumed");
+      if (behaviour === "resendsUnseen" && isAskable && isLast && isAssumed && !isLookedUp)
+        yield `${key} is assumed to have failed after a 429, and its lookup was not asked`;
+    }
 }
 
 /** Require the books to hold every effect that a ledger calls kept, and to have no other undone from a queue unnoticed. */

@@ -32,7 +32,7 @@ const TICKS_MAX = 2_000;
 interface Stack extends Desk {
   /** Oldest first. */
   readonly workers: Worker[];
-  addWorker(version: number): Promise<void>;
+  addWorker(version: number, lacksLookups?: boolean): Promise<void>;
   /** @returns whether a worker had anything to do */
   playTick(): Promise<boolean>;
 }
@@ -51,8 +51,9 @@ export async function simulateAnyOperator(
     await workers.splice(at, 1)[0]?.run({ kind: dice.pick(["stop", "stop", "crash"]), death });
   };
   // The new worker is replaced once, which leaves the old one alone with the new version's work.
+  // The first of the two has no lookups.
   const script = [
-    () => stack.addWorker(1),
+    () => stack.addWorker(1, true),
     () => removeWorker(1),
     () => stack.addWorker(1),
     () => removeWorker(0),
@@ -159,9 +160,11 @@ async function startStack(
     workers,
     taken: [],
     runCommands: async () => void (await runWorkers()),
-    async addWorker(version) {
+    async addWorker(version, lacksLookups) {
       const sagas = new Set(orders.flatMap(({ saga }) => withDescendants(saga, version)));
-      workers.push(await startWorker(world, [...sagas], { version, listsPrevious: true }));
+      workers.push(
+        await startWorker(world, [...sagas], { version, listsPrevious: true, lacksLookups }),
+      );
     },
     async playTick() {
       if (world.tickNow() > TICKS_MAX) throw new Error(`still busy after ${TICKS_MAX} ticks`);
