@@ -10,10 +10,10 @@ import {
   LookupRefusedError,
 } from "../planner/errors.ts";
 import { type Asked, decideKey } from "../planner/saga/key-decision.ts";
-import { type KeyHistory, keyHistoryOf } from "../planner/saga/key-history.ts";
-import { wasTurnedAway } from "../planner/saga/key-statements.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
+import { type KeyHistory, keyHistoryOf } from "../ports/key-history.ts";
 import type { KeyNote } from "../ports/key-notes.ts";
+import { wasTurnedAway } from "../ports/key-statements.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { keyFactsOf } from "../projects/declared-keys.ts";
 import { askProvider, type Question, type Reply, recordReply } from "./ask-provider.ts";

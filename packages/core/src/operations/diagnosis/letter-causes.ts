@@ -1,6 +1,6 @@
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { answersOf } from "../../planner/saga/key-statements.ts";
 import { mayHaveUndone } from "../../planner/saga/replay-key.ts";
+import { answersOf } from "../../ports/key-statements.ts";
 import { awaitsDecision, remainsInEffect } from "../../ports/ledger-standing.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { allows } from "../findings.ts";

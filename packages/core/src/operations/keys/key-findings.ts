@@ -7,7 +7,7 @@ import {
   needsAnswer,
   predictKey,
 } from "../../planner/saga/key-decision.ts";
-import type { KeyHistory } from "../../planner/saga/key-history.ts";
+import type { KeyHistory } from "../../ports/key-history.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
 import { type Finding, finding } from "../findings.ts";
 

@@ -1,8 +1,8 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
-import { type KeyOutcome, keyOutcomeOf } from "../../planner/saga/key-history.ts";
-import { isAnswered } from "../../planner/saga/key-statements.ts";
+import { type KeyOutcome, keyOutcomeOf } from "../../ports/key-history.ts";
+import { isAnswered } from "../../ports/key-statements.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";

@@ -1,8 +1,8 @@
 import { groupBy } from "../../kernel/group-by.ts";
 import type { JsonObject } from "../../kernel/json.ts";
-import { keyOutcomeOf } from "../../planner/saga/key-history.ts";
-import { isAnswered } from "../../planner/saga/key-statements.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
+import { keyOutcomeOf } from "../../ports/key-history.ts";
+import { isAnswered } from "../../ports/key-statements.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
 import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
 import { firstRevisionOf } from "../../ports/saga-snapshot.ts";

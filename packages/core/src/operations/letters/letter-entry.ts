@@ -1,4 +1,4 @@
-import { isAnswered } from "../../planner/saga/key-statements.ts";
+import { isAnswered } from "../../ports/key-statements.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LetterRecord, PastLetter } from "../../ports/records.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";

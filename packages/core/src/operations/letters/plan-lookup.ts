@@ -1,8 +1,8 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { type MachineRuntime, versionOf } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
-import { findKeyHistory } from "../../planner/saga/key-history.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
+import { findKeyHistory } from "../../ports/key-history.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, EffectRecord, LetterRecord, PastCall } from "../../ports/records.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";

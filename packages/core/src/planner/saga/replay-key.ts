@@ -1,7 +1,7 @@
 import { groupKeyOf } from "../../ports/item-groups.ts";
+import { findKeyHistory } from "../../ports/key-history.ts";
 import type { EarlierCall, SagaRecords } from "../../ports/records.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
-import { findKeyHistory } from "./key-history.ts";
 
 /** The idempotency key under which a replay compensates an abandoned call. */
 export interface ReplayKey {
