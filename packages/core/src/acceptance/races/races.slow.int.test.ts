@@ -24,7 +24,7 @@ const SAMPLE: readonly string[] = [
   "paused call in a child / skip / finding applied",
   "paused request in a child / resume / compensate at the parent",
   "paused pivot / abandon pivot / late refusal",
-  "retrying after the pivot / retry / cancel",
+  "retrying after the pivot / cancel / retry",
   "stopped after the pivot / resume / skip",
   "call in backoff / retry / timer",
   "overdue request in a child / compensate at the parent / timer",
