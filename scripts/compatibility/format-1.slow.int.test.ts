@@ -1,56 +1,27 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import {
-  startWorker,
-  type WorkerProcess,
-} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { describe, expect, it, vi } from "vitest";
 import { compareDocuments } from "../../packages/core/src/asyncapi/compare-documents.ts";
 import {
   machineDocumentOf,
   systemDocumentOf,
 } from "../../packages/core/src/projects/project-documents.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
 import { eventually, publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
 import project from "./format-1/project.ts";
-import {
-  expectLosslessMigration,
-  restoreDatabase,
-  runCommand,
-  SETTINGS,
-} from "./released-database.ts";
+import { expectLosslessMigration } from "./released-database.ts";
+import { SOON, useFormat } from "./use-format.ts";
 
-const SOON = { timeout: 50_000 };
-
-let database: TestDatabase;
-let worker: WorkerProcess | undefined;
-
-beforeAll(async () => {
-  database = await restoreDatabase("format-1");
-});
-afterAll(async () => {
-  await worker?.kill();
-  await database.drop();
-});
-
-const rows = async (text: string) => (await database.pool.query(text)).rows;
+const fixture = useFormat("format-1");
+const { rows, cli } = fixture;
 
 const snapshotOf = async (subject: string) =>
   (await rows(`SELECT snapshot FROM sagascope.instance WHERE subject = '${subject}'`))[0].snapshot;
 
-const cli = (...argv: string[]) => runCommand(database, argv);
-
 describe("a database written by an older Sagascope version (format 1)", () => {
   it("migrates to the current schema with every stored value unchanged", async () => {
-    await expectLosslessMigration(database);
+    await expectLosslessMigration(fixture.database);
   });
 
   it("has its running saga finished with the stored idempotency key, without repeating a finished step", async () => {
-    worker = startWorker(
-      database.url,
-      "",
-      new URL("format-1/project.ts", import.meta.url),
-      SETTINGS,
-    );
-    await worker.started;
+    await fixture.startWorker();
     await expect
       .poll(() => snapshotOf("loan-1"), SOON)
       .toMatchObject({
@@ -88,7 +59,14 @@ describe("a database written by an older Sagascope version (format 1)", () => {
   });
 
   it("has its pending event delivered, a redelivery ignored, and its feed resumed", async () => {
-    await publish(database.pool, "commands", "book", "account-1", { amount: 10 }, { id: "e-1" });
+    await publish(
+      fixture.database.pool,
+      "commands",
+      "book",
+      "account-1",
+      { amount: 10 },
+      { id: "e-1" },
+    );
     await eventually(
       "an empty backlog",
       async () => (await rows("TABLE sagascope.delivery")).length === 0,
@@ -113,7 +91,7 @@ describe("a database written by an older Sagascope version (format 1)", () => {
   });
 
   it("lets an existing user sign in with the same password and role", async () => {
-    vi.stubEnv("DATABASE_URL", database.url);
+    vi.stubEnv("DATABASE_URL", fixture.database.url);
     vi.stubEnv("PORT", "3999");
     vi.stubEnv("BETTER_AUTH_SECRET", "a secret of a test that is long enough");
     const { serveAuth } = await import("@/server/auth/serve-auth.ts");

@@ -1,70 +1,27 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import os from "node:os";
-import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  startWorker,
-  type WorkerProcess,
-} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { describe, expect, it } from "vitest";
 import { parseChart } from "../../packages/core/src/charts/parse-chart.ts";
 import { structureHashOf } from "../../packages/core/src/charts/structure-hash.ts";
-import type { Client } from "../../packages/core/src/client/client.ts";
 import { checkDeploy } from "../../packages/core/src/operations/deploy/check-deploy.ts";
 import { defineProject } from "../../packages/core/src/projects/define-project.ts";
 import { sagaBuilder } from "../../packages/core/src/sagas/saga-builder.ts";
-import { createClient } from "../../packages/core/src/stores/create-client.ts";
 import { listHistory } from "../../packages/core/src/stores/postgres/instances/list-history.ts";
 import { listVersionsInUse } from "../../packages/core/src/stores/postgres/projects/list-versions-in-use.ts";
 import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
 import project from "./format-2/project.ts";
-import {
-  expectLosslessMigration,
-  restoreDatabase,
-  runCommand,
-  SETTINGS,
-} from "./released-database.ts";
+import { expectLosslessMigration } from "./released-database.ts";
+import { SOON, useFormat } from "./use-format.ts";
 
-const SOON = { timeout: 50_000 };
 const OLD_LEDGER = new URL("format-2/ledger.txt", import.meta.url);
 
-let database: TestDatabase;
-let client: Client;
-let ledger: string;
-let worker: WorkerProcess | undefined;
-
-beforeAll(async () => {
-  database = await restoreDatabase("format-2");
-  client = createClient({ databaseUrl: database.url });
-  ledger = path.join(mkdtempSync(path.join(os.tmpdir(), "sagascope-ledger-")), "ledger.txt");
-  writeFileSync(ledger, "");
-});
-afterAll(async () => {
-  await worker?.kill();
-  await client.close();
-  await database.drop();
-  rmSync(path.dirname(ledger), { recursive: true });
-});
-
-const rows = async (text: string) => (await database.pool.query(text)).rows;
-const cli = (...argv: string[]) => runCommand(database, argv);
-const resultOf = (machine: string, subject: string) =>
-  client.result(machine, subject, { timeoutMs: SOON.timeout });
-
-/** A subject's calls since the upgrade, as `<service> <idempotency key>`. */
-function callsOf(subject: string, file: string | URL = ledger): string[] {
-  const lines = readFileSync(file, "utf8").split(/\r?\n/);
-  return lines
-    .filter((line) => line.startsWith(`${subject} `))
-    .map((line) => line.slice(subject.length + 1));
-}
+const fixture = useFormat("format-2", "TRAVEL_LEDGER");
+const { rows, cli, resultOf, callsOf } = fixture;
 
 const lastCallOfRelease = (subject: string) => callsOf(subject, OLD_LEDGER).at(-1);
 
 // Calls that the release had not yet made must get the same idempotency keys that the release would have given them.
 describe("after upgrading a database written by an older Sagascope version (format 2)", () => {
   it("the migration leaves every stored value unchanged", async () => {
-    await expectLosslessMigration(database);
+    await expectLosslessMigration(fixture.database);
   });
 
   it("the stored charts have the same structure hashes as the charts that the current code builds", async () => {
@@ -79,7 +36,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("the deploy check accepts instances of an old chart version only with the code that was current at the upgrade", async () => {
-    const inUse = await listVersionsInUse(fromPgPool(database.pool), "travel");
+    const inUse = await listVersionsInUse(fromPgPool(fixture.database.pool), "travel");
     const verdictWith = (version: string) => {
       const rental = sagaBuilder("rental", { version })
         .step("inspect", { invoke: async () => null })
@@ -94,14 +51,10 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("an instance whose version's code is missing is reported, and finishes once that code is deployed", async () => {
-    await expect(client.result("rental", "held", { timeoutMs: 1 })).rejects.toThrow(
+    await expect(fixture.client.result("rental", "held", { timeoutMs: 1 })).rejects.toThrow(
       "'inspect' is not in logic.services",
     );
-    worker = startWorker(database.url, "", new URL("format-2/project.ts", import.meta.url), {
-      ...SETTINGS,
-      TRAVEL_LEDGER: ledger,
-    });
-    await worker.started;
+    await fixture.startWorker();
     expect(await resultOf("rental", "held")).toMatchObject({
       inspect: "inspect after the upgrade",
     });
@@ -138,7 +91,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("a waiting saga still receives an event that arrived early, before the upgrade", async () => {
-    await client.send("trip", "waiting", { type: "APPROVE", by: "late" });
+    await fixture.client.send("trip", "waiting", { type: "APPROVE", by: "late" });
     expect(await resultOf("trip", "waiting")).toMatchObject({
       approval: { by: "late" },
       payment: { by: "early" },
@@ -167,9 +120,9 @@ describe("after upgrading a database written by an older Sagascope version (form
 
   it("an XState machine resumes with its child actors' state, dates and bigints intact", async () => {
     await expect
-      .poll(() => client.get("kitchen", "kitchen-1"), SOON)
+      .poll(() => fixture.client.get("kitchen", "kitchen-1"), SOON)
       .toMatchObject({ value: "served" });
-    await client.send("kitchen", "kitchen-1", { type: "ORDER" });
+    await fixture.client.send("kitchen", "kitchen-1", { type: "ORDER" });
     expect(await resultOf("kitchen", "kitchen-1")).toEqual({
       openedIn: 1970,
       tips: "18446744073709551617",
@@ -181,11 +134,11 @@ describe("after upgrading a database written by an older Sagascope version (form
 
   it("deferred events are applied in order, and history stored as patches stays readable", async () => {
     expect(await rows("SELECT 1 FROM sagascope.history WHERE patch_depth > 0")).toHaveLength(5);
-    await client.send("cart", "cart-1", { type: "unlock" });
+    await fixture.client.send("cart", "cart-1", { type: "unlock" });
     await expect
-      .poll(() => client.get("cart", "cart-1"), SOON)
+      .poll(() => fixture.client.get("cart", "cart-1"), SOON)
       .toMatchObject({ context: { items: [..."abcd"] } });
-    const history = await listHistory(fromPgPool(database.pool), "cart", "cart-1");
+    const history = await listHistory(fromPgPool(fixture.database.pool), "cart", "cart-1");
     const contexts = history.map(({ snapshot }) => snapshot.context);
     expect([...new Set(contexts.map(({ terms }) => terms))]).toEqual(["terms ".repeat(400)]);
     const items = contexts.map(({ items }) => items.join(""));

@@ -1,64 +1,21 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import os from "node:os";
-import path from "node:path";
+import { readFileSync } from "node:fs";
 import { makePrisma } from "@sagascope/database";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { actorAs, callerAs } from "../../apps/web/src/server/trpc/testing/caller-as.ts";
-import {
-  startWorker,
-  type WorkerProcess,
-} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { parseChart } from "../../packages/core/src/charts/parse-chart.ts";
-import { structureHashOf } from "../../packages/core/src/charts/structure-hash.ts";
-import type { Client } from "../../packages/core/src/client/client.ts";
-import { createClient } from "../../packages/core/src/stores/create-client.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
 import { publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
 import project from "./format-3/project.ts";
-import {
-  expectLosslessMigration,
-  restoreDatabase,
-  runCommand,
-  SETTINGS,
-} from "./released-database.ts";
+import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
+import { SOON, useFormat } from "./use-format.ts";
 
-const SOON = { timeout: 50_000 };
-const FOR_REAL = ["--no-dry-run", "--yes", "--reason", "after the upgrade"];
+const fixture = useFormat("format-3", "MARKET_LEDGER");
+const { rows, cli, resultOf, callsOf } = fixture;
 
-let database: TestDatabase;
-let client: Client;
-let ledger: string;
-let worker: WorkerProcess | undefined;
-
+// Keep the records that expire valid, however long after the release this runs.
 beforeAll(async () => {
-  database = await restoreDatabase("format-3");
-  // Keep the records that expire valid, however long after the release this runs.
   for (const table of ["approval", "erased_message"]) {
     await rows(`UPDATE sagascope.${table} SET expires_at = now() + interval '1 day'`);
   }
-  client = createClient({ databaseUrl: database.url });
-  ledger = path.join(mkdtempSync(path.join(os.tmpdir(), "sagascope-ledger-")), "ledger.txt");
-  writeFileSync(ledger, "");
 });
-afterAll(async () => {
-  await worker?.kill();
-  await client.close();
-  await database.drop();
-  rmSync(path.dirname(ledger), { recursive: true });
-});
-
-const rows = async (text: string) => (await database.pool.query(text)).rows;
-const cli = (...argv: string[]) => runCommand(database, argv);
-const resultOf = (machine: string, subject: string) =>
-  client.result(machine, subject, { timeoutMs: SOON.timeout });
-
-/** A subject's calls since the upgrade. Those before it are in format-3/ledger.txt. */
-function callsOf(subject: string): string[] {
-  return readFileSync(ledger, "utf8")
-    .split("\n")
-    .filter((line) => line.startsWith(`${subject} `))
-    .map((line) => line.slice(subject.length + 1));
-}
 
 async function replay(subject: string): Promise<void> {
   const [{ id }] = await rows(`SELECT id FROM sagascope.dead_letter WHERE subject = '${subject}'`);
@@ -73,25 +30,18 @@ async function reply(command: string, type: string): Promise<void> {
   await expect.poll(() => findCommand(command), SOON).toBeDefined();
   const { subject, requestid } = await findCommand(command);
   const fields = { source: "bank", extensions: { requestid } };
-  await publish(database.pool, "market.commands", type, subject, { id: "tx-1" }, fields);
+  await publish(fixture.database.pool, "market.commands", type, subject, { id: "tx-1" }, fields);
 }
 
 // Calls that the release had not yet made must get the same idempotency keys that the release would have given them.
 describe("after upgrading a database written by an older Sagascope version (format 3)", () => {
   it("the migration leaves every stored value unchanged", async () => {
-    await expectLosslessMigration(database);
+    await expectLosslessMigration(fixture.database);
   });
 
   it("a worker builds the stored charts, and registers no new version", async () => {
-    worker = startWorker(database.url, "", new URL("format-3/project.ts", import.meta.url), {
-      ...SETTINGS,
-      MARKET_LEDGER: ledger,
-    });
-    await worker.started;
-    const stored = await rows("SELECT structure_hash AS hash FROM sagascope.machine_version");
-    expect(stored.map(({ hash }) => hash).toSorted()).toEqual(
-      project.machines.map(({ chart }) => structureHashOf(parseChart(chart))).toSorted(),
-    );
+    await fixture.startWorker();
+    await fixture.expectStoredCharts(project);
   });
 
   it("a forEach repeats its interrupted item with the same key, and no finished item", async () => {
@@ -128,7 +78,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   it("a sleep that is due ends, and another one lasts until it is cancelled", async () => {
     await resultOf("trial", "waking");
     expect(callsOf("waking")).toEqual(["bill trial/waking/bill/3"]);
-    await client.cancel("trial", "sleeping");
+    await fixture.client.cancel("trial", "sleeping");
     await expect(resultOf("trial", "sleeping")).rejects.toMatchObject({ reason: "cancelled" });
     expect(callsOf("sleeping")).toEqual([
       "close trial/sleeping/compensate_open/3 undoes trial/sleeping/open/1",
@@ -182,7 +132,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("an approval starts the job that it was given for", async () => {
-    const { pool } = database;
+    const { pool } = fixture.database;
     const actor = { ...actorAs("admin"), id: "ada" };
     const api = callerAs(undefined, { pool, prisma: makePrisma(pool), actor });
     const [run] = await rows(
@@ -194,16 +144,16 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("a schedule continues without repeating a run, and a paused one stays paused", async () => {
-    const calls = () => readFileSync(ledger, "utf8");
+    const calls = () => readFileSync(fixture.books, "utf8");
     await expect.poll(calls, SOON).toMatch(/^active-\S+ send/m);
     expect(calls()).not.toMatch(/^(suspended|active-manual|active-2026-12-28T00:30)/m);
   });
 
   it("a repeat of an erased event is dropped, and the audit chain stays valid", async () => {
     const erased = { id: "01a2ba0d-b96a-7887-a3b8-55e549666f5e", source: "sagascope/client" };
-    await publish(database.pool, "@order", "sagascope.start", "zelda-quorn", {}, erased);
+    await publish(fixture.database.pool, "@order", "sagascope.start", "zelda-quorn", {}, erased);
     await expect.poll(() => rows("TABLE sagascope.delivery"), SOON).toEqual([]);
-    expect(await client.get("order", "zelda-quorn")).toBeUndefined();
+    expect(await fixture.client.get("order", "zelda-quorn")).toBeUndefined();
     expect(await cli("audit", "verify")).toMatchObject({ intact: true });
   });
 

@@ -1,39 +1,22 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import os from "node:os";
-import path from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { readFileSync, writeFileSync } from "node:fs";
+import { beforeAll, expect, it } from "vitest";
 import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
-import {
-  startWorker,
-  type WorkerProcess,
-} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
-import { restoreDatabase, SETTINGS } from "./released-database.ts";
+import { SETTINGS } from "./released-database.ts";
+import { SOON, useFormat } from "./use-format.ts";
 
-const SOON = { timeout: 50_000 };
 const FOR_REAL = ["--no-dry-run", "--yes", "--reason", "as advised"];
 
-let database: TestDatabase;
-let books: string;
-let worker: WorkerProcess;
+const fixture = useFormat("format-4", "TRAVEL_BOOKS");
 
 beforeAll(async () => {
-  database = await restoreDatabase("format-4");
-  await migrate(database.url);
-  books = path.join(mkdtempSync(path.join(os.tmpdir(), "sagascope-books-")), "books.txt");
-  const project = new URL("format-4/project.ts", import.meta.url);
-  worker = startWorker(database.url, "", project, { ...SETTINGS, TRAVEL_BOOKS: books });
-  await worker.started;
-});
-afterAll(async () => {
-  await worker.kill();
-  await database.drop();
-  rmSync(path.dirname(books), { recursive: true });
+  await migrate(fixture.database.url);
+  writeFileSync(fixture.books, ""); // count only the refunds that follow the advice
+  await fixture.startWorker();
 });
 
 async function cli(...argv: string[]): Promise<string> {
-  const run = await runHere({ ...SETTINGS, DATABASE_URL: database.url }, argv);
+  const run = await runHere({ ...SETTINGS, DATABASE_URL: fixture.database.url }, argv);
   expect(run.code, run.stderr).toBe(0);
   return run.stdout;
 }
@@ -43,7 +26,7 @@ async function settledStatusOf(subject: string): Promise<string> {
   let status = "";
   await expect
     .poll(async () => {
-      const busy = await database.pool.query(
+      const busy = await fixture.database.pool.query(
         "SELECT FROM sagascope.operator_command WHERE finished_at IS NULL",
       );
       status = JSON.parse(await cli("diagnose", subject, "--json")).diagnosis.status;
@@ -88,11 +71,11 @@ it.each([
   expect(await settledStatusOf(subject)).toBe("finished");
   expect(await cli("diagnose", subject)).toMatch(new RegExp(`^${status}: `));
   expect(
-    readFileSync(books, "utf8")
+    readFileSync(fixture.books, "utf8")
       .split(`\n`)
       .filter((line) => line.startsWith(`${subject} refund `)),
   ).toHaveLength(refunds);
-  const open = await database.pool.query(
+  const open = await fixture.database.pool.query(
     "SELECT subject FROM sagascope.dead_letter WHERE resolved_at IS NULL AND (subject = $1 OR subject LIKE '%trip/' || $1 || '/%')",
     [subject],
   );

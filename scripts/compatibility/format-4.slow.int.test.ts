@@ -1,60 +1,16 @@
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import os from "node:os";
-import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  startWorker,
-  type WorkerProcess,
-} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { parseChart } from "../../packages/core/src/charts/parse-chart.ts";
-import { structureHashOf } from "../../packages/core/src/charts/structure-hash.ts";
-import type { Client } from "../../packages/core/src/client/client.ts";
-import { createClient } from "../../packages/core/src/stores/create-client.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
 import project from "./format-4/project.ts";
-import {
-  expectLosslessMigration,
-  expectRefusedRestart,
-  FOR_REAL,
-  listEffects,
-  restoreDatabase,
-  runCommand,
-  SETTINGS,
-} from "./released-database.ts";
+import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
+import { SOON, useFormat } from "./use-format.ts";
 
-const SOON = { timeout: 50_000 };
 const BOOKED_TRIP = ["charge", "confirm", "hold", "open", "receipt"];
 const SHIPPED_ORDER = ["charge", "notify", "ship"];
 
-let database: TestDatabase;
-let client: Client;
-let books: string;
-let worker: WorkerProcess | undefined;
+const fixture = useFormat("format-4", "TRAVEL_BOOKS");
+const { rows, cli, resultOf, letterOf, effectsOf, restart, expectRefusedRestart } = fixture;
 
-beforeAll(async () => {
-  database = await restoreDatabase("format-4");
-  client = createClient({ databaseUrl: database.url });
-  books = path.join(mkdtempSync(path.join(os.tmpdir(), "sagascope-books-")), "books.txt");
-  copyFileSync(new URL("format-4/books.txt", import.meta.url), books);
-});
-afterAll(async () => {
-  await worker?.kill();
-  await client.close();
-  await database.drop();
-  rmSync(path.dirname(books), { recursive: true });
-});
-
-const rows = async (text: string, ...values: string[]) =>
-  (await database.pool.query(text, values)).rows;
-const cli = (...argv: string[]) => runCommand(database, argv);
-const resultOf = (machine: string, subject: string) =>
-  client.result(machine, subject, { timeoutMs: SOON.timeout });
 const paymentOf = (trip: string) => `booking/trip/${trip}/book/1/pay/1`;
-const effectsOf = (order: string) => listEffects(books, order);
-
-async function letterOf(subject: string): Promise<string> {
-  return (await rows("SELECT id FROM sagascope.dead_letter WHERE subject = $1", subject))[0].id;
-}
 
 /** The subjects of the open dead letters of a trip and its descendants. */
 async function openLettersOf(trip: string): Promise<string[]> {
@@ -66,26 +22,14 @@ async function openLettersOf(trip: string): Promise<string[]> {
   return open.map(({ subject }) => subject);
 }
 
-async function restart(machine: string, subject: string): Promise<void> {
-  await cli("instances", "restart", `${machine}/${subject}`, ...FOR_REAL);
-  await resultOf(machine, subject);
-}
-
 describe("after upgrading a database written by an older Sagascope version (format 4)", () => {
   it("the migration leaves every stored value unchanged", async () => {
-    await expectLosslessMigration(database);
+    await expectLosslessMigration(fixture.database);
   });
 
   it("a worker builds the stored charts, and registers no new version", async () => {
-    worker = startWorker(database.url, "", new URL("format-4/project.ts", import.meta.url), {
-      ...SETTINGS,
-      TRAVEL_BOOKS: books,
-    });
-    await worker.started;
-    const stored = await rows("SELECT structure_hash AS hash FROM sagascope.machine_version");
-    expect(stored.map(({ hash }) => hash).toSorted()).toEqual(
-      project.machines.map(({ chart }) => structureHashOf(parseChart(chart))).toSorted(),
-    );
+    await fixture.startWorker();
+    await fixture.expectStoredCharts(project);
   });
 
   it("a grandchild repeats its interrupted charge with the same key, and its family completes", async () => {
@@ -135,7 +79,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   it("a restart gives a declined charge a new key", async () => {
     await restart("order", "declined");
     expect(effectsOf("declined")).toEqual(SHIPPED_ORDER);
-    expect(readFileSync(books, "utf8")).not.toContain("order/declined/charge/1\n");
+    expect(readFileSync(fixture.books, "utf8")).not.toContain("order/declined/charge/1\n");
   });
 
   it("a restart keeps the key of a grandchild's charge that ended with a 429", async () => {
@@ -145,10 +89,12 @@ describe("after upgrading a database written by an older Sagascope version (form
 
   it("one resume at the root refunds a grandchild's charge and settles its three dead letters", async () => {
     expect(await openLettersOf("stuck")).toHaveLength(3);
-    await expectRefusedRestart(database, "trip/stuck");
+    await expectRefusedRestart("trip/stuck");
 
     await cli("instances", "resume", "trip/stuck", ...FOR_REAL);
-    await expect.poll(() => client.get("trip", "stuck"), SOON).toMatchObject({ value: "failed" });
+    await expect
+      .poll(() => fixture.client.get("trip", "stuck"), SOON)
+      .toMatchObject({ value: "failed" });
     expect([effectsOf("stuck"), await openLettersOf("stuck")]).toEqual([[], []]);
 
     await restart("trip", "stuck");
@@ -159,7 +105,7 @@ describe("after upgrading a database written by an older Sagascope version (form
     "replaying the root's unknown outcome of '%s' refunds the grandchild's charge, once",
     async (trip) => {
       expect(await openLettersOf(trip)).toHaveLength(3);
-      await expectRefusedRestart(database, `trip/${trip}`);
+      await expectRefusedRestart(`trip/${trip}`);
 
       await cli("dlq", "replay", await letterOf(trip), ...FOR_REAL);
       await expect.poll(() => effectsOf(trip), SOON).toEqual([]);
@@ -170,9 +116,9 @@ describe("after upgrading a database written by an older Sagascope version (form
           await cli("dlq", "replay", await letterOf(parent), ...FOR_REAL);
       }
       expect(await openLettersOf(trip)).toEqual([]);
-      expect(readFileSync(books, "utf8").match(new RegExp(`^${trip} refund `, "gm"))).toHaveLength(
-        1,
-      );
+      expect(
+        readFileSync(fixture.books, "utf8").match(new RegExp(`^${trip} refund `, "gm")),
+      ).toHaveLength(1);
 
       await restart("trip", trip);
       expect(effectsOf(trip)).toEqual(BOOKED_TRIP);
@@ -180,7 +126,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   );
 
   it("a resolved unknown outcome restarts once an operator answers that its charge stands", async () => {
-    await expectRefusedRestart(database, "order/resolved");
+    await expectRefusedRestart("order/resolved");
     await cli("dlq", "resolve", await letterOf("resolved"), "--answer", "kept", ...FOR_REAL);
     await restart("order", "resolved");
     expect(effectsOf("resolved")).toEqual(SHIPPED_ORDER);
@@ -192,16 +138,15 @@ describe("after upgrading a database written by an older Sagascope version (form
   ])(
     "%s '%s' does not hide or repeat the charge whose refund was skipped",
     async (machine, subject, step) => {
-      expect((await client.get(machine, subject))?.ledger).toContainEqual(
+      expect((await fixture.client.get(machine, subject))?.ledger).toContainEqual(
         expect.objectContaining({ step, state: "declared", declared: "undone" }),
       );
-      await expectRefusedRestart(database, `${machine}/${subject}`);
+      await expectRefusedRestart(`${machine}/${subject}`);
       expect(effectsOf(subject)).toEqual(["charge"]);
     },
   );
 
   it("no dead letter remains open, and the audit chain is valid", async () => {
-    await expect.poll(() => cli("dlq", "list"), SOON).toMatchObject({ dead_letters: [] });
-    expect(await cli("audit", "verify")).toMatchObject({ intact: true });
+    await fixture.expectSettled();
   });
 });

@@ -1,72 +1,21 @@
 import { randomUUID } from "node:crypto";
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import os from "node:os";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import {
-  startWorker,
-  type WorkerProcess,
-} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { parseChart } from "../../packages/core/src/charts/parse-chart.ts";
-import { structureHashOf } from "../../packages/core/src/charts/structure-hash.ts";
-import type { Client } from "../../packages/core/src/client/client.ts";
-import { createClient } from "../../packages/core/src/stores/create-client.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
+import { describe, expect, it, vi } from "vitest";
 import project from "./format-5/project.ts";
-import {
-  expectLosslessMigration,
-  expectRefusedRestart,
-  FOR_REAL,
-  listEffects,
-  restoreDatabase,
-  runCommand,
-  SETTINGS,
-} from "./released-database.ts";
+import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
+import { SOON, useFormat } from "./use-format.ts";
 
-const SOON = { timeout: 50_000 };
 const ANSWERS = ["no-effect", "kept", "undone"];
 const BOOKED_TRIP = ["charge", "confirm", "hold", "open"];
 const SHIPPED_ORDER = ["charge", "reserve", "ship"];
 
-let database: TestDatabase;
-let client: Client;
-let books: string;
-let worker: WorkerProcess | undefined;
+const fixture = useFormat("format-5", "SHOP_BOOKS");
+const { rows, cli, resultOf, letterOf, effectsOf, expectFailed, restart, expectRefusedRestart } =
+  fixture;
 
-beforeAll(async () => {
-  database = await restoreDatabase("format-5");
-  client = createClient({ databaseUrl: database.url });
-  books = path.join(mkdtempSync(path.join(os.tmpdir(), "sagascope-books-")), "books.txt");
-  copyFileSync(new URL("format-5/books.txt", import.meta.url), books);
-});
-afterAll(async () => {
-  await worker?.kill();
-  await client.close();
-  await database.drop();
-  rmSync(path.dirname(books), { recursive: true });
-});
-
-const rows = async (text: string, ...values: string[]) =>
-  (await database.pool.query(text, values)).rows;
-const cli = (...argv: string[]) => runCommand(database, argv);
-const resultOf = (machine: string, subject: string) =>
-  client.result(machine, subject, { timeoutMs: SOON.timeout });
 const ledgerOf = async (machine: string, subject: string) =>
-  (await client.get(machine, subject))?.ledger;
-const effectsOf = (order: string) => listEffects(books, order);
-
-async function letterOf(subject: string): Promise<string> {
-  return (await rows("SELECT id FROM sagascope.dead_letter WHERE subject = $1", subject))[0].id;
-}
-
-async function expectFailed(machine: string, subject: string): Promise<void> {
-  await expect.poll(() => client.get(machine, subject), SOON).toMatchObject({ value: "failed" });
-}
-
-async function restart(machine: string, subject: string): Promise<void> {
-  await cli("instances", "restart", `${machine}/${subject}`, ...FOR_REAL);
-  await resultOf(machine, subject);
-}
+  (await fixture.client.get(machine, subject))?.ledger;
 
 /** Wait until an invoice has published a command `count` times. @returns the request ids, oldest first */
 function requestIdsOf(subject: string, command: string, count: number): Promise<string[]> {
@@ -82,7 +31,7 @@ function requestIdsOf(subject: string, command: string, count: number): Promise<
 }
 
 async function reply(subject: string, type: string, requestid: string | undefined): Promise<void> {
-  const file = path.join(path.dirname(books), "reply.json");
+  const file = path.join(path.dirname(fixture.books), "reply.json");
   const event = { specversion: "1.0", id: randomUUID(), source: "partner", type, subject };
   writeFileSync(file, JSON.stringify([{ ...event, requestid, data: {} }]));
   await cli("publish", "shop.commands", file);
@@ -90,19 +39,12 @@ async function reply(subject: string, type: string, requestid: string | undefine
 
 describe("after upgrading a database written by an older Sagascope version (format 5)", () => {
   it("the migration leaves every stored value unchanged", async () => {
-    await expectLosslessMigration(database);
+    await expectLosslessMigration(fixture.database);
   });
 
   it("a worker builds the stored charts, and registers no new version", async () => {
-    worker = startWorker(database.url, "", new URL("format-5/project.ts", import.meta.url), {
-      ...SETTINGS,
-      SHOP_BOOKS: books,
-    });
-    await worker.started;
-    const stored = await rows("SELECT structure_hash AS hash FROM sagascope.machine_version");
-    expect(stored.map(({ hash }) => hash).toSorted()).toEqual(
-      project.machines.map(({ chart }) => structureHashOf(parseChart(chart))).toSorted(),
-    );
+    await fixture.startWorker();
+    await fixture.expectStoredCharts(project);
   });
 
   it.each([
@@ -134,7 +76,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("a start that the schema refused has no instance, and its dead letter can be resolved", async () => {
-    expect(await client.get("order", "invalid")).toBeUndefined();
+    expect(await fixture.client.get("order", "invalid")).toBeUndefined();
     await cli("dlq", "resolve", await letterOf("invalid"), ...FOR_REAL);
   });
 
@@ -147,7 +89,7 @@ describe("after upgrading a database written by an older Sagascope version (form
       expect(await ledgerOf(machine, subject)).toContainEqual(
         expect.objectContaining({ step, state: "applied" }),
       );
-      await expectRefusedRestart(database, `${machine}/${subject}`);
+      await expectRefusedRestart(`${machine}/${subject}`);
     },
   );
 
@@ -192,7 +134,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("an unknown outcome without an answer blocks a restart until it gets one", async () => {
-    await expectRefusedRestart(database, "order/lost-open");
+    await expectRefusedRestart("order/lost-open");
     await cli("dlq", "resolve", await letterOf("lost-open"), "--answer", "kept", ...FOR_REAL);
     await restart("order", "lost-open");
     expect(effectsOf("lost-open")).toEqual(SHIPPED_ORDER);
@@ -202,7 +144,7 @@ describe("after upgrading a database written by an older Sagascope version (form
     expect(await ledgerOf("order", "abandoned")).toContainEqual(
       expect.objectContaining({ step: "ship", state: "declared", answer: "no-effect" }),
     );
-    await expectRefusedRestart(database, "order/abandoned");
+    await expectRefusedRestart("order/abandoned");
     expect(effectsOf("abandoned")).toEqual([]);
   });
 
@@ -219,7 +161,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("one resume at the root repairs a family whose grandchild's refund had failed", async () => {
-    await expectRefusedRestart(database, "trip/stuck");
+    await expectRefusedRestart("trip/stuck");
     await cli("instances", "resume", "trip/stuck", ...FOR_REAL);
     await expectFailed("trip", "stuck");
     expect(effectsOf("stuck")).toEqual([]);
@@ -228,7 +170,6 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("no dead letter remains open, and the audit chain is valid", async () => {
-    await expect.poll(() => cli("dlq", "list"), SOON).toMatchObject({ dead_letters: [] });
-    expect(await cli("audit", "verify")).toMatchObject({ intact: true });
+    await fixture.expectSettled();
   });
 });

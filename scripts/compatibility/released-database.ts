@@ -44,20 +44,3 @@ export async function runCommand({ url }: TestDatabase, argv: readonly string[])
   expect(run.code, run.stderr).toBe(0);
   return JSON.parse(run.stdout);
 }
-
-export async function expectRefusedRestart({ url }: TestDatabase, key: string): Promise<void> {
-  const env = { ...SETTINGS, DATABASE_URL: url };
-  const run = await runHere(env, ["instances", "restart", key, "--json", ...FOR_REAL]);
-  expect(JSON.parse(run.stdout)).toMatchObject({ outcome: "refused" });
-}
-
-/** What is in effect for an order, according to a file of books. Providers apply a key once, even if it was undone. */
-export function listEffects(books: string, order: string): string[] {
-  const calls = readFileSync(books, "utf8")
-    .split(/\r?\n/)
-    .map((line) => line.split(" "))
-    .filter(([owner]) => owner === order);
-  const undone = new Set(calls.map((call) => call[4]));
-  const applied = calls.filter(([, , key, undoes]) => undoes === undefined && !undone.has(key));
-  return [...new Map(applied.map(([, name = "", key]) => [key, name])).values()].toSorted();
-}
