@@ -8,6 +8,7 @@ import first from "./format-1/project.ts";
 import second from "./format-2/project.ts";
 import third from "./format-3/project.ts";
 import fourth from "./format-4/project.ts";
+import sixth from "./format-6/project.ts";
 import { restoreDatabase } from "./released-database.ts";
 
 it.each([
@@ -33,3 +34,15 @@ it.each([
     expect(report.steps.reproduced, JSON.stringify(report)).toBe(rows.length);
   },
 );
+
+it("a deploy preview does not take an operator's lookup for a call that a step made", async () => {
+  const database = await restoreDatabase("format-6");
+  onTestFinished(() => database.drop());
+  await migrate(database.url);
+  const source = postgresPreviewSource(fromPgPool(database.pool), sixth.name);
+  const { report } = await previewHistory(await preparePreview(sixth, source), {
+    periodMs: Number.MAX_SAFE_INTEGER,
+  });
+  expect(report.steps.reproduced).toBeGreaterThan(0);
+  expect(report.groups.filter(({ kind }) => kind === "calls")).toEqual([]);
+});

@@ -1,6 +1,7 @@
 import { groupBy } from "../../../kernel/group-by.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { RecordedStep } from "../../../operations/preview/preview-source.ts";
+import { LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import type { Sql } from "../sql.ts";
 
@@ -117,9 +118,11 @@ export async function readStepResults(
     Object.assign(toEffect(row), { output: row.output, itemCount: row.itemCount }),
   );
   const causes = new Map(effects.map((effect) => [effect.id, effect]));
-  // Exclude compensations started by a dead-letter replay. They are recorded under the instance's latest step, which
-  // did not make them.
-  const own = effects.filter(({ call }) => call.replays === undefined);
+  // Exclude the compensations and lookups that an operator started. They are recorded under the instance's latest step,
+  // which did not make them.
+  const own = effects.filter(
+    ({ call, ref }) => call.replays === undefined && !ref.startsWith(LOOKUP_PREFIX),
+  );
   const calls = groupBy(
     own.filter(({ call }) => call.forEach === undefined),
     keyOf,
