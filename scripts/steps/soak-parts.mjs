@@ -28,6 +28,7 @@ const PARTS = {
     files: /^(apps\/worker|scripts)\//,
     tools: ["brokers", "pgbouncer", "openssl", "kubernetes"],
   },
+  "hostile-input": { files: /^apps\/web\/src\/app\/hostile-input/ },
   console: { files: /^apps\/web\// },
   runtime: { files: /^packages\/core\/src\/runtime\//, tools: ["brokers", "kafka", "elasticmq"] },
   core: { files: /./ },
