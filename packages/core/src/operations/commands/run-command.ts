@@ -4,8 +4,9 @@ import type { CommandRecord, EffectRecord } from "../../ports/records.ts";
 import { type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { answerVerify, VERIFY_COMMAND } from "../deploy/answer-verify.ts";
 import { INSTANCE_ACTIONS } from "../instances/instance-action.ts";
-import { type CommandReport, emptyInstanceReport } from "../instances/instance-report.ts";
+import { type CommandPlan, emptyInstanceReport } from "../instances/instance-report.ts";
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
+import { auditEntry } from "../letters/conclude.ts";
 import { planLetterCommand } from "../letters/plan-letter-command.ts";
 import { emptyReport } from "../letters/replay-report.ts";
 import type { OperationDependencies, Planning } from "../operation-dependencies.ts";
@@ -21,20 +22,14 @@ export interface CommandOutcome {
   readonly commit?: StepCommit;
 }
 
-/** A command's report and, unless the command is a dry run, its commit. */
-interface CommandPlan {
-  readonly report: CommandReport;
-  readonly commit: StepCommit | undefined;
-  readonly isUnderWay?: true;
-}
-
 const CONFLICT_ATTEMPTS_MAX = 10;
 const SENT_ON_REPLAY = ["external", "relay", "feed", "intake"];
 const NOTHING: CommandOutcome = { effects: [] };
 
 /**
  * Plan a command on its family's facts and, unless it is a dry run, commit it together with its settlement and audit
- * entries. If a fact has changed by then, the command is planned again. Executing a command twice is harmless: the second commit finds it already settled.
+ * entries. If a fact has changed by then, the command is planned again. Executing a command twice is harmless: the
+ * second commit finds it already settled.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached: the command stays claimed until its lease expires
  */
@@ -118,31 +113,21 @@ async function failAfterConflicts(
   command: CommandRecord,
 ): Promise<void> {
   const refusals = ["the instance changed during every attempt: try again"];
-  const { machineId = "", subject = "", letterId = "" } = command.target;
+  const { machineId = "", subject = "", letterId: id = "" } = command.target;
   const kind = INSTANCE_ACTIONS.find((action) => action === command.kind);
   const now = deps.env.clock.now();
-  const result: CommandReport = {
-    ...(kind === undefined
-      ? emptyReport({ id: letterId, subject }, command.dryRun, now)
-      : emptyInstanceReport(command, kind, now)),
-    refusals,
-  };
-  const { jobId } = command.parameters;
-  const audit = {
-    actor: command.actor,
-    action: command.kind,
-    target: kind === undefined ? `dead letter ${letterId}` : instanceTarget({ machineId, subject }),
-    ...(command.reason === undefined ? {} : { reason: command.reason }),
-    outcome: "failed",
-    detail: { commandId: command.id, ...(typeof jobId === "string" ? { jobId } : {}), refusals },
-  };
-  await tryCommit(
-    deps,
-    command,
-    settleOnly(
-      { machineId, subject },
-      [{ kind: "command-finished", commandId: command.id, status: "failed", result }],
-      { audit: [audit] },
-    ),
-  );
+  const letter = { id, subject, consumer: machineId };
+  const empty = kind
+    ? emptyInstanceReport(command, kind, now)
+    : emptyReport(letter, command.dryRun, now);
+  const result = { ...empty, refusals };
+  const entry = auditEntry(command, letter, "failed", { refusals });
+  const audit = [kind ? { ...entry, target: instanceTarget({ machineId, subject }) } : entry];
+  const failed = {
+    kind: "command-finished",
+    commandId: command.id,
+    status: "failed",
+    result,
+  } as const;
+  await tryCommit(deps, command, settleOnly({ machineId, subject }, [failed], { audit }));
 }

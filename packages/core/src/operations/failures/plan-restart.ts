@@ -1,23 +1,24 @@
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { restartSaga } from "../../planner/saga/restart-saga.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
-import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import {
   type ActionContext,
   causeOf,
   commonFindings,
   donePlan,
-  failureOf,
+  failedPlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
   versionFinding,
+  withStep,
 } from "../instances/action-context.ts";
 import type { RestartAction } from "../instances/instance-action.ts";
 import { checkKeys } from "../keys/check-keys.ts";
 import { keysOfRestart } from "../keys/repeated-keys.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
+import { reportedCall } from "../letters/replay-report.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { childVersionFindings } from "./child-restart.ts";
 import { consumerFindings } from "./restart-consumers.ts";
@@ -34,7 +35,7 @@ type Restart = ActionContext<RestartAction>;
 export function planRestart(situation: Restart, deps: Planning): InstancePlan {
   const { env, command, action, instance, lookup, past } = situation;
   const { facts } = deps;
-  const ledger = facts.member(instance)?.read?.ledger ?? [];
+  const ledger = situation.read?.ledger ?? [];
   const isCompensated = instance.status === "done" && instance.phase === "compensated";
   const keys = isCompensated ? keysOfRestart({ ...instance, ledger }) : [];
   const report = reportOf(situation, [
@@ -60,20 +61,13 @@ export function planRestart(situation: Restart, deps: Planning): InstancePlan {
     const { step, commit } = restartSaga(env, runtime, { instance, ledger, input }, cause);
     const failure = failureIn(instance.snapshot);
     const done = {
-      ...report,
+      ...withStep(situation, report, step),
       ...(failure && failure.reason !== "compensation" && { failedStep: failure.step }),
-      ...describeStep(env, instance.machineId, instance, { outcome: "processed", step }),
-      outcome: "processed" as const,
-      effects: commit.effects.map(({ kind, src, ref, idempotencyKey }) => ({
-        kind,
-        src,
-        ref,
-        idempotencyKey,
-      })),
+      effects: commit.effects.map(reportedCall),
     };
     return donePlan(command, done, commit, action.repeat ? { repeat: action.repeat } : {});
   } catch (error) {
-    return refusedPlan(command, { ...report, error: failureOf(situation, error) }, "failed");
+    return failedPlan(situation, report, error);
   }
 }
 

@@ -3,6 +3,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { isError } from "../../kernel/realm.ts";
 import { describeThrown } from "../../kernel/thrown.ts";
+import type { StepCause } from "../../planner/build-step-commit.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type {
@@ -15,10 +16,18 @@ import type {
 import { type AuditEntry, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { instanceTarget } from "../commands/command-request.ts";
+import { describeStep } from "../describe-step.ts";
 import { type Finding, finding, statusText, summarizeFindings } from "../findings.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Family } from "./family.ts";
 import type { InstanceAction } from "./instance-action.ts";
-import { emptyInstanceReport, type InstanceReport, type WaitedFor } from "./instance-report.ts";
+import {
+  type CommandPlan,
+  emptyInstanceReport,
+  type InstanceReport,
+  type WaitedFor,
+  waitedFor,
+} from "./instance-report.ts";
 
 /** An operator command on an instance, with everything loaded to plan it. */
 export interface ActionContext<Action extends InstanceAction = InstanceAction> {
@@ -30,6 +39,8 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   readonly lookup: MachineLookup;
   readonly work: InstanceWork;
   readonly past?: SagaPast | undefined;
+  /** Set for a saga. */
+  readonly read?: SagaLedger | undefined;
   readonly family?: Family;
   /** How many other descendants the command resumes too, if `instance` is a descendant of its target. */
   readonly furtherCauses?: number;
@@ -49,14 +60,7 @@ export interface CheckedTarget {
 /** An {@link ActionContext} before its action is chosen. */
 export type Situation = Omit<ActionContext, "action">;
 
-/** A command's report and, unless the command is a dry run, its commit. */
-export interface InstancePlan {
-  readonly report: InstanceReport;
-  /** Absent if only the report needs to be stored. */
-  readonly commit: StepCommit | undefined;
-  /** Set if the command was already executed and is waiting for its service call, so there is no result yet. */
-  readonly isUnderWay?: true;
-}
+export type InstancePlan = CommandPlan<InstanceReport>;
 
 /** The checks that apply to every action. */
 export function commonFindings({
@@ -113,6 +117,11 @@ export function versionFinding(lookup: MachineLookup): Finding {
     : finding("Version", "refusal", lookup.why);
 }
 
+/** The checks of an action that runs the code of an active instance. */
+export function runningFindings(situation: ActionContext): readonly Finding[] {
+  return [...commonFindings(situation), activeFinding(situation), versionFinding(situation.lookup)];
+}
+
 /** An action's initial report, with the given findings. */
 export function reportOf(
   { env, command, action, instance, lookup, target, furtherCauses = 0 }: ActionContext,
@@ -147,11 +156,36 @@ export function refusedPlan(
   const reported = { ...report, outcome };
   if (command.dryRun) return { report: reported, commit: undefined };
   const detail: JsonObject = reported.error === undefined ? {} : { error: reported.error.message };
-  const commit = settleOnly(laneOf(report), [
+  const commit = settleOnly(report, [
     { kind: "command-finished", commandId: command.id, status: outcome, result: reported },
   ]);
   const audit = auditOf(command, reported, { refusals: reported.refusals, ...detail });
   return { report: reported, commit: { ...commit, audit: [audit] } };
+}
+
+/** The plan for a command whose step threw. */
+export function failedPlan(
+  situation: ActionContext,
+  report: InstanceReport,
+  error: unknown,
+  restored?: unknown,
+): InstancePlan {
+  const failure = failureOf(situation, error, restored);
+  return refusedPlan(situation.command, { ...report, error: failure }, "failed");
+}
+
+/** A report with what an operator's step does. */
+export function withStep(
+  { env, instance }: ActionContext,
+  report: InstanceReport,
+  step: StepResult,
+): InstanceReport {
+  const outcome = "processed";
+  return {
+    ...report,
+    ...describeStep(env, instance.machineId, instance, { outcome, step }),
+    outcome,
+  };
 }
 
 /**
@@ -232,14 +266,10 @@ export function auditOf(
 /** The open service calls and timers that a step stops by exiting their states. */
 export function endedBy(step: StepResult, work: InstanceWork): WaitedFor {
   const { stoppedEffects, stoppedTimers } = step;
-  return {
-    calls: work.calls
-      .filter(({ kind, ref }) => kind === "invoke" && stoppedEffects.includes(ref))
-      .map(({ src, ref }) => ({ src, ref })),
-    timers: work.timers
-      .filter(({ ref }) => stoppedTimers.includes(ref))
-      .map(({ label }) => ({ label })),
-  };
+  return waitedFor(
+    work.calls.filter(({ kind, ref }) => kind === "invoke" && stoppedEffects.includes(ref)),
+    work.timers.filter(({ ref }) => stoppedTimers.includes(ref)),
+  );
 }
 
 /**
@@ -263,17 +293,7 @@ export function failureOf(
  * The cause of a step that an operator requested. Events that follow from it are attributed to the last envelope that
  * the instance consumed.
  */
-export function causeOf(
-  { command, instance, work }: ActionContext,
-  event: string,
-): {
-  readonly kind: "command";
-  readonly id: string;
-  readonly event: string;
-  readonly causeEventId: string;
-  readonly causeDepth: number;
-  readonly correlationId: string;
-} {
+export function causeOf({ command, instance, work }: ActionContext, event: string): StepCause {
   return {
     kind: "command",
     id: command.id,
@@ -282,8 +302,4 @@ export function causeOf(
     causeDepth: 0, // Reset because an operator started this chain of events, so it is not a loop between machines.
     correlationId: instance.correlationId,
   };
-}
-
-function laneOf({ machineId, subject }: InstanceReport) {
-  return { machineId, subject };
 }

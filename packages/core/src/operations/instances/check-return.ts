@@ -1,10 +1,9 @@
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
-import type { RevisionRecord, SagaRecords } from "../../ports/records.ts";
+import type { RevisionRecord } from "../../ports/records.ts";
 import { findStepCall } from "../../ports/saga-snapshot.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import type { ActionContext } from "./action-context.ts";
 
@@ -19,13 +18,9 @@ interface CheckedReturn {
  * Check that a saga which resumes from a chosen revision loses track of no effect. A step or compensation that it has
  * started since would run again under a new key, and a result that it holds there may have been undone.
  */
-export function checkReturn(
-  { instance, lookup }: ActionContext,
-  record: RevisionRecord,
-  records: SagaRecords,
-): CheckedReturn {
-  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
-  if (saga === undefined) return { findings: [], renewed: new Set() };
+export function checkReturn({ read }: ActionContext, record: RevisionRecord): CheckedReturn {
+  if (read === undefined) return { findings: [], renewed: new Set() };
+  const { saga, records, ledger } = read;
   const then = { ...record, status: "active" };
   const isLost = (entry: LedgerEntry): boolean => {
     const step = findStep(saga, entry.step);
@@ -42,7 +37,6 @@ export function checkReturn(
       entry.compensation !== undefined || entry.state === "undone" || entry.answer === "undone"
     );
   };
-  const ledger = ledgerOf(saga, instance, records);
   const lost = new Set(ledger.filter(isLost).map(({ step }) => step));
   const renewed = new Set(
     [...saga.calls.values()]

@@ -31,3 +31,12 @@ export function cutCalls(
       .map(({ id }) => id),
   };
 }
+
+/** Resolve dead letters that have no open call. */
+export function resolveLetters(open: readonly LetterRecord[], resolution: string): CutCalls {
+  const letters = open.map(({ id }) => id);
+  const settlements = letters.map(
+    (letterId): Settlement => ({ kind: "letter-resolved", letterId, resolution }),
+  );
+  return { letters, settlements };
+}

@@ -1,5 +1,6 @@
 import type { CommandRecord } from "../../ports/records.ts";
-import type { OperationReport, ReplayReport } from "../letters/replay-report.ts";
+import type { StepCommit } from "../../ports/step-commit.ts";
+import { emptyReport, type OperationReport, type ReplayReport } from "../letters/replay-report.ts";
 import type { InstanceActionKind } from "./instance-action.ts";
 
 /** The outcome of an action on an instance, or its predicted outcome in a dry run. */
@@ -50,7 +51,22 @@ export interface InstanceReport extends OperationReport {
 /** The result of an operator command. */
 export type CommandReport = ReplayReport | InstanceReport;
 
-const NOTHING: WaitedFor = { calls: [], timers: [] };
+/** A command's report and, unless the command is a dry run, its commit. */
+export interface CommandPlan<Report extends CommandReport = CommandReport> {
+  readonly report: Report;
+  /** Absent if only the report needs to be stored. */
+  readonly commit: StepCommit | undefined;
+  /** Set if the command was already executed and is waiting for its service call, so there is no result yet. */
+  readonly isUnderWay?: true;
+}
+
+/** How a report names calls and timers. */
+export function waitedFor(calls: WaitedFor["calls"], timers: WaitedFor["timers"] = []): WaitedFor {
+  return {
+    calls: calls.map(({ src, ref }) => ({ src, ref })),
+    timers: timers.map(({ label }) => ({ label })),
+  };
+}
 
 /** The empty report that every instance report is built from. */
 export function emptyInstanceReport(
@@ -58,26 +74,9 @@ export function emptyInstanceReport(
   kind: InstanceActionKind,
   at: Date,
 ): InstanceReport {
-  return {
-    kind,
-    machineId: target.machineId ?? "",
-    subject: target.subject ?? "",
-    ...(target.letterId !== undefined && { letterId: target.letterId }),
-    dryRun,
-    at: at.toISOString(),
-    outcome: "refused",
-    refusals: [],
-    warnings: [],
-    checks: [],
-    transitions: [],
-    effects: [],
-    publications: [],
-    timers: [],
-    contextChanges: [],
-    branches: [],
-    moved: [],
-    ended: NOTHING,
-    kept: NOTHING,
-    resolves: [],
-  };
+  const { machineId = "", subject = "", letterId } = target;
+  const { letterId: _none, ...empty } = emptyReport({ id: "", subject }, dryRun, at);
+  const work = { moved: [], ended: waitedFor([]), kept: waitedFor([]), resolves: [] };
+  const ofLetter = letterId !== undefined && { letterId };
+  return { kind, machineId, ...ofLetter, ...empty, outcome: "refused", ...work };
 }

@@ -8,22 +8,19 @@ import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { answersFor } from "../../planner/saga/skip-answers.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { SagaRecords } from "../../ports/records.ts";
-import { describeStep } from "../describe-step.ts";
 import { stepRefOfLetter } from "../diagnosis/letter-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings } from "../ledger/answer-findings.ts";
-import { type SagaLedger, sagaLedgerOf } from "../ledger/saga-ledger.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import {
   type ActionContext,
-  activeFinding,
   causeOf,
-  commonFindings,
   donePlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
-  versionFinding,
+  runningFindings,
+  withStep,
 } from "./action-context.ts";
 import { cutCalls } from "./cut-calls.ts";
 import { orphanFindings } from "./family.ts";
@@ -41,7 +38,6 @@ const ABANDONED = "an operator declared that it had no effect";
 export function planAbandonPivot(
   situation: ActionContext<CompensateAction>,
   payload: JsonObject,
-  records: SagaRecords,
 ): InstancePlan {
   const { env, command, action, instance, lookup, work } = situation;
   const { answer } = action;
@@ -50,13 +46,10 @@ export function planAbandonPivot(
   const call = work.calls.find(({ ref, status }) => ref === pivot && status === "dead");
   const request = runtime && findPausedRequest(runtime, instance)?.request;
   const isPaused = call !== undefined || (request !== undefined && request.step === pivot);
-  const read =
-    isPaused && runtime?.saga ? sagaLedgerOf(runtime.saga, instance, records) : undefined;
+  const read = isPaused && runtime ? situation.read : undefined;
   const entries = read ? entriesOfPivot(read) : [];
   const report = reportOf(situation, [
-    ...commonFindings(situation),
-    activeFinding(situation),
-    versionFinding(lookup),
+    ...runningFindings(situation),
     ...(read
       ? abandonFindings(read, answer)
       : [
@@ -68,20 +61,19 @@ export function planAbandonPivot(
         ]),
     ...orphanFindings(situation.family, work.calls, "refusal"),
   ]);
-  if (report.refusals.length > 0 || runtime === undefined) return refusedPlan(command, report);
-  const { machineId, subject, snapshot } = instance;
+  if (report.refusals.length > 0 || !runtime || !read) return refusedPlan(command, report);
+  const { subject, snapshot } = instance;
   const step = abandonStep(runtime.compiled, snapshot, payload, call?.ref);
   const cut = cutCalls(call ? [call] : [], work.letters, "cancelled");
   const cause = causeOf(situation, ABANDON_EVENT);
   const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements, {
     unconfirmed: call && { ref: call.ref, attempts: call.attempts, message: ABANDONED },
-    answers: answer && answersFor(entries, records, answer, instance.revision + 1),
+    answers: answer && answersFor(entries, read.records, answer, instance.revision + 1),
   });
   const deadLetters = commit.deadLetters.filter(
     ({ workKey }) => answer === undefined || stepRefOfLetter(workKey) !== pivot,
   );
-  const story = describeStep(env, machineId, instance, { outcome: "processed", step });
-  const done = { ...report, ...story, outcome: "processed" as const, resolves: cut.letters };
+  const done = { ...withStep(situation, report, step), resolves: cut.letters };
   const detail = { abandonPivot: true, ...(answer && { answer }) };
   return donePlan(command, done, { ...commit, deadLetters }, detail);
 }

@@ -52,7 +52,7 @@ export async function planAction(
   }
   const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
   const { facts } = deps;
-  const { instance, lookup, past } = situation;
+  const { instance, lookup } = situation;
   switch (action.kind) {
     case "send":
       return now(() => planSend({ ...situation, action }));
@@ -60,7 +60,7 @@ export async function planAction(
       const hasFailed =
         lookup.kind === "found" && lookup.runtime.saga && hasFailedToCompensate(instance);
       const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
-      return now(() => planSkip({ ...situation, action }, step, action.answer && past));
+      return now(() => planSkip({ ...situation, action }, step));
     }
     case "retry": {
       const keys = keysOfRetry({ ...situation, action });
@@ -69,10 +69,8 @@ export async function planAction(
     }
     case "cancel":
       return planCancel({ ...situation, action });
-    case "compensate": {
-      const isSaga = lookup.kind === "found" && lookup.runtime.saga !== undefined;
-      return now(() => planCompensate({ ...situation, action }, isSaga ? past : undefined));
-    }
+    case "compensate":
+      return now(() => planCompensate({ ...situation, action }));
     case "rewind": {
       const step = await loadStep(deps, situation, action.revision);
       return now(() => planRewind({ ...situation, action }, step));
@@ -91,9 +89,7 @@ export async function planAction(
         const child = checkRestartOfCall(deps, instance, call);
         if (child !== undefined) children.set(call.ref, child);
       }
-      const isChosen = isReturn && action.revision !== undefined;
-      const loaded = { earlier: step, children, past: isChosen ? past : undefined };
-      return now(() => planResume({ ...resume, ofKeys }, target, loaded));
+      return now(() => planResume({ ...resume, ofKeys }, target, { earlier: step, children }));
     }
     case "migrate": {
       const migration = await loadMigration(deps, instance, action);

@@ -17,6 +17,7 @@ import {
 import { cutCalls } from "./cut-calls.ts";
 import { endingFindings, orphanFindings } from "./family.ts";
 import type { CancelAction } from "./instance-action.ts";
+import { waitedFor } from "./instance-report.ts";
 
 /**
  * Terminate an instance in its current state: the snapshot is kept, and its calls, side effects and timers are
@@ -78,10 +79,7 @@ export function planCancel(situation: ActionContext<CancelAction>): InstancePlan
     ...report,
     outcome: "processed" as const,
     after: { states, status: "cancelled" as const },
-    ended: {
-      calls: work.calls.map(({ src, ref }) => ({ src, ref })),
-      timers: work.timers.map(({ label }) => ({ label })),
-    },
+    ended: waitedFor(work.calls, work.timers),
     resolves: cut.letters,
   };
   return donePlan(command, done, commit);

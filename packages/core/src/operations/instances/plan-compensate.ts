@@ -4,13 +4,12 @@ import type { JsonObject } from "../../kernel/json.ts";
 import { takesEvent } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
-import type { SagaRecords } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { findStep, isIrreversible } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
 import { remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
+import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { endingFindings } from "./family.ts";
@@ -18,21 +17,26 @@ import type { CompensateAction } from "./instance-action.ts";
 import { planAbandonPivot } from "./plan-abandon-pivot.ts";
 import { planEvent } from "./plan-send.ts";
 
+const NO_RECORDS = { calls: [], letters: [] };
 const ABANDON_ADVICE =
   "if the pivot is paused and had no effect, abandon it (the checkbox in the console's cancel dialog, or --abandon-pivot)";
 
 /** Cancel an instance as `client.cancel` does: a saga compensates, and any other machine receives the event. */
-export function planCompensate(
-  situation: ActionContext<CompensateAction>,
-  records: SagaRecords = { calls: [], letters: [] },
-): InstancePlan {
+export function planCompensate(situation: ActionContext<CompensateAction>): InstancePlan {
   const { reason } = situation.command;
   const payload: JsonObject = reason === undefined ? {} : { reason };
-  if (situation.action.abandonPivot) return planAbandonPivot(situation, payload, records);
-  return planEvent(situation, { type: CANCEL_EVENT, payload }, cancelFindings(situation, records));
+  const saga = situation.lookup.kind === "found" ? situation.lookup.runtime.saga : undefined;
+  // A store without `findPast` has only the snapshot.
+  const { read = saga && sagaLedgerOf(saga, situation.instance, NO_RECORDS) } = situation;
+  if (situation.action.abandonPivot) return planAbandonPivot({ ...situation, read }, payload);
+  return planEvent(
+    situation,
+    { type: CANCEL_EVENT, payload },
+    cancelFindings({ ...situation, read }),
+  );
 }
 
-function cancelFindings(situation: ActionContext, records: SagaRecords): readonly Finding[] {
+function cancelFindings(situation: ActionContext): readonly Finding[] {
   const { lookup, instance } = situation;
   if (lookup.kind === "missing" || instance.status !== "active") return [];
   const { runtime } = lookup;
@@ -58,7 +62,7 @@ function cancelFindings(situation: ActionContext, records: SagaRecords): readonl
     const advice = pivot ? `; ${ABANDON_ADVICE}` : "";
     return [finding("Saga", "refusal", `the saga is already ${state}${advice}`)];
   }
-  const ledger = ledgerOf(saga, instance, records);
+  const ledger = situation.read?.ledger ?? [];
   return [
     ...(pivot ? pivotFindings(saga, pivot.name, ledger) : sagaFindings(saga, ledger, situation)),
     ...endingFindings(situation.family),

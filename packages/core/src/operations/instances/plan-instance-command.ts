@@ -98,8 +98,17 @@ function situationOf(
 ): Situation | undefined {
   const member = facts.member(key);
   if (member?.instance === undefined) return undefined;
-  const { instance, lookup, work, past } = member;
-  return { env, command, instance, lookup, work, past, family: familyOf(facts, instance, work) };
+  const { instance, lookup, work, past, read } = member;
+  return {
+    env,
+    command,
+    instance,
+    lookup,
+    work,
+    past,
+    read,
+    family: familyOf(facts, instance, work),
+  };
 }
 
 /** The descendants that the action is passed on to. A skip without an answer passes over the instance's own call. */

@@ -25,7 +25,7 @@ import {
   type ActionContext,
   activeFinding,
   commonFindings,
-  failureOf,
+  failedPlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
@@ -103,7 +103,7 @@ export function planMigrate(
     const detail = { fromVersion: from, toVersion: to };
     return planRestoration(situation, report, restoration, detail);
   } catch (error) {
-    return refusedPlan(command, { ...base, error: failureOf(situation, error) }, "failed");
+    return failedPlan(situation, base, error);
   }
 }
 

@@ -19,6 +19,7 @@ import type {
 } from "../../ports/step-commit.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { type Finding, summarizeFindings } from "../findings.ts";
+import { reportedCall } from "../letters/replay-report.ts";
 import {
   type ActionContext,
   causeOf,
@@ -27,7 +28,7 @@ import {
   refusedPlan,
 } from "./action-context.ts";
 import { cutCalls } from "./cut-calls.ts";
-import type { InstanceReport } from "./instance-report.ts";
+import { type InstanceReport, waitedFor } from "./instance-report.ts";
 import { migrationFindings } from "./migration-findings.ts";
 import { restorationFindings } from "./restoration-findings.ts";
 
@@ -102,12 +103,7 @@ export function planRestoration(
     outcome: "processed",
     machineVersion: runtime.version,
     after: { states: standing.states, status: standing.status },
-    effects: commit.effects.map(({ kind, src, ref, idempotencyKey }) => ({
-      kind,
-      src,
-      ref,
-      idempotencyKey,
-    })),
+    effects: commit.effects.map(reportedCall),
     publications: commit.events.map(({ envelope: { type, data } }) => ({
       type,
       data: show((data ?? null) as JsonValue),
@@ -117,14 +113,8 @@ export function planRestoration(
       show(contextBefore),
       show(maskKeptErrors(standing.context, restoration.snapshot)),
     ),
-    ended: {
-      calls: turnover.ends.map(({ src, ref }) => ({ src, ref })),
-      timers: turnover.endsTimers.map(({ label }) => ({ label })),
-    },
-    kept: {
-      calls: turnover.keeps.map(({ src, ref }) => ({ src, ref })),
-      timers: turnover.keepsTimers.map(({ label }) => ({ label })),
-    },
+    ended: waitedFor(turnover.ends, turnover.endsTimers),
+    kept: waitedFor(turnover.keeps, turnover.keepsTimers),
     resolves: [...new Set([...cut.letters, ...letters.map(({ id }) => id)])],
   };
   return donePlan(command, report, commit, detail);

@@ -6,24 +6,17 @@ import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts"
 import { pauseRuleOf } from "../../planner/saga/pause-saga.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
 import { parentOf } from "../../ports/child-calls.ts";
-import type { SagaRecords } from "../../ports/records.ts";
 import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
-import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { ChartRequest } from "../../sagas/chart-requests.ts";
 import { instanceTarget } from "../commands/command-request.ts";
-import { describeStep } from "../describe-step.ts";
 import type { ChildRestart } from "../failures/child-restart.ts";
-import {
-  type Finding,
-  finding,
-  pauseFindings,
-  repeatedSuccessFindings,
-  summarizeFindings,
-} from "../findings.ts";
+import { type Finding, finding, pauseFindings, summarizeFindings } from "../findings.ts";
 import { checkedFieldOf, isChecked } from "../keys/check-keys.ts";
-import { branchesOf, cancellingFindings } from "../letters/plan-effect-replay.ts";
+import { branchesOf, callAgain, predictRepeat } from "../letters/plan-effect-replay.ts";
 import { resendFinding } from "../letters/plan-paused-request-replay.ts";
+import { reportedCall } from "../letters/replay-report.ts";
 import {
   type ActionContext,
   activeFinding,
@@ -31,13 +24,16 @@ import {
   causeOf,
   commonFindings,
   donePlan,
-  failureOf,
+  failedPlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
+  runningFindings,
   versionFinding,
+  withStep,
 } from "./action-context.ts";
 import { checkReturn } from "./check-return.ts";
+import { resolveLetters } from "./cut-calls.ts";
 import { unawaitedFindings } from "./family.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
@@ -55,8 +51,6 @@ interface ResumeFacts {
   readonly earlier: EarlierStep | undefined;
   /** The failed children of the calls to repeat, by ref. */
   readonly children: ReadonlyMap<string, ChildRestart>;
-  /** Loaded if the operator chose the revision. */
-  readonly past: SagaRecords | undefined;
 }
 
 /**
@@ -97,52 +91,28 @@ function planCallAgain(
 ): InstancePlan {
   const { command, instance, lookup } = situation;
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
-  const cancelling =
-    lookup.kind === "missing" ? [] : cancellingFindings(lookup.runtime, instance, call);
-  const pauses =
-    lookup.kind === "missing" ? "never" : pauseRuleOf(lookup.runtime, call, call.call.pausesOnBugs);
+  const repeat = { instance, call, letter, child, parent: situation.family?.parent };
+  const repeated = lookup.kind === "found" ? predictRepeat(lookup.runtime, repeat) : undefined;
+  const detail = `'${callLabel(call.src)}' had stopped retrying and is called again`;
   const base = reportOf(situation, [
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),
     versionFinding(lookup),
-    finding(
-      "Service call",
-      "fine",
-      `'${callLabel(call.src)}' had stopped retrying and is called again`,
-    ),
-    ...repeatedSuccessFindings(letter, call.src),
-    ...(child?.findings ?? []),
-    ...(cancelling.length > 0 ? [] : pauseFindings(pauses, letter)),
-    ...(cancelling.length === 0 && instance.phase === "running"
-      ? unawaitedFindings(situation.family?.parent)
-      : []),
-    ...cancelling,
+    finding("Service call", "fine", detail),
+    ...(repeated?.findings ?? []),
   ]);
-  if (base.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, base);
-  const { kind, src, ref, idempotencyKey } = call;
+  if (base.refusals.length > 0 || repeated === undefined) return refusedPlan(command, base);
+  const effects = [reportedCall(call)];
   const report: InstanceReport = {
     ...base,
     outcome: "retrying",
-    effects: [{ kind, src, ref, idempotencyKey }],
-    branches:
-      kind === "action" || cancelling.length > 0 ? [] : branchesOf(lookup.runtime, ref, pauses),
+    effects,
+    branches: repeated.branches,
   };
   if (command.dryRun) return { report, commit: undefined };
-  const again: Settlement = {
-    kind: "effect-again",
-    effectId: call.id,
-    commandId: command.id,
-    replay: {
-      ...(letter === undefined ? {} : { letterId: letter.id }),
-      action: "resume",
-      restartsChildAt: child?.revision,
-      ...checkedFieldOf(command, situation.env.clock.now()),
-      target: instanceTarget(instance),
-      actor: command.actor,
-      ...(command.reason === undefined ? {} : { reason: command.reason }),
-    },
-    progress: report,
-  };
+  const origin = { action: "resume", target: instanceTarget(instance) };
+  const again = callAgain(situation.env, command, repeat, report, origin);
+  const { ref, idempotencyKey } = call;
   const audit = auditsOf(command, report, { call: ref, idempotencyKey, ...answerOf(situation) });
   return { report, commit: settleOnly(instance, [again], { audit }) };
 }
@@ -163,35 +133,23 @@ function planRequestAgain(
     ...unawaitedFindings(situation.family?.parent),
   ]);
   if (base.refusals.length > 0) return refusedPlan(command, base);
-  const resolves = work.letters.filter(pausedRequestIdOf).map(({ id }) => id);
-  const settlements = resolves.map(
-    (letterId): Settlement => ({ kind: "letter-resolved", letterId, resolution: "resumed" }),
-  );
+  const cut = resolveLetters(work.letters.filter(pausedRequestIdOf), "resumed");
   try {
     const step = resendStep(runtime, instance, request);
     const cause = causeOf(situation, RESEND_EVENT);
-    const commit = buildStepCommit(
-      env,
-      runtime,
-      instance.subject,
-      instance,
-      step,
-      cause,
-      settlements,
-    );
-    const story = describeStep(env, instance.machineId, instance, { outcome: "processed", step });
-    return donePlan(command, { ...base, ...story, outcome: "processed", resolves }, commit, {
-      call: request.step,
-    });
+    const { subject } = instance;
+    const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements);
+    const report = { ...withStep(situation, base, step), resolves: cut.letters };
+    return donePlan(command, report, commit, { call: request.step });
   } catch (error) {
-    return refusedPlan(command, { ...base, error: failureOf(situation, error) }, "failed");
+    return failedPlan(situation, base, error);
   }
 }
 
 function planReturn(
   situation: Resume,
   { revision: wanted, letter }: TargetOf<"revision">,
-  { earlier, children, past }: ResumeFacts,
+  { earlier, children }: ResumeFacts,
 ): InstancePlan {
   const { command, work } = situation;
   const record = earlier?.revision;
@@ -222,7 +180,8 @@ function planReturn(
     if (unknown !== undefined)
       return refusedPlan(command, { ...base, ...unknownCall(unknown.ref) });
     const changes = withReply(workChangesOfResume(work, target), confirmed);
-    const checked = past && checkReturn(situation, record, past);
+    const checked =
+      situation.action.revision === undefined ? undefined : checkReturn(situation, record);
     const starts = changes.starts.map((call) => {
       if (checked?.renewed.has(call.ref)) return { ...call, keepsKey: false };
       const restartsChildAt = children.get(call.ref)?.revision;
@@ -256,11 +215,7 @@ function planReturn(
     const detail = { fromRevision: wanted, ...answerOf(situation) };
     return planRestoration(situation, { ...base, checks, branches }, restoration, detail);
   } catch (error) {
-    return refusedPlan(
-      command,
-      { ...base, error: failureOf(situation, error, record.snapshot) },
-      "failed",
-    );
+    return failedPlan(situation, base, error, record.snapshot);
   }
 }
 
@@ -302,11 +257,7 @@ function withReply(turnover: WorkChanges, request: ChartRequest | undefined): Wo
  */
 function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): InstancePlan {
   const { command, instance, lookup, work } = situation;
-  const base = reportOf(situation, [
-    ...commonFindings(situation),
-    activeFinding(situation),
-    versionFinding(lookup),
-  ]);
+  const base = reportOf(situation, runningFindings(situation));
   if (base.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, base);
   const { runtime } = lookup;
   try {
@@ -338,7 +289,7 @@ function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): 
     };
     return planRestoration(situation, base, restoration, { timer: timer.label });
   } catch (error) {
-    return refusedPlan(command, { ...base, error: failureOf(situation, error) }, "failed");
+    return failedPlan(situation, base, error);
   }
 }
 

@@ -10,13 +10,11 @@ import { contextOf } from "../ledger/saga-progress.ts";
 import type { ReportedCall } from "../letters/replay-report.ts";
 import {
   type ActionContext,
-  activeFinding,
-  commonFindings,
   donePlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
-  versionFinding,
+  runningFindings,
 } from "./action-context.ts";
 
 /** A call that waits for its next attempt, and the write that ends the wait. */
@@ -55,9 +53,7 @@ export function planRetry(situation: ActionContext): InstancePlan {
     return donePlan(command, { ...report, outcome: "ignored" }, settleOnly(instance, []));
   }
   const report = reportOf(situation, [
-    ...commonFindings(situation),
-    activeFinding(situation),
-    versionFinding(lookup),
+    ...runningFindings(situation),
     ...(lookup.kind === "found" && instance.status === "active"
       ? [retryFinding(situation, backoffs)]
       : []),

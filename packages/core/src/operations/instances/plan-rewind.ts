@@ -6,7 +6,7 @@ import { type Finding, finding } from "../findings.ts";
 import {
   type ActionContext,
   commonFindings,
-  failureOf,
+  failedPlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
@@ -65,11 +65,7 @@ export function planRewind(
     };
     return planRestoration(situation, base, restoration, { toRevision: revision });
   } catch (error) {
-    return refusedPlan(
-      command,
-      { ...base, error: failureOf(situation, error, snapshot) },
-      "failed",
-    );
+    return failedPlan(situation, base, error, snapshot);
   }
 }
 

@@ -6,21 +6,19 @@ import { withoutCompensated } from "../../planner/saga/saga-events.ts";
 import { answeredRequest } from "../../planner/saga/saga-requests.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
-import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import {
   type ActionContext,
-  activeFinding,
   causeOf,
-  commonFindings,
   donePlan,
   endedBy,
-  failureOf,
+  failedPlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
+  runningFindings,
   statesText,
-  versionFinding,
+  withStep,
 } from "./action-context.ts";
 import type { SendAction } from "./instance-action.ts";
 
@@ -42,12 +40,7 @@ export function planEvent(
   findings: readonly Finding[],
 ): InstancePlan {
   const { env, command, instance, lookup } = situation;
-  const report = reportOf(situation, [
-    ...commonFindings(situation),
-    activeFinding(situation),
-    versionFinding(lookup),
-    ...findings,
-  ]);
+  const report = reportOf(situation, [...runningFindings(situation), ...findings]);
   if (report.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, report);
   const { runtime } = lookup;
   const { type, payload } = event;
@@ -59,27 +52,21 @@ export function planEvent(
     );
     const step = skipped ? withoutCompensated(runtime, stepped, skipped.ref) : stepped;
     const { machineId, subject } = instance;
-    const story = describeStep(env, machineId, instance, { outcome: "processed", step });
+    const told = withStep(situation, report, step);
     const detail = {
       event: type,
       ...(payload === undefined ? {} : { payload: env.capture.redact(payload, machineId).value }),
     };
     if (step.transitions.length === 0) {
       const warning = `no transition handles '${type}' in ${statesText(situation, instance.states)}: nothing changes`;
-      const ignored = { ...report, ...story, outcome: "ignored" as const, warnings: [warning] };
+      const ignored = { ...told, outcome: "ignored" as const, warnings: [warning] };
       return donePlan(command, ignored, settleOnly(instance, []), detail);
     }
     const cause = causeOf(situation, type);
     const commit = buildStepCommit(env, runtime, subject, instance, step, cause, []);
-    const done = {
-      ...report,
-      ...story,
-      outcome: "processed" as const,
-      ended: endedBy(step, situation.work),
-    };
-    return donePlan(command, done, commit, detail);
+    return donePlan(command, { ...told, ended: endedBy(step, situation.work) }, commit, detail);
   } catch (error) {
-    return refusedPlan(command, { ...report, error: failureOf(situation, error) }, "failed");
+    return failedPlan(situation, report, error);
   }
 }
 

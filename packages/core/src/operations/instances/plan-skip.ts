@@ -1,6 +1,6 @@
 import { serviceDone } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
-import type { JsonValue } from "../../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
@@ -8,34 +8,27 @@ import { isItem, itemEnded, itemGroupOf } from "../../planner/saga/item-groups.t
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated, withoutStepEvent } from "../../planner/saga/saga-events.ts";
 import { answersFor } from "../../planner/saga/skip-answers.ts";
-import type {
-  EffectRecord,
-  InstanceWork,
-  LetterRecord,
-  OpenCall,
-  SagaRecords,
-} from "../../ports/records.ts";
+import type { EffectRecord, InstanceWork, OpenCall } from "../../ports/records.ts";
 import type { SkipAnswers } from "../../ports/saga-snapshot.ts";
 import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
-import { describeStep } from "../describe-step.ts";
 import { type Finding, finding } from "../findings.ts";
-import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import {
   type ActionContext,
-  activeFinding,
   causeOf,
   commonFindings,
   donePlan,
   endedBy,
-  failureOf,
+  failedPlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
+  runningFindings,
   versionFinding,
+  withStep,
 } from "./action-context.ts";
-import { cutCalls } from "./cut-calls.ts";
+import { cutCalls, resolveLetters } from "./cut-calls.ts";
 import { failedChildFindings, orphanFindings } from "./family.ts";
 import type { SkipAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
@@ -47,22 +40,18 @@ import { checkSkipAnswer, type SkipAnswer } from "./skip-answer.ts";
  * had responded. The call is cancelled; a late result is stored on its row and does not affect the instance.
  *
  * @param beforeFailure - for a saga whose compensation has failed, the revision that waited for that compensation
- * @param records - needed for an answer
  */
 export function planSkip(
   situation: ActionContext<SkipAction>,
   beforeFailure?: EarlierStep,
-  records?: SagaRecords,
 ): InstancePlan {
-  if (beforeFailure !== undefined) return planFailedSkip(situation, beforeFailure, records);
+  if (beforeFailure !== undefined) return planFailedSkip(situation, beforeFailure);
   const { command, action, instance, lookup, work } = situation;
   const paused = pausedRequestOf(situation);
   const { call, why } = chooseCall(work, action.call);
-  const answer = planAnswer(situation, paused?.ref ?? call?.ref, records);
+  const answer = planAnswer(situation, paused?.ref ?? call?.ref);
   const report = reportOf(situation, [
-    ...commonFindings(situation),
-    activeFinding(situation),
-    versionFinding(lookup),
+    ...runningFindings(situation),
     ...(paused ? [] : [callFinding(situation, call, why, answer)]),
     ...(call ? consequenceFindings(situation, call, answer) : []),
     ...answer.findings,
@@ -74,7 +63,7 @@ export function planSkip(
   if (call && isItem(call)) return planItemSkip(situation, report, call);
   const cut = call
     ? cutCalls([call], work.letters, "skipped")
-    : resolveAsSkipped(work.letters.filter(pausedRequestIdOf));
+    : resolveLetters(work.letters.filter(pausedRequestIdOf), "skipped");
   const { runtime } = lookup;
   return planResult(situation, report, {
     runtime,
@@ -91,16 +80,14 @@ interface PlannedAnswer extends Omit<SkipAnswer, "entries"> {
 }
 
 function planAnswer(
-  { action: { answer }, instance, lookup }: ActionContext<SkipAction>,
+  { action: { answer }, instance, read }: ActionContext<SkipAction>,
   ref: string | undefined,
-  records: SagaRecords | undefined,
 ): PlannedAnswer {
   if (answer === undefined || ref === undefined) return { findings: [] };
-  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
-  const read = saga && records && sagaLedgerOf(saga, instance, records);
   const { entries, ...checked } = checkSkipAnswer(read, ref, answer);
   const revision = instance.revision + 1;
-  const answers = records && answersFor(entries, records, answer, revision, checked.isStepSkipped);
+  const answers =
+    read && answersFor(entries, read.records, answer, revision, checked.isStepSkipped);
   return { ...checked, answers };
 }
 
@@ -117,23 +104,14 @@ function pausedRequestOf({
     : undefined;
 }
 
-function resolveAsSkipped(open: readonly LetterRecord[]): Skipped["cut"] {
-  const letters = open.map(({ id }) => id);
-  const settlements = letters.map(
-    (letterId) => ({ kind: "letter-resolved", letterId, resolution: "skipped" }) as const,
-  );
-  return { letters, settlements };
-}
-
 /** Pass over a compensation that has failed, so that the saga runs the remaining ones. */
 function planFailedSkip(
   situation: ActionContext<SkipAction>,
   { revision, lookup, calls: [failed] }: EarlierStep,
-  records: SagaRecords | undefined,
 ): InstancePlan {
   const { command, action, work } = situation;
   const call = failed ?? failedRequestOf(situation);
-  const answer = planAnswer(situation, call?.ref, records);
+  const answer = planAnswer(situation, call?.ref);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     versionFinding(lookup),
@@ -142,7 +120,8 @@ function planFailedSkip(
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing" || !revision || !call)
     return refusedPlan(command, report);
-  const cut = resolveAsSkipped(work.letters.filter((one) => isUndone(one, revision.revision)));
+  const undone = work.letters.filter((one) => isUndone(one, revision.revision));
+  const cut = resolveLetters(undone, "skipped");
   return planResult(situation, report, {
     runtime: lookup.runtime,
     snapshot: revision.snapshot,
@@ -213,8 +192,7 @@ function planResult(
     const step = isStepSkipped
       ? withoutStepEvent(runtime, stepped, call.ref, "completed")
       : withoutCompensated(runtime, stepped, call.ref);
-    const { machineId, subject } = instance;
-    const story = describeStep(env, machineId, instance, { outcome: "processed", step });
+    const { subject } = instance;
     const own = causeOf(situation, call.reply ?? `done.invoke.${call.ref}`);
     const { causeEventId = own.causeEventId, causeDepth = own.causeDepth } = call;
     const cause = { ...own, causeEventId, causeDepth };
@@ -223,9 +201,7 @@ function planResult(
     });
     const others = endedBy(step, work);
     const done = {
-      ...report,
-      ...story,
-      outcome: "processed" as const,
+      ...withStep(situation, report, step),
       warnings:
         step.transitions.length > 0
           ? report.warnings
@@ -233,24 +209,19 @@ function planResult(
       ended: { ...others, calls: [{ src: call.src, ref: call.ref }, ...others.calls] },
       resolves: cut.letters,
     };
-    const shown = env.capture.redact(output, machineId).value;
-    const { answer } = action;
-    return donePlan(command, done, commit, {
-      call: call.ref,
-      output: shown,
-      ...(answer && { answer }),
-    });
+    return donePlan(command, done, commit, detailOf(situation, call.ref));
   } catch (error) {
-    return refusedPlan(command, { ...report, error: failureOf(situation, error) }, "failed");
+    return failedPlan(situation, report, error);
   }
 }
 
 /** Skip one item of a `forEach`. The instance takes no step until the last item has ended. */
 function planItemSkip(
-  { env, command, action, instance, work }: ActionContext<SkipAction>,
+  situation: ActionContext<SkipAction>,
   report: InstanceReport,
   call: OpenCall,
 ): InstancePlan {
+  const { command, action, instance, work } = situation;
   const { output = null, answer } = action;
   const cut = cutCalls([call], work.letters, "skipped");
   const commit = settleOnly(instance, [
@@ -264,12 +235,13 @@ function planItemSkip(
     ended: { calls: [{ src: call.src, ref: call.ref }], timers: [] },
     resolves: cut.letters,
   };
+  return donePlan(command, done, commit, detailOf(situation, call.ref));
+}
+
+function detailOf({ env, instance, action }: ActionContext<SkipAction>, call: string): JsonObject {
+  const { output = null, answer } = action;
   const shown = env.capture.redact(output, instance.machineId).value;
-  return donePlan(command, done, commit, {
-    call: call.ref,
-    output: shown,
-    ...(answer && { answer }),
-  });
+  return { call, output: shown, ...(answer && { answer }) };
 }
 
 /**

@@ -3,6 +3,7 @@ import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { type Finding, finding, summarizeFindings } from "../findings.ts";
+import type { CommandPlan } from "../instances/instance-report.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
 type Prediction = Partial<ReplayReport> & Pick<ReplayReport, "outcome">;
@@ -41,14 +42,6 @@ export interface Performed {
   };
 }
 
-/** A replay's report and, for a real replay, its commit. */
-export interface ReplayPlan {
-  readonly report: ReplayReport;
-  readonly commit: StepCommit | undefined;
-  /** Set if the command was already executed and is waiting for its service call, so there is no result yet. */
-  readonly isUnderWay?: true;
-}
-
 export const IN_FLIGHT: Proposal = { findings: [], isUnderWay: true };
 
 /** Refuse a proposal, report it as a dry run, or perform it. A real command is settled and audited even if refused. */
@@ -57,7 +50,7 @@ export async function conclude(
   command: CommandRecord,
   letter: LetterIdentity,
   { findings, facts, prepare, isUnderWay }: Proposal,
-): Promise<ReplayPlan> {
+): Promise<CommandPlan<ReplayReport>> {
   const { dryRun, force, reason = "" } = command;
   const empty = emptyReport(letter, dryRun, clock.now());
   if (isUnderWay) return { report: empty, commit: undefined, isUnderWay };

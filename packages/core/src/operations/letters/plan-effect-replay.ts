@@ -1,18 +1,17 @@
 import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
-import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { type PauseRule, pauseRuleOf } from "../../planner/saga/pause-saga.ts";
 import type {
   CommandRecord,
   EffectRecord,
   InstanceRecord,
   LetterRecord,
-  OpenCall,
 } from "../../ports/records.ts";
-import type { Settlement } from "../../ports/step-commit.ts";
+import type { ReplayOrigin, Settlement } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
-import type { ChildRestart } from "../failures/child-restart.ts";
+import { callsOf, keyOfOwner, type Member } from "../commands/repair-facts.ts";
+import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
 import {
   type Finding,
   finding,
@@ -20,95 +19,106 @@ import {
   repeatedSuccessFindings,
   statusText,
 } from "../findings.ts";
-import { type Family, unawaitedFindings } from "../instances/family.ts";
-import { checkedFieldOf } from "../keys/check-keys.ts";
+import { type Family, parentIn, unawaitedFindings } from "../instances/family.ts";
+import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
+import type { Planning } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
 import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
-
-/** A dead-lettered service call, with everything loaded to plan its replay. */
-export interface EffectReplay {
-  readonly command: CommandRecord;
-  readonly letter: LetterRecord;
-  readonly effect: OpenCall | undefined;
-  /** Of the call, even if it has ended. */
-  readonly status: string | undefined;
-  readonly instance: InstanceRecord | undefined;
-  readonly parent?: Family["parent"];
-  readonly child?: ChildRestart | undefined;
-  /** The result of `checkKeys`. */
-  readonly ofKeys?: readonly Finding[];
-}
 
 /**
  * Retry a dead-lettered service call that the instance is still waiting for. The idempotency key is kept and the
  * attempt count is reset. The result is unknown until the service responds, so a dry run shows both the success and the
  * failure branch of the chart.
  */
-export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Proposal {
-  const { command, letter, effect, instance } = replay;
+export function planEffectReplay(
+  deps: Planning,
+  command: CommandRecord,
+  letter: LetterRecord,
+): Proposal {
+  const member = deps.facts.member(keyOfOwner(letter));
+  const effect = member?.work.calls.find(({ id }) => id === letter.effectId);
   if (effect?.status === "pending" && effect.commandId === command.id) return IN_FLIGHT;
-  const checks = checksOf(replay);
+  const checks = checksOf(
+    member,
+    effect ?? callsOf(member).find(({ id }) => id === letter.effectId),
+  );
   const facts = letter.machineId === undefined ? {} : { machineId: letter.machineId };
-  if (effect === undefined || checks.some(({ ok }) => !ok)) return { findings: checks, facts };
-  const lookup =
-    instance === undefined
-      ? env.machines.current(effect.machineId)
-      : env.machines.version(effect.machineId, instance.chartId);
+  if (!member || !effect || checks.some(({ ok }) => !ok)) return { findings: checks, facts };
+  const { instance, lookup } = member;
   if (lookup.kind === "missing")
     return { findings: [...checks, finding("Version", "refusal", lookup.why)], facts };
-  const cancelling = cancellingFindings(lookup.runtime, instance, effect);
-  const pauses = pauseRuleOf(lookup.runtime, effect, effect.call.pausesOnBugs);
+  const child = instance && checkRestartOfCall(deps, instance, effect);
+  const repeat = {
+    instance,
+    call: effect,
+    letter,
+    child,
+    parent: instance && parentIn(deps.facts, instance),
+  };
+  const keys = [{ ...member, keys: effect.call.child ? [] : [effect.idempotencyKey] }];
+  const ofKeys = checkKeys(deps.facts, keys, { by: "call", isChecked: isChecked(command) });
+  const { findings, branches } = predictRepeat(lookup.runtime, repeat);
+  const { kind, src, ref, idempotencyKey } = effect;
   const prediction = {
     outcome: "retrying" as const,
     machineVersion: lookup.runtime.version,
-    ...(instance === undefined
-      ? {}
-      : { before: { revision: instance.revision, states: instance.states } }),
-    effects: [{ kind: effect.kind, src: effect.src, ref: effect.ref }],
-    branches:
-      effect.kind === "action" || cancelling.length > 0
-        ? []
-        : branchesOf(lookup.runtime, effect.ref, pauses),
+    ...(instance && { before: { revision: instance.revision, states: instance.states } }),
+    effects: [{ kind, src, ref }],
+    branches,
   };
+  const perform = (report: ReplayReport): Performed => ({
+    waits: callAgain(deps.env, command, repeat, report),
+    audit: { detail: { idempotencyKey, ...(isChecked(command) && { answer: "no-effect" }) } },
+  });
   return {
-    findings: [
-      ...checks,
-      ...repeatedSuccessFindings(letter, effect.src),
-      ...(replay.ofKeys ?? []),
-      ...(replay.child?.findings ?? []),
-      ...(cancelling.length > 0 ? [] : pauseFindings(pauses, letter)),
-      ...(cancelling.length > 0 ? cancelling : unawaitedFindings(replay.parent)),
-    ],
+    findings: [...checks, ...ofKeys, ...findings],
     facts,
-    prepare: () => ({ prediction, perform: (report) => callAgain(env, replay, effect, report) }),
+    prepare: () => ({ prediction, perform }),
   };
 }
 
-function callAgain(
-  { clock }: PlanEnvironment,
-  { command, letter, child }: EffectReplay,
-  effect: EffectRecord,
-  report: ReplayReport,
-): Performed {
-  const checked = checkedFieldOf(command, clock.now());
-  const again: Settlement = {
-    kind: "effect-again",
-    effectId: effect.id,
-    commandId: command.id,
-    replay: {
-      letterId: letter.id,
-      restartsChildAt: child?.revision,
-      ...checked,
-      actor: command.actor,
-      ...(command.reason === undefined ? {} : { reason: command.reason }),
-    },
-    progress: report,
-  };
-  const detail = { idempotencyKey: effect.idempotencyKey, ...(checked && { answer: "no-effect" }) };
-  return { waits: again, audit: { detail } };
+/** A dead-lettered call that a replay or a resume makes again. */
+interface RepeatedCall {
+  readonly instance: InstanceRecord | undefined;
+  readonly call: EffectRecord;
+  readonly letter: LetterRecord | undefined;
+  readonly child: ChildRestart | undefined;
+  readonly parent: Family["parent"];
 }
 
-function checksOf({ effect, status, instance }: EffectReplay): readonly Finding[] {
+/** What repeating a call can lead to. */
+export function predictRepeat(
+  runtime: MachineRuntime,
+  { instance, call, letter, child, parent }: RepeatedCall,
+): { readonly findings: readonly Finding[]; readonly branches: readonly ReplayBranch[] } {
+  const own = [...repeatedSuccessFindings(letter, call.src), ...(child?.findings ?? [])];
+  const cancelling = cancellingFindings(runtime, instance, call);
+  if (cancelling.length > 0) return { findings: [...own, ...cancelling], branches: [] };
+  const pauses = pauseRuleOf(runtime, call, call.call.pausesOnBugs);
+  const ofParent = instance?.phase === "running" ? unawaitedFindings(parent) : [];
+  const branches = call.kind === "action" ? [] : branchesOf(runtime, call.ref, pauses);
+  return { findings: [...own, ...pauseFindings(pauses, letter), ...ofParent], branches };
+}
+
+/** The settlement that repeats a call. Its command stays open until the call ends. */
+export function callAgain(
+  { clock }: Planning["env"],
+  command: CommandRecord,
+  { call, letter, child }: RepeatedCall,
+  progress: object,
+  origin?: Pick<ReplayOrigin, "action" | "target">,
+): Settlement {
+  const { id: commandId, actor, reason } = command;
+  const own = { letterId: letter?.id, restartsChildAt: child?.revision, actor, reason };
+  const replay = { ...own, ...origin, ...checkedFieldOf(command, clock.now()) };
+  return { kind: "effect-again", effectId: call.id, commandId, replay, progress };
+}
+
+function checksOf(
+  member: Member | undefined,
+  effect: { src: string; status: string; kind?: string } | undefined,
+): readonly Finding[] {
+  const instance = member?.instance;
   const check = (name: CheckName, ok: boolean, fine: string, bad: string): Finding =>
     ok ? finding(name, "fine", fine) : finding(name, "refusal", bad);
   const waits = effect?.status === "dead";
@@ -117,9 +127,9 @@ function checksOf({ effect, status, instance }: EffectReplay): readonly Finding[
       "Service call",
       waits,
       `'${callLabel(effect?.src ?? "")}' has stopped retrying and is still open`,
-      status === undefined
+      effect === undefined
         ? "the service call no longer exists: resolve the dead letter instead"
-        : `the service call is ${status}: ${status === "pending" ? "wait for it" : "resolve the dead letter instead"}`,
+        : `the service call is ${effect.status}: ${effect.status === "pending" ? "wait for it" : "resolve the dead letter instead"}`,
     ),
     check(
       "Instance",
@@ -134,7 +144,7 @@ function checksOf({ effect, status, instance }: EffectReplay): readonly Finding[
  * A finding if the call is a step of a saga that is being cancelled. Such a saga does not follow its chart's
  * transitions, so the finding replaces them in a report.
  */
-export function cancellingFindings(
+function cancellingFindings(
   { compiled, saga }: MachineRuntime,
   instance: InstanceRecord | undefined,
   call: Pick<EffectRecord, "kind" | "ref">,

@@ -1,20 +1,17 @@
 import { dedupFor, dedupOf, receiptKeysOf } from "../../planner/work/dedup.ts";
-import type { Dedup } from "../../planner/work/delivery-work.ts";
-import { decodeForPlan } from "../../planner/work/delivery-work.ts";
+import { type Dedup, decodeForPlan } from "../../planner/work/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
-import { callsOf, keyOfOwner } from "../commands/repair-facts.ts";
-import { checkRestartOfCall } from "../failures/child-restart.ts";
+import { keyOfOwner } from "../commands/repair-facts.ts";
 import { finding } from "../findings.ts";
-import type { CheckedTarget, InstancePlan } from "../instances/action-context.ts";
-import { parentIn } from "../instances/family.ts";
+import type { CheckedTarget } from "../instances/action-context.ts";
+import type { CommandPlan } from "../instances/instance-report.ts";
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
-import { checkKeys, isChecked } from "../keys/check-keys.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
-import { conclude, type Proposal, type ReplayPlan } from "./conclude.ts";
+import { conclude, type Proposal } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
 import { findLetterCause } from "./letter-cause.ts";
 import { openOriginal } from "./open-original.ts";
@@ -38,7 +35,7 @@ import type { ReplayTarget } from "./replay-destination.ts";
 export async function planLetterCommand(
   deps: Planning,
   command: CommandRecord,
-): Promise<ReplayPlan | InstancePlan> {
+): Promise<CommandPlan> {
   const letterId = command.target.letterId ?? "";
   const letter = deps.facts.letter;
   const named = letter ?? { id: letterId, subject: "", consumer: "" };
@@ -105,7 +102,7 @@ async function planReplay(
       return planRequestReplay(deps, command, letter, request, openOriginal(letter, deps.keys));
     const abandoned = abandonedCallOf(letter);
     if (abandoned !== undefined) return planCompensationReplay(deps, command, letter, abandoned);
-    return planCallReplay(deps, command, letter);
+    return planEffectReplay(deps, command, letter);
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (["relay", "feed", "intake"].includes(letter.source)) {
@@ -117,32 +114,6 @@ async function planReplay(
   const proposal = await planStoredReplay(deps, command, letter);
   const late = lateStartFindings(findUndeliveredCommand(deps, letter));
   return late.length === 0 ? proposal : { ...proposal, findings: [...proposal.findings, ...late] };
-}
-
-function planCallReplay(deps: Planning, command: CommandRecord, letter: LetterRecord): Proposal {
-  const { env, facts } = deps;
-  const key = keyOfOwner(letter);
-  const member = facts.member(key);
-  const { instance, work } = member ?? {};
-  const effect = work?.calls.find(({ id }) => id === letter.effectId);
-  const status = (effect ?? callsOf(member).find(({ id }) => id === letter.effectId))?.status;
-  const parent = instance?.phase === "running" ? parentIn(facts, instance) : undefined;
-  const child = effect && instance && checkRestartOfCall(deps, instance, effect);
-  const keys = effect?.status === "dead" && !effect.call.child ? [effect.idempotencyKey] : [];
-  const ofKeys = checkKeys(facts, [{ ...key, keys }], {
-    by: "call",
-    isChecked: isChecked(command),
-  });
-  return planEffectReplay(env, {
-    command,
-    letter,
-    effect,
-    status,
-    instance,
-    parent,
-    child,
-    ofKeys,
-  });
 }
 
 type ReplayDependencies = Pick<Planning, "env" | "keys" | "routes" | "prepareCharts" | "lanes">;

@@ -64,6 +64,10 @@ export interface ReportedCall {
   readonly idempotencyKey?: string;
 }
 
+export function reportedCall({ kind, src, ref, idempotencyKey }: ReportedCall): ReportedCall {
+  return { kind, src, ref, idempotencyKey };
+}
+
 /** The fields common to every operation's report, dry run or real. All values are redacted. */
 export interface OperationReport {
   readonly dryRun: boolean;
