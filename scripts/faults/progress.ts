@@ -26,7 +26,7 @@ const PENDING_WORK = `
  * @throws if that takes longer than the bound, or if a worker exits by itself
  */
 export async function awaitProgress(
-  { live }: Deployment,
+  { live }: Pick<Deployment, "live">,
   listAwaited: () => Promise<readonly string[]>,
 ): Promise<void> {
   for (const deadline = performance.now() + PROGRESS_BOUND_MS; ; await delay(POLL_INTERVAL_MS)) {
@@ -53,7 +53,7 @@ export function drain(deployment: Deployment, services: Services, traffic: Traff
 }
 
 /** A stalled worker hands its shards to the others, so the work may drain although a dispatcher has frozen. */
-export function findStalls({ workers }: Deployment): readonly string[] {
+export function findStalls({ workers }: Pick<Deployment, "workers">): readonly string[] {
   return workers.flatMap(
     ({ output }) => output().match(/^.*worker is making no progress.*$/gm) ?? [],
   );

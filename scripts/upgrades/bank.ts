@@ -16,7 +16,7 @@ export interface Bank {
   readonly requests: readonly (BankRequest & { readonly release: string })[];
   /** Resolves when a request of a release's worker arrives, before it is answered. */
   nextRequestOf(release: string): Promise<unknown>;
-  /** The services that an order has in effect, sorted. One that was undone too often appears as "undo NAME". */
+  /** The services that an order has in effect, sorted. One that was undone twice appears as "undo NAME". */
   effectsOf(order: string): string[];
   close(): void;
 }
@@ -53,7 +53,7 @@ export async function startBank(latencyMs = 0): Promise<Bank> {
       const own = [...books.values()].filter((call) => call.order === order);
       const steps = own.filter(({ undoes }) => undoes === undefined);
       const inEffect = new Map(steps.map(({ key, service }) => [key, service]));
-      const extra = own.filter(({ undoes }) => undoes !== undefined && !inEffect.delete(undoes));
+      const extra = own.filter(({ undoes = "" }) => books.has(undoes) && !inEffect.delete(undoes));
       return [...inEffect.values(), ...extra.map(({ service }) => service)].toSorted();
     },
     close: () => server.close().closeAllConnections(),

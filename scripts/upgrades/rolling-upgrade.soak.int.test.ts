@@ -1,0 +1,122 @@
+import { createRequire } from "node:module";
+import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { createTestDatabase } from "@sagascope/core/testing";
+import { expect, it, onTestFinished } from "vitest";
+import { createOperator } from "../../apps/worker/src/services/operator/create-operator.ts";
+import type { Operator } from "../../apps/worker/src/services/operator/operator.ts";
+import {
+  startWorker,
+  type WorkerProcess,
+} from "../../apps/worker/src/services/worker/testing/start-worker.ts";
+import { RELEASE } from "../../packages/core/src/kernel/release.ts";
+import type { createClient } from "../../packages/core/src/stores/create-client.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
+import { migrate } from "../../prisma/src/migrate.ts";
+import { PREVIOUS_RELEASE } from "../compatibility/build-release.ts";
+import { installRelease } from "../compatibility/install-release.ts";
+import { runCommand, SETTINGS } from "../compatibility/released-database.ts";
+import { awaitProgress, findStalls } from "../faults/progress.ts";
+import { startBank } from "./bank.ts";
+import { createOrders, KINDS } from "./orders.ts";
+
+const PROJECT = new URL("./shop-project.ts", import.meta.url);
+const BANK_LATENCY_MS = 50;
+const WORKER_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "5000", SAGASCOPE_SWEEP_MS: "1000" };
+/** The orders that start and settle on each set of workers. */
+const ORDERS_PER_STAGE = KINDS.length * sized(1, 20);
+
+it(`orders keep the bank's books right through an upgrade from ${PREVIOUS_RELEASE}, a rollback and a second upgrade`, {
+  timeout: sized(900_000, 2_400_000),
+}, async () => {
+  const previous = await installRelease(PREVIOUS_RELEASE);
+  const bank = await startBank(BANK_LATENCY_MS);
+  const database = await createTestDatabase({ migrated: false });
+  const databaseUrl = database.url;
+  const deployment = { workers: [] as WorkerProcess[], live: new Set<WorkerProcess>() };
+  const load = createRequire(path.join(previous.folder, "application.js"));
+  // The application is replaced last, so its client stays that of the previous release.
+  const client: ReturnType<typeof createClient> = load("sagascope").createClient({ databaseUrl });
+  const oldOperator: Operator = load("sagascope/worker").createOperator({ databaseUrl });
+  const newOperator = createOperator({ databaseUrl });
+  onTestFinished(async () => {
+    await Promise.all(deployment.workers.map((worker) => worker.kill()));
+    await Promise.all([client.close(), oldOperator.close(), newOperator.close()]);
+    bank.close();
+    await Promise.all([previous.remove(), database.drop()]);
+  });
+  const operators = [oldOperator];
+  const orders = createOrders({ bank, client, operators, pool: database.pool });
+
+  /** Orders keep starting, and operators keep repairing, while a change is made. */
+  async function during(change: Promise<unknown>): Promise<void> {
+    const done = change.then(() => true);
+    while (!(await Promise.race([done, delay(200, false)]))) await orders.advance();
+  }
+  async function start(release: string): Promise<WorkerProcess> {
+    const begin = release === RELEASE ? startWorker : previous.startWorker;
+    const worker = begin(databaseUrl, bank.urlFor(release), PROJECT, WORKER_SETTINGS);
+    deployment.workers.push(worker);
+    deployment.live.add(worker);
+    await (deployment.workers.length === 1 ? worker.started : during(worker.started));
+    return worker;
+  }
+  /** The worker ends while the bank has one of its calls. */
+  async function end(worker: WorkerProcess, release: string, how: "stop" | "kill"): Promise<void> {
+    deployment.live.delete(worker);
+    const ended = bank.nextRequestOf(release).then(async () => {
+      if (how === "kill") return worker.kill();
+      worker.terminate();
+      expect(await worker.ended).toBe(0);
+    });
+    await during(ended);
+  }
+  /** Wait until orders of every kind have settled, and each of these releases has made calls. */
+  async function serve(...releases: string[]): Promise<void> {
+    const names = orders.next(ORDERS_PER_STAGE);
+    const from = bank.requests.length;
+    await awaitProgress(deployment, async () => {
+      await orders.advance();
+      const callers = new Set(bank.requests.slice(from).map(({ release }) => release));
+      const idle = releases.filter((release) => !callers.has(release));
+      return [...names.filter((name) => !orders.settled.has(name)), ...idle];
+    });
+  }
+
+  let old = await start(PREVIOUS_RELEASE); // it creates the schema of its release
+  await serve(PREVIOUS_RELEASE);
+  await during(migrate(databaseUrl));
+  operators.push(newOperator);
+  await serve(PREVIOUS_RELEASE);
+
+  const fresh = await start(RELEASE);
+  await serve(PREVIOUS_RELEASE, RELEASE);
+  await end(old, PREVIOUS_RELEASE, "stop");
+  await serve(RELEASE);
+
+  previous.dropMigrations();
+  old = await start(PREVIOUS_RELEASE);
+  await serve(PREVIOUS_RELEASE, RELEASE);
+  await end(fresh, RELEASE, "kill");
+  await serve(PREVIOUS_RELEASE);
+
+  await start(RELEASE);
+  await serve(PREVIOUS_RELEASE, RELEASE);
+  await end(old, PREVIOUS_RELEASE, "kill");
+  await serve(RELEASE);
+  await awaitProgress(deployment, orders.finish);
+
+  expect(await orders.findViolations()).toEqual([]);
+  expect(findStalls(deployment)).toEqual([]);
+  expect(await runCommand(database, ["dlq", "list"])).toMatchObject({ dead_letters: [] });
+  expect(await runCommand(database, ["audit", "verify"])).toMatchObject({ intact: true });
+  expect([...orders.repairs].toSorted()).toEqual(["lookup", "replay", "resume"]);
+  const paths = [...orders.settled].map((name) =>
+    bank.requests.flatMap(({ order, release }) => (order === name ? release : [])).join(" "),
+  );
+  for (const handOver of [`${PREVIOUS_RELEASE} ${RELEASE}`, `${RELEASE} ${PREVIOUS_RELEASE}`])
+    expect(
+      paths.some((releases) => releases.includes(handOver)),
+      handOver,
+    ).toBe(true);
+});
