@@ -425,6 +425,7 @@ const withoutIdentities = (text: string) =>
     .replace(/[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f-]{27}/g, "ID")
     .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "TIME")
     .replace(/("state": ?"[a-z-]+\.)[0-9a-f]{8}"/g, '$1DIGEST"') // it covers the subject
+    .replace(/first sent [^,]+ ago/g, "first sent AGE ago")
     .replace(/(cli|token):[^"]+/g, "ACTOR")
     .replace(/(database|console)\d+/g, "OWNER");
 
