@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type { Desk } from "../../packages/core/src/acceptance/simulation/families/desk.ts";
 import {
   operateAtRest,
@@ -17,6 +18,7 @@ export async function checkFamilies(
   world: World,
   deployment: Deployment,
   drain: () => Promise<void>,
+  sendReplies: () => Promise<unknown>,
 ): Promise<readonly string[]> {
   const roots = world.orders.filter(({ parent }) => parent === undefined);
   const desk: Desk = {
@@ -26,6 +28,11 @@ export async function checkFamilies(
       awaitProgress(deployment, async () =>
         (await deployment.pool.query(OPEN_COMMANDS)).rows.map(({ kind }) => `a ${kind} command`),
       ),
+    // A worker takes the command within milliseconds, so this is the moment of the repair.
+    beforeCommit: (_, meanwhile) =>
+      meanwhile()
+        .then(() => setImmediate())
+        .then(async () => void (await sendReplies())),
     rest: () => drain().then(() => readReports(world, roots)),
   };
   return (await operateAtRest(desk, createDice(seed, "operator"), TURNS)).violations;

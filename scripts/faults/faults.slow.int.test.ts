@@ -113,8 +113,12 @@ async function play({
   await traffic.finish();
   const endMs = Date.now();
   note("the faults have stopped");
-  const ofFamilies = await checkFamilies(seed, families, deployment, () =>
-    drain(deployment, services, traffic),
+  const ofFamilies = await checkFamilies(
+    seed,
+    families,
+    deployment,
+    () => drain(deployment, services, traffic),
+    traffic.sendReplies,
   );
   note("the families are settled");
   const everything = { ...world, orders: [...world.orders, ...families.orders] };

@@ -47,6 +47,8 @@ export interface Taken extends Action {
   readonly restartsChild: boolean;
   /** How many requests the providers had received from its family. */
   readonly requestCount: number;
+  /** What has happened between its plan and its commit. */
+  crossedBy?: "late answer" | "second operator";
 }
 
 /** The actions that declare something are listed only if every request of the family has taken effect or is in a queue. */

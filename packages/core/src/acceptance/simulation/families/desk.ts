@@ -1,6 +1,8 @@
 import type { Report, World } from "../world.ts";
 import type { Action, Taken } from "./actions.ts";
 
+export type Meanwhile = () => Promise<unknown>;
+
 /** An operator's view of the system. */
 export interface Desk {
   readonly world: World;
@@ -8,6 +10,8 @@ export interface Desk {
   readonly taken: Taken[];
   /** Wait until the workers have run the stored commands. */
   runCommands(): Promise<void>;
+  /** Do something between the plan and the commit of a command that has just been stored, or as near to that as possible. */
+  beforeCommit(commandId: string, meanwhile: Meanwhile): Promise<void>;
   /** Wait until neither the workers nor the providers have work left, and report on each family. */
   rest(): Promise<readonly Report[]>;
 }

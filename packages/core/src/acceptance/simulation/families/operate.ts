@@ -1,10 +1,11 @@
 // The operators' work once no fault or deploy is in progress. The simulation and the fault test share it.
 import { rootOf } from "../children.ts";
+import type { Request } from "../providers.ts";
 import type { Dice, Order } from "../scenario.ts";
 import type { Report } from "../world.ts";
 import type { Action, Taken } from "./actions.ts";
 import { advisedOperator, followAll, readCauses } from "./advised-operator.ts";
-import type { Desk } from "./desk.ts";
+import type { Desk, Meanwhile } from "./desk.ts";
 import { judge, SAFETY, SETTLED } from "./family-rules.ts";
 import { membersOf } from "./findings.ts";
 import { anyOperator, checkAdvice, playTurn, shuffle } from "./operators.ts";
@@ -19,8 +20,11 @@ export interface FamilyRun {
   readonly roots: readonly Report[];
 }
 
-/** In a turn, one operator takes `any` action, or `two` follow different parts of the same diagnosis. */
-export type Turn = "any" | "two";
+/**
+ * In a turn, one operator takes `any` action, or `two` follow different parts of the same diagnosis. If they are
+ * `crossing`, the second also acts between the plan and the commit of the first one's command.
+ */
+export type Turn = "any" | "two" | "crossing";
 
 /**
  * Check the books after each turn, and whenever the providers have worked through a queue. Then the advice must settle
@@ -46,10 +50,17 @@ export async function operateAtRest(
     );
   };
 
-  const releaseQueues = async (families: readonly Order[]): Promise<void> => {
-    const landed = providers.queued().filter(({ order }) => families.includes(rootOf(order)));
-    if (landed.length === 0) return;
-    for (const request of shuffle(dice, landed)) providers.release(request);
+  /** The requests that have left their queues since the books were last checked for their harm. */
+  const released: Request[] = [];
+  const release = (families: readonly Order[]): void => {
+    const queued = providers.queued().filter(({ order }) => families.includes(rootOf(order)));
+    for (const request of shuffle(dice, queued)) providers.release(request);
+    released.push(...queued);
+  };
+
+  const inspectReleased = async (): Promise<void> => {
+    const landed = released.splice(0);
+    const families = landed.map(({ order }) => rootOf(order));
     await inspect();
     const shown = new Map<Order, readonly unknown[]>();
     for (const member of roots.flatMap(membersOf))
@@ -61,24 +72,50 @@ export async function operateAtRest(
     violations.push(...judge([harmIsReported(landed, shown)], roots, taken));
   };
 
+  const releaseQueues = async (families: readonly Order[]): Promise<void> => {
+    release(families);
+    if (released.length > 0) await inspectReleased();
+  };
+
+  /** A restart relies on all earlier answers, so it is crossed most often. */
+  const crossWithAnswers = (action: Taken): Meanwhile | undefined => {
+    const root = rootOf(action.order);
+    const isQueued = action.queued.some(({ order }) => rootOf(order) === root);
+    const rate = action.name.endsWith("restart") ? 0.5 : 0.1;
+    if (!isQueued || !dice.chance(rate) || !isByCommand(action)) return undefined;
+    return async () => {
+      action.crossedBy = "late answer";
+      release([root]);
+    };
+  };
+
   /** The second operator acts on what it read before the first one acted, and before any late reply. */
-  const playTwoOperators = async (): Promise<void> => {
+  const playTwoOperators = async (turn: Turn): Promise<void> => {
     const choices = new Map<Order, readonly Action[]>();
     for (const root of roots)
       choices.set(root.order, followAll(root, await readCauses(world, root), world));
     const choose = async ({ order }: Report) => shuffle(dice, choices.get(order) ?? []).slice(0, 1);
-    await playTurn(desk, choose, roots);
-    await releaseQueues([...choices.keys()].filter(() => dice.chance(0.2)));
     const stale = async (root: Report) =>
       (await choose(root)).map((one) => ({ ...one, isStale: true }));
+    const crossWithOperator = (action: Taken): Meanwhile | undefined => {
+      if (turn !== "crossing" || !isByCommand(action)) return crossWithAnswers(action);
+      const second = async (root: Report) => (await stale(root)).filter(isByCommand);
+      const family = roots.filter(({ order }) => order === rootOf(action.order));
+      return async () => {
+        if (await playTurn(desk, second, family)) action.crossedBy = "second operator";
+      };
+    };
+    await playTurn(desk, choose, roots, crossWithOperator);
+    await releaseQueues([...choices.keys()].filter(() => dice.chance(0.2)));
     await playTurn(desk, stale, roots);
   };
 
   await inspect();
   for (const turn of turns) {
     if (violations.length > 0) break;
-    await (turn === "any" ? playTurn(desk, anyOperator(dice), roots) : playTwoOperators());
-    await inspect();
+    if (turn === "any") await playTurn(desk, anyOperator(dice), roots, crossWithAnswers);
+    else await playTwoOperators(turn);
+    await inspectReleased();
   }
   providers.recover();
   if (violations.length === 0) await releaseQueues(roots.map(({ order }) => order));
@@ -88,6 +125,14 @@ export async function operateAtRest(
   });
   if (violations.length === 0) violations.push(...judge(SETTLED, roots, taken));
   return { violations, taken, roots };
+}
+
+/**
+ * Only these actions are crossed. If an operator undoes a step by hand and a refund overtakes the answer, the step is
+ * undone twice before the engine has heard of the first time.
+ */
+function isByCommand({ undoes = [] }: Action): boolean {
+  return undoes.length === 0;
 }
 
 /**

@@ -3,9 +3,9 @@ import type { ReplayReport } from "../../../operations/letters/replay-report.ts"
 import { rootOf } from "../children.ts";
 import type { Dice, Order } from "../scenario.ts";
 import type { Report, World } from "../world.ts";
-import { type Action, listActions, request } from "./actions.ts";
+import { type Action, listActions, request, type Taken } from "./actions.ts";
 import { readCauses, withResult } from "./advised-operator.ts";
-import type { Desk, Operator } from "./desk.ts";
+import type { Desk, Meanwhile, Operator } from "./desk.ts";
 
 /** Dry runs are requested in growing batches, because each wait for the workers is slow. */
 const FIRST_DRY_RUNS = 2;
@@ -35,12 +35,14 @@ export const restartingOperator: Operator = async (root, { world }) =>
 /**
  * Take at most one action for each of these families.
  *
+ * @param cross - returns what happens between the plan and the commit of an action, if anything
  * @returns whether any was taken
  */
 export async function playTurn(
   desk: Desk,
   operator: Operator,
   roots: readonly Report[],
+  cross?: (action: Taken) => Meanwhile | undefined,
 ): Promise<boolean> {
   const { world, taken } = desk;
   const queues = new Map<Order, Action[]>();
@@ -60,14 +62,17 @@ export async function playTurn(
       if (isRefused(report) || !isTruthful(action, report)) continue;
       queues.delete(root);
       for (const entry of action.undoes ?? []) world.providers.undoByHand(entry);
-      taken.push({
+      const one: Taken = {
         ...action,
         queued: world.providers.queued(),
         wasWarned: report.checks.some(({ code }) => code === "open_request"),
         restartsChild: report.checks.some(({ detail }) => /runs again from its first/.test(detail)),
         requestCount: world.providers.requests.filter(({ order }) => rootOf(order) === root).length,
-      });
-      await request(world, action.command, false);
+      };
+      taken.push(one);
+      const meanwhile = cross?.(one);
+      const commandId = await request(world, action.command, false);
+      if (meanwhile) await desk.beforeCommit(commandId, meanwhile);
     }
   }
   if (taken.length > takenBefore) await desk.runCommands();

@@ -1,3 +1,4 @@
+import type { EngineStores } from "../../../ports/engine-stores.ts";
 import { rootOf } from "../children.ts";
 import { PROJECT } from "../project.ts";
 import {
@@ -10,7 +11,7 @@ import {
 } from "../scenario.ts";
 import { type Backend, createWorld, startWorker, type Worker } from "../worker.ts";
 import { playCustomer, type Report, readReports } from "../world.ts";
-import type { Desk } from "./desk.ts";
+import type { Desk, Meanwhile } from "./desk.ts";
 import {
   judge,
   resumeRestartsChild,
@@ -25,7 +26,7 @@ import { anyOperator, playTurn, restartingOperator } from "./operators.ts";
 
 /** The ticks in which customers, deploys and the operator all act. */
 const BUSY_TICKS = START_TICK_MAX + 8;
-const CALM_TURNS: readonly Turn[] = ["any", "two", "any", "two", "two", "any", "two"];
+const CALM_TURNS: readonly Turn[] = ["any", "two", "any", "crossing", "two", "any", "two"];
 const TICKS_MAX = 2_000;
 
 /** The workers of one database, on a manual clock. */
@@ -151,6 +152,23 @@ async function startStack(
       else if (!isBusy || workers.length === 1) return isBusy || passes > 0;
     }
   };
+  const crossings = new Map<string, Meanwhile>();
+  /** Hold the first commit of a command that is to be crossed, while the workers do everything else. */
+  const intercept = (stores: EngineStores): EngineStores => {
+    const commit: typeof stores.lanes.commit = async (commits) => {
+      for (const settlement of commits.flatMap(({ settlements }) => settlements)) {
+        const { commandId } = Object(settlement);
+        const meanwhile = crossings.get(commandId);
+        if (meanwhile === undefined) continue;
+        crossings.delete(commandId);
+        await meanwhile();
+        for (const worker of workers) await worker.idle();
+        await runWorkers();
+      }
+      return stores.lanes.commit(commits);
+    };
+    return { ...stores, lanes: { ...stores.lanes, commit } };
+  };
   // Reading a family is expensive. Once at rest, only an action, a queue or a machine's timeout can change it.
   const reports = new Map<Order, { readonly mark: string; readonly report: Report }>();
   const markOf = (root: Order): string =>
@@ -160,11 +178,11 @@ async function startStack(
     workers,
     taken: [],
     runCommands: async () => void (await runWorkers()),
+    beforeCommit: async (commandId, meanwhile) => void crossings.set(commandId, meanwhile),
     async addWorker(version, lacksLookups) {
       const sagas = new Set(orders.flatMap(({ saga }) => withDescendants(saga, version)));
-      workers.push(
-        await startWorker(world, [...sagas], { version, listsPrevious: true, lacksLookups }),
-      );
+      const release = { version, listsPrevious: true, lacksLookups };
+      workers.push(await startWorker(world, [...sagas], release, { intercept }));
     },
     async playTick() {
       if (world.tickNow() > TICKS_MAX) throw new Error(`still busy after ${TICKS_MAX} ticks`);

@@ -16,12 +16,14 @@ export const OF_ANY_OPERATOR = [
     `${kind} outlasted a restart`,
     `compensating ${kind} outlasted a restart`,
   ]),
+  ...["crossed by a late answer", "crossed by a second operator"],
   ...["grandchild", "item child", "invoked saga", "resendsUnseen"],
   ...["advised lookup", "found by a lookup"],
 ];
 /** These occur in a few families of a hundred, so only a run of {@link RARE_FAMILIES_MIN} requires them. */
 export const RARE = [
   "restart below",
+  "restart crossed by a late answer",
   "skip compensation no-effect",
   "retry",
   "abandon pivot",
@@ -46,7 +48,8 @@ export function listSituations({ taken, roots }: FamilyRun): readonly string[] {
       name,
       `${name} ${order.parent ? "below" : "at the root"}`,
     ]),
-    ...taken.flatMap(({ name, order, isStale, restartsChild }) => [
+    ...taken.flatMap(({ name, order, isStale, restartsChild, crossedBy }) => [
+      ...(crossedBy ? [`crossed by a ${crossedBy}`, `${name} crossed by a ${crossedBy}`] : []),
       ...(isStale ? ["stale action"] : []),
       ...(order.saga.isXState && name === "advised resume" && restartsChild
         ? ["machine resumed"]
