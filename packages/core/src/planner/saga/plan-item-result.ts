@@ -81,10 +81,12 @@ function failedPlan(
     failedMin: effect.call.forEach?.failuresMax,
   };
   // A stopped group was waiting for this item to end, so a failure without an effect is what the operator wanted.
+  // The chart compensates every failed group, so only the group's own option says whether that covers a failed item.
+  const isReadOnly = runtime.saga?.calls.get(groupRefOf(ref))?.isReadOnly;
   const isWanted =
     step &&
     effect.call.forEach?.isStopped &&
-    leavesNoDoubt(runtime.saga?.calls.get(groupRefOf(ref)), unconfirmedOf(effect, errors));
+    leavesNoDoubt({ isReadOnly, compensation: step.compensation }, unconfirmedOf(effect, errors));
   const settlements: readonly Settlement[] = [
     { kind: "effect-failed", effectId, token, errors },
     ...resolved(effect),

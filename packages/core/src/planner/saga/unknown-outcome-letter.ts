@@ -1,6 +1,5 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import type { EffectRecord } from "../../ports/records.ts";
-import type { CallStep } from "../../sagas/saga-model.ts";
 import type { CallFacts } from "./saga-calls.ts";
 
 /** Why one of a failed call's attempts may have taken effect, or undefined if every attempt definitely failed. */
@@ -31,7 +30,9 @@ export function unconfirmedOf(
 
 /** Whether a failed call needs no operator: it had no effect, can have none, or is compensated anyway. */
 export function leavesNoDoubt(
-  step: CallStep | undefined,
+  step:
+    | { readonly isReadOnly?: boolean; readonly compensation?: { readonly isOnFailure: boolean } }
+    | undefined,
   unconfirmed: CallFacts["unconfirmed"],
 ): boolean {
   return (
