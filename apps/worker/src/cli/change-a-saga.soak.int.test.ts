@@ -21,7 +21,9 @@ const record = (what) => async ({ subject }, country) =>
 export const [charge, refund, insure, cancelInsurance] = ["charge", "refund", "insure", "cancelInsurance"].map(record);
 `;
 
-it("the commands in the guide 'change a deployed saga' run as written and print the output that it shows", async () => {
+it("the commands in the guide 'change a deployed saga' run as written and print the output that it shows", {
+  timeout: 600_000, // it starts three workers and five commands from the TypeScript sources
+}, async () => {
   const database = await createTestDatabase();
   const cwd = mkdtempSync(path.join(os.tmpdir(), "sagascope-guide-"));
   const variables = {
