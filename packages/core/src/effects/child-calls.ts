@@ -24,10 +24,10 @@ import {
 } from "../ports/child-calls.ts";
 import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
 import { CALL_INTERRUPTED, CommitConflictError, WORKER_DIED } from "../ports/errors.ts";
-import { ifUnchanged, type ReadMember } from "../ports/family-members.ts";
+import { ifUnchanged } from "../ports/family-members.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
+import type { EffectRecord, InstanceRecord, ReadMember } from "../ports/records.ts";
 import { type EventWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { pausesOnBugs } from "../sagas/error-policies.ts";
 import { DataMismatchError } from "../schemas/errors.ts";

@@ -4,7 +4,6 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type { PermitReport, QueuedCall } from "./call-limits.ts";
-import type { FamilyMember, MemberKey, ReadMember } from "./family-members.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -15,17 +14,19 @@ import type {
   DeliveryRecord,
   EarlierCall,
   EffectRecord,
+  FamilyMember,
   InstanceRecord,
   InstanceWork,
   KeyCall,
   LetterRecord,
   PastAction,
   PastLetter,
+  ReadMember,
   RevisionRecord,
   SagaPast,
   TimerRecord,
 } from "./records.ts";
-import type { ReplayOrigin, ShardFence, StepCommit } from "./step-commit.ts";
+import type { MemberKey, ReplayOrigin, ShardFence, StepCommit } from "./step-commit.ts";
 
 /** Identifies one instance. */
 export interface InstanceKey {

@@ -6,42 +6,8 @@
 import { keyOfChild } from "../kernel/share.ts";
 import { parentOf } from "./child-calls.ts";
 import type { InstanceKey } from "./engine-store.ts";
-import type { InstanceRecord, InstanceWork, LetterRecord, PastCall, SagaPast } from "./records.ts";
-import type { Settlement, ShardFence, StepCommit } from "./step-commit.ts";
-
-export interface MemberKey extends InstanceKey {
-  /** For an ancestor: the idempotency key of the calls that run its child. Of its records, only those calls are read, if they are open. */
-  readonly callKey?: string | undefined;
-}
-
-/** The records of one instance, at one moment. */
-export interface FamilyMember extends MemberKey {
-  readonly instance: InstanceRecord | undefined;
-  readonly work: InstanceWork;
-  /** Without the children. */
-  readonly past: SagaPast | undefined;
-  /** The side effects, which `past` leaves out. */
-  readonly actions: readonly PastCall[];
-  /**
-   * Changes with each dead letter of a call or state, and with each late result, finding, answer and replay. Empty if the
-   * instance has none of these. A call's ordinary progress does not change it. Undefined if the store has no versions.
-   */
-  readonly version: string | undefined;
-}
-
-/** What a commit can check of a member. */
-export type ReadMember = MemberKey & Pick<FamilyMember, "instance" | "version">;
-
-/** What must be unchanged for a commit to be written. */
-export interface CommitConditions {
-  /** The lease under which a command was claimed. */
-  readonly fence?: ShardFence | undefined;
-  /** The dead letter that a command names. */
-  readonly letter?: Pick<LetterRecord, "id" | "occurrences" | "resolution"> | undefined;
-  readonly members: readonly (MemberKey & { readonly version: string })[];
-  /** The subject of the members' root. Commits with the same one wait for each other. */
-  readonly root?: string | undefined;
-}
+import type { InstanceRecord, ReadMember } from "./records.ts";
+import type { CommitConditions, MemberKey, Settlement, StepCommit } from "./step-commit.ts";
 
 /** The member that runs an instance as its child, if any. */
 export function parentKeyOf({ subject, snapshot }: InstanceRecord): MemberKey | undefined {

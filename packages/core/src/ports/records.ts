@@ -4,7 +4,13 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
 import type { Answer, ChildLedger } from "./ledger-entry.ts";
-import type { EffectCall, InstancePhase, ReplayOrigin, ShardFence } from "./step-commit.ts";
+import type {
+  EffectCall,
+  InstancePhase,
+  MemberKey,
+  ReplayOrigin,
+  ShardFence,
+} from "./step-commit.ts";
 
 /** A stored instance. */
 export interface InstanceRecord {
@@ -325,3 +331,21 @@ export interface SagaPast extends SagaRecords {
   /** Whether the stored events include a cancellation for this subject, to any machine. */
   readonly isCancelRequested: boolean;
 }
+
+/** The records of one instance, at one moment. */
+export interface FamilyMember extends MemberKey {
+  readonly instance: InstanceRecord | undefined;
+  readonly work: InstanceWork;
+  /** Without the children. */
+  readonly past: SagaPast | undefined;
+  /** The side effects, which `past` leaves out. */
+  readonly actions: readonly PastCall[];
+  /**
+   * Changes with each dead letter of a call or state, and with each late result, finding, answer and replay. Empty if the
+   * instance has none of these. A call's ordinary progress does not change it. Undefined if the store has no versions.
+   */
+  readonly version: string | undefined;
+}
+
+/** What a commit can check of a member. */
+export type ReadMember = MemberKey & Pick<FamilyMember, "instance" | "version">;

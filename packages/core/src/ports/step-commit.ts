@@ -6,7 +6,6 @@ import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChildSettlement } from "./child-calls.ts";
-import type { CommitConditions } from "./family-members.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 
 /** An instance's lifecycle phase, for lists and counts. */
@@ -317,6 +316,27 @@ export interface AuditEntry {
   readonly reason?: string;
   readonly outcome: string;
   readonly detail: JsonObject;
+}
+
+/** Names a member of a family; see `ifUnchanged`. */
+export interface MemberKey {
+  readonly machineId: string;
+  readonly subject: string;
+  /** For an ancestor: the idempotency key of the calls that run its child. Of its records, only those calls are read, if they are open. */
+  readonly callKey?: string | undefined;
+}
+
+/** What must be unchanged for a commit to be written. */
+export interface CommitConditions {
+  /** The lease under which a command was claimed. */
+  readonly fence?: ShardFence | undefined;
+  /** The dead letter that a command names. */
+  readonly letter?:
+    | { readonly id: string; readonly occurrences: number; readonly resolution?: string }
+    | undefined;
+  readonly members: readonly (MemberKey & { readonly version: string })[];
+  /** The subject of the members' root. Commits with the same one wait for each other. */
+  readonly root?: string | undefined;
 }
 
 /** Everything that one work item writes, atomically. */

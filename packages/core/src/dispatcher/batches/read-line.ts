@@ -1,5 +1,7 @@
 import type { LaneStore } from "../../ports/engine-store.ts";
-import { type MemberKey, parentKeyOf, type ReadMember } from "../../ports/family-members.ts";
+import { parentKeyOf } from "../../ports/family-members.ts";
+import type { ReadMember } from "../../ports/records.ts";
+import type { MemberKey } from "../../ports/step-commit.ts";
 
 /**
  * A member and its ancestors, from the root down. To make a commit depend on other reads of these members, call this first.

@@ -1,7 +1,7 @@
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { type GroupOptions, groupCalls, upToWeight } from "../../kernel/group-calls.ts";
 import type { LaneStore } from "../../ports/engine-store.ts";
-import type { MemberKey } from "../../ports/family-members.ts";
+import type { MemberKey } from "../../ports/step-commit.ts";
 
 const LOADS_MAX = 200;
 

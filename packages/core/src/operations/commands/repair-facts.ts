@@ -1,7 +1,6 @@
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
-import type { FamilyMember } from "../../ports/family-members.ts";
-import type { LetterRecord, PastCall } from "../../ports/records.ts";
+import type { FamilyMember, LetterRecord, PastCall } from "../../ports/records.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 
 /** A member of a command's family. Its `past` has the ledgers of its children. */

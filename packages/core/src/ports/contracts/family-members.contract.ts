@@ -13,8 +13,8 @@ import {
   joinAs,
 } from "../../testing/fixtures/contract-stores.ts";
 import { CommitConflictError, SHARD_LEASE } from "../errors.ts";
-import { ifUnchanged, type MemberKey } from "../family-members.ts";
-import type { Settlement, StepCommit } from "../step-commit.ts";
+import { ifUnchanged } from "../family-members.ts";
+import type { MemberKey, Settlement, StepCommit } from "../step-commit.ts";
 
 const keyOf = (subject: string, callKey?: string): MemberKey => ({
   machineId: "order",

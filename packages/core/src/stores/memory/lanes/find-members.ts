@@ -1,4 +1,5 @@
-import type { FamilyMember, MemberKey } from "../../../ports/family-members.ts";
+import type { FamilyMember } from "../../../ports/records.ts";
+import type { MemberKey } from "../../../ports/step-commit.ts";
 import { LOOKUP_PREFIX, stepOfCompensation } from "../../../sagas/saga-names.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { findWork } from "../operations/find-work.ts";

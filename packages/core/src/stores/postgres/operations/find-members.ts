@@ -1,5 +1,5 @@
-import type { FamilyMember, MemberKey } from "../../../ports/family-members.ts";
-import type { InstanceRecord } from "../../../ports/records.ts";
+import type { FamilyMember, InstanceRecord } from "../../../ports/records.ts";
+import type { MemberKey } from "../../../ports/step-commit.ts";
 import type { Sql } from "../sql.ts";
 import {
   ACTIONS,
