@@ -44,9 +44,10 @@ export interface Taken extends Action {
   /** Whether its dry run warned that a command may still be delivered. */
   readonly wasWarned: boolean;
   /** Whether its dry run said that a failed child runs again. */
-  readonly restartsChild: boolean;
+  restartsChild: boolean;
   /** How many requests the providers had received from its family. */
   readonly requestCount: number;
+  commandId?: string;
   /** What has happened between its plan and its commit. */
   crossedBy?: "late answer" | "second operator";
 }

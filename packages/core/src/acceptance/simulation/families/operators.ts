@@ -66,16 +66,23 @@ export async function playTurn(
         ...action,
         queued: world.providers.queued(),
         wasWarned: report.checks.some(({ code }) => code === "open_request"),
-        restartsChild: report.checks.some(({ detail }) => /runs again from its first/.test(detail)),
+        restartsChild: restartsChild(report),
         requestCount: world.providers.requests.filter(({ order }) => rootOf(order) === root).length,
       };
       taken.push(one);
       const meanwhile = cross?.(one);
       const commandId = await request(world, action.command, false);
+      one.commandId = commandId;
       if (meanwhile) await desk.beforeCommit(commandId, meanwhile);
     }
   }
   if (taken.length > takenBefore) await desk.runCommands();
+  const turn = taken.slice(takenBefore);
+  // Two commands that cross end in either order, so the later one need not do what its dry run said.
+  for (const one of turn.some(({ crossedBy }) => crossedBy) ? turn : []) {
+    const report = await readDryRun(world, one.commandId ?? "");
+    one.restartsChild &&= !isRefused(report) && restartsChild(report);
+  }
   return taken.length > takenBefore;
 }
 
@@ -115,6 +122,10 @@ type DryRun = Pick<ReplayReport, "outcome" | "refusals" | "checks" | "cause">;
 async function readDryRun({ backend }: World, id: string): Promise<DryRun> {
   const command = await backend.findCommand(id);
   return { outcome: "refused", refusals: [], checks: [], ...Object(command?.result) };
+}
+
+function restartsChild({ checks }: DryRun): boolean {
+  return checks.some(({ detail }) => /runs again from its first/.test(detail));
 }
 
 function isRefused({ outcome, refusals }: DryRun): boolean {
