@@ -64,6 +64,10 @@ export async function keepPossible(
       const dryRun = await stage.backend.findCommand(dryRuns.get(move.needs) ?? "");
       const { outcome, refusals } = Object(dryRun?.result);
       const isAllowed = dryRun?.status === "done" && outcome !== "duplicate" && !refusals.length;
+      // A job selects only open dead letters, although a single command may also name a resolved one.
+      const { letterId } = Object(move.needs?.requestFor(members)?.target);
+      const letter = members.flatMap(({ letters }) => letters).find(({ id }) => id === letterId);
+      if (move.kind === "job" && letter?.resolution) continue;
       if (await (move.appliesTo?.(family) ?? isAllowed)) possible.add(move);
     }
   }

@@ -38,7 +38,7 @@ export function memoryCommandStore(
             });
             const lease = db.shards.get(keyOf(project, row.shard ?? ""));
             if (lease === undefined) return toCommandRecord(row);
-            // No lease has the token that a worker gets for another worker's shard.
+            // For another worker's shard, the token matches no lease.
             const token = (lease.owner ?? workerId) === workerId ? String(lease.token) : "-1";
             return { ...toCommandRecord(row), fence: { shard: lease.shard, token } };
           }),

@@ -8,7 +8,7 @@ import type { Sql } from "../sql.ts";
  */
 export const COMMAND_LEASE_MS = 15_000;
 
-/** A JSON expression for a command's `ShardFence`. No lease has the token that a worker gets for another worker's shard. */
+/** A JSON expression for a command's `ShardFence`. For another worker's shard, its token matches no lease. */
 export const fenceOf = (project: string, shard: string, workerId: string): string => `(
   SELECT json_build_object('shard', l.shard, 'token', CASE WHEN l.owner <> ${workerId} THEN '-1' ELSE l.token::text END)
   FROM sagascope.lane_shard l WHERE l.project = ${project} AND l.shard = ${shard})`;
