@@ -80,12 +80,27 @@ describe("after upgrading a database written by an older Sagascope version (form
     expect([effectsOf("refunded"), countOf("refunded", "refund")]).toEqual([[], 1]);
   });
 
-  it.each([
-    ["paused-nothing", "after"],
-    ["paused-pending", "found after"],
-  ])("the resume of '%s' asks again, and charges once", async (order, charge) => {
+  it("the resume of a charge that was pending asks again, and charges once", async () => {
+    const order = "paused-pending";
     await repair("replay", order);
-    expect(await resultOf("patient", order)).toMatchObject({ charge });
+    expect(await resultOf("patient", order)).toMatchObject({ charge: "found after" });
+    expect([effectsOf(order), countOf(order, "charge")]).toEqual([SHIPPED_ORDER, 1]);
+  });
+
+  // The key has long expired, and 0.6 did not record whether an attempt had sent the reference that the lookup searches for.
+  it("an expired key whose lookup finds nothing is sent only after an operator's answer", async () => {
+    const order = "paused-nothing";
+    const env = { ...SETTINGS, DATABASE_URL: fixture.database.url };
+    const letterId = await fixture.letterOf(subjectOf(order));
+    const run = await runHere(env, ["dlq", "replay", letterId, "--json", ...FOR_REAL]);
+    expect(JSON.parse(run.stdout)).toMatchObject({
+      outcome: "dead_lettered",
+      error: { name: "KeyExpiredError" },
+    });
+    expect(countOf(order, "charge")).toBe(0);
+
+    await repair("replay", order, "--answer", "no-effect");
+    expect(await resultOf("patient", order)).toMatchObject({ charge: "after" });
     expect([effectsOf(order), countOf(order, "charge")]).toEqual([SHIPPED_ORDER, 1]);
   });
 
