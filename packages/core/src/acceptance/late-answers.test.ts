@@ -73,10 +73,11 @@ describe.each(["request", "call", "item"] as const)("the late refund of a %s", (
   });
 
   it("lets the operator cancel a restarted order that has not shipped yet", async () => {
-    const { bank, refund, run, summary, kinds } = await withLateRefund(kind);
+    const { bank, refund, run, summary, diagnose, kinds } = await withLateRefund(kind);
     await run("skip", { answer: "kept" });
     await run("restart");
     await refund();
+    expect(diagnose().summary).toContain("is no longer in effect");
     expect(kinds()).toEqual(["compensate", "resolve"]);
     await run("compensate");
     await run("resolve");

@@ -78,8 +78,11 @@ export function judgeLateCompensation(
     const isDecided = standingOf(entry) !== "cleared" && !awaitsOperator(entry);
     return isDecided ? { evidence: { kind: "undone-unordered" } } : undefined;
   }
-  if (isReliedOn(instance, entry, skip?.revision))
-    return { evidence: { kind: state === "undone" ? "undone-twice" : "undone-after-restart" } };
+  if (isReliedOn(instance, entry, skip?.revision)) {
+    // A restarted saga that still runs forward has compensated nothing, so only this compensation has undone the step.
+    const isTwice = state === "undone" && instance.phase !== "running";
+    return { evidence: { kind: isTwice ? "undone-twice" : "undone-after-restart" } };
+  }
   return state === "undone"
     ? undefined
     : { evidence: { kind: "undone-late" }, resolution: "compensated" };
