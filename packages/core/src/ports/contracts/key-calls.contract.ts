@@ -55,6 +55,7 @@ export function keyCallsContract(options: EngineContractOptions): void {
       const nothing = { kind: "lookup", found: "nothing", after: 1, at } as const;
 
       await effects.recordKeyNote?.(id, checked);
+      await effects.recordKeyNote?.(id, checked);
       await effects.recordLookup?.(id, "applied", undefined, applied);
       await effects.recordLookup?.(id, "nothing", undefined, nothing);
       await effects.recordLookup?.(id, "nothing", undefined, { ...nothing, at: "2026-01-02" });
