@@ -25,6 +25,8 @@ export async function recordLate(
   effect: EffectRecord,
   outcome: EffectOutcome,
 ): Promise<void> {
+  if (effect.whileDead !== undefined)
+    return hasReturned(outcome) ? recordLateAnswer(deps, effect, outcome, true) : undefined;
   const late = lateOf(deps, effect, outcome);
   await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateResult(effect.id, late));
   if (hasReturned(outcome))

@@ -16,7 +16,7 @@ export async function runLookup(
   { lookup, ...question }: Omit<GuardedAttempt, "send" | "isLast">,
   control: CallControl,
 ): Promise<EffectOutcome> {
-  const { store, env } = deps;
+  const { env } = deps;
   const { effect } = question;
   const { asks } = effect.call;
   if (lookup === undefined || asks === undefined)
@@ -29,12 +29,11 @@ export async function runLookup(
   const reply = await askProvider(deps, { ...question, lookup, effect: asked }, control);
   if (reply.found === "failure") return reply.outcome;
   const { found } = reply;
-  const persist = <Result>(write: () => Promise<Result>) => whenAvailable(control.signal, write);
   const outcome =
     reply.found === "nothing" || reply.found === "pending" ? undefined : reply.outcome;
   const isRefusal = outcome?.kind === "failed" && reply.found === "refused" && !isPaused;
   const refusal = isRefusal ? effectError(env, asked, outcome.error) : undefined;
-  const { commandId = "", replay = { actor: "" } } = effect;
+  const { commandId = "" } = effect;
   await recordReply(
     deps,
     asked,
@@ -44,11 +43,23 @@ export async function runLookup(
   );
   const paused =
     outcome && isPaused
-      ? await persist(async () => store.leaseDeadCall?.(id, commandId, replay))
+      ? await whenAvailable(control.signal, () => findPausedCall(deps, effect, id))
       : undefined;
   // Both results enter one lane, so the saga has taken its step when the operator's command ends.
   if (outcome && paused)
     deps.onResult({ ...paused, call: { ...paused.call, context: effect.call.context } }, outcome);
   else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome, true);
   return { kind: "answered", output: { found } };
+}
+
+/** @returns the call as the lookup is to end it, or undefined if it is no longer dead-lettered */
+async function findPausedCall(
+  { lanes, store }: CallRunDependencies,
+  { machineId, subject, idempotencyKey, commandId = "", replay = { actor: "" } }: EffectRecord,
+  effectId: string,
+): Promise<EffectRecord | undefined> {
+  if (lanes.findMembers === undefined) return store.leaseDeadCall?.(effectId, commandId, replay);
+  const [member] = await lanes.findMembers([{ machineId, subject, callKey: idempotencyKey }]);
+  const call = member?.work.calls.find(({ id, status }) => id === effectId && status === "dead");
+  return call && { ...call, commandId, replay, whileDead: { commandId: call.commandId } };
 }

@@ -3,6 +3,7 @@ import { LOOKED_UP } from "../dead-letters/lookups.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { AuditEntry, Settlement } from "../ports/step-commit.ts";
+import type { Plan } from "./plan.ts";
 
 export function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Settlement[] {
   return [
@@ -10,6 +11,18 @@ export function doneSettlements(effect: EffectRecord, output: JsonValue): readon
     ...resolved(effect),
     ...concluded(effect, "processed"),
   ];
+}
+
+/** Reopen a paused call in the commit that ends it with a lookup's finding, so that no command finds it running in between. */
+export function withReopening(effect: EffectRecord, plan: Plan): Plan {
+  const { id: effectId, whileDead, commandId, replay } = effect;
+  if (!whileDead || !commandId || !replay || !plan.commit) return plan;
+  const expectedCommandId = whileDead.commandId;
+  const settlements: readonly Settlement[] = [
+    { kind: "effect-reopened", effectId, expectedCommandId, commandId, replay },
+    ...plan.commit.settlements,
+  ];
+  return { ...plan, commit: { ...plan.commit, settlements } };
 }
 
 /** The settlements that resolve a dead letter when the call that an operator requested for it succeeds. */

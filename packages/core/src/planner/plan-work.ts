@@ -4,6 +4,7 @@ import { errorMessage } from "../kernel/thrown.ts";
 import type { LoadedWork } from "../ports/engine-store.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { DeliveryRecord, TimerRecord } from "../ports/records.ts";
+import { withReopening } from "./conclude-call.ts";
 import { failedPlan } from "./failures/failure-plans.ts";
 import { versionOf } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
@@ -46,16 +47,21 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
       const { unstored } = work.delivery;
       return unstored === undefined ? plan : planUnstoredStart(plan, work.delivery, unstored);
     }
-    case "effect-result":
-      if (work.effect.call.asks !== undefined) return planLookupResult(env, work);
-      if (isItem(work.effect)) return planItemResult(env, { ...work, instance: undefined });
-      return planEffectResult(env, {
-        effect: work.effect,
-        outcome: work.outcome,
-        instance: loaded.instance(work.effect),
-        causeEnvelope: prepared.causeEnvelope,
-        undoneStep: prepared.undoneStep,
-      });
+    case "effect-result": {
+      const { effect, outcome } = work;
+      if (effect.call.asks !== undefined) return planLookupResult(env, work);
+      const { causeEnvelope, undoneStep } = prepared;
+      const plan = isItem(effect)
+        ? planItemResult(env, { ...work, instance: undefined })
+        : planEffectResult(env, {
+            effect,
+            outcome,
+            instance: loaded.instance(effect),
+            causeEnvelope,
+            undoneStep,
+          });
+      return withReopening(effect, plan);
+    }
     case "relay-result":
       return planRelayResult(env, work.delivery, work.outcome);
     case "timer":
@@ -94,7 +100,7 @@ export function planWriteFailure(
     if (work.effect.call.asks !== undefined) return planLookupResult(env, failed);
     const instance = loaded.instance(work.effect);
     const plan = isItem(work.effect) ? planItemResult : planEffectResult;
-    return plan(env, { ...failed, instance, mustGiveUp: true });
+    return withReopening(work.effect, plan(env, { ...failed, instance, mustGiveUp: true }));
   }
   if (work.kind === "timer") {
     return planTimerFailure(env, work.timer, loaded.instance(work.timer), error);

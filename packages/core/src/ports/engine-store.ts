@@ -289,7 +289,10 @@ export interface EffectStore extends Partial<ItemStore> {
   ): Promise<void>;
   /** Append a note to a call, whatever its status. */
   recordKeyNote?(effectId: string, note: KeyNote): Promise<void>;
-  /** Lease a dead-lettered call, to end it with what a lookup has found. Undefined if it is no longer dead-lettered. */
+  /**
+   * Lease a dead-lettered call, to end it with what a lookup has found. Undefined if it is no longer dead-lettered. The engine
+   * needs it only if the store has no `findMembers`.
+   */
   leaseDeadCall?(
     effectId: string,
     commandId: string,

@@ -91,6 +91,11 @@ export interface EffectRecord {
   readonly queue?: string;
   /** The id of the permit, if the service's limits admitted this attempt. */
   readonly permitId?: string;
+  /**
+   * Set if the call is still dead-lettered, and a lookup's finding is its outcome. `commandId` is then the lookup's, and this
+   * has the one that is stored.
+   */
+  readonly whileDead?: { readonly commandId: string | undefined };
 }
 
 export interface TimerRecord {

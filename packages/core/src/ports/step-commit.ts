@@ -108,6 +108,14 @@ export type Settlement =
       readonly replay: ReplayOrigin;
     }
   | {
+      /** Lets the same commit end a dead-lettered call for a lookup, unless a command has changed the call since it was read. */
+      readonly kind: "effect-reopened";
+      readonly effectId: string;
+      readonly expectedCommandId: string | undefined;
+      readonly commandId: string;
+      readonly replay: ReplayOrigin;
+    }
+  | {
       /** A command stays open until the call that the commit creates for it ends. */
       readonly kind: "command-waits";
       readonly commandId: string;

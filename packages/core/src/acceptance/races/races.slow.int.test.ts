@@ -21,6 +21,7 @@ const SAMPLE: readonly string[] = [
   "unknown branch / replay / finding nothing",
   "answered call in a child / restart at the parent / late success",
   "found charge / resolve kept / resolve undone",
+  "paused call / resume / finding refused",
   "paused call in a child / skip / finding applied",
   "paused request in a child / resume / compensate at the parent",
   "paused pivot / abandon pivot / late refusal",

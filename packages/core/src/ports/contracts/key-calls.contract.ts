@@ -5,6 +5,7 @@ import {
   contractBench,
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
+import { CommitConflictError } from "../errors.ts";
 import type { EffectRecord } from "../records.ts";
 
 const failure = { name: "Error", message: "504", at: "2026-01-01T00:00:00.000Z", attempt: 1 };
@@ -89,6 +90,34 @@ export function keyCallsContract(options: EngineContractOptions): void {
       expect(await lease("c-2")).toBeUndefined();
       const done = { kind: "effect-done", effectId, token: again?.token ?? "", output: 1 } as const;
       await lanes.commit([commitOf("o-1", [done])]);
+      expect(await find("charge")).toMatchObject([{ status: "done", output: 1 }]);
+    });
+
+    it("are reopened and ended in one commit, unless another command came first", async () => {
+      const { lanes } = bench().stores;
+      const { id: effectId, token } = await create("charge");
+      const dead = { kind: "effect-dead", effectId, token, errors: [failure] } as const;
+      const done = { kind: "effect-done", effectId, token, output: 1 } as const;
+      const reopen = (commandId: string, expectedCommandId?: string) =>
+        ({
+          kind: "effect-reopened",
+          effectId,
+          commandId,
+          expectedCommandId,
+          replay: { actor: "on call" },
+        }) as const;
+      await expect(lanes.commit([commitOf("o-1", [reopen("c-1"), dead])])).rejects.toThrow(
+        CommitConflictError,
+      );
+      await lanes.commit([commitOf("o-1", [dead])]);
+
+      await lanes.commit([commitOf("o-1", [reopen("c-1"), dead])]);
+      await expect(lanes.commit([commitOf("o-1", [reopen("c-2"), done])])).rejects.toThrow(
+        CommitConflictError,
+      );
+      expect(await find("charge")).toMatchObject([{ status: "dead" }]);
+
+      await lanes.commit([commitOf("o-1", [reopen("c-2", "c-1"), done])]);
       expect(await find("charge")).toMatchObject([{ status: "done", output: 1 }]);
     });
   });

@@ -22,6 +22,7 @@ import {
   cutEffect,
   endEffect,
   parkChildCall,
+  reopenEffect,
   startEffectAgain,
   wakeChildCall,
   withdrawEffects,
@@ -66,6 +67,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   requireAll("instance", ofKind(all, "instance-unchanged"), (read) => isUnchanged(db, read));
   requireAll("delivery", ofKind(all, "delivery-done"), (done) => endDelivery(db, done));
   requireAll("delivery", ofKind(all, "delivery-retry"), (retry) => putDeliveryBack(db, retry));
+  requireAll("service call", ofKind(all, "effect-reopened"), (one) => reopenEffect(db, one));
   const ended = [
     ...ofKind(all, "effect-done"),
     ...ofKind(all, "effect-failed"),

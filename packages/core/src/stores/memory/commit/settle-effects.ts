@@ -52,6 +52,15 @@ export function startEffectAgain(db: MemoryDatabase, again: Of<"effect-again">):
   return true;
 }
 
+/** Reopen a dead-lettered call, which the same commit then ends. */
+export function reopenEffect(db: MemoryDatabase, reopening: Of<"effect-reopened">): boolean {
+  const { effectId, expectedCommandId, commandId, replay } = reopening;
+  const row = db.effects.get(effectId);
+  if (row?.status !== "dead" || row.commandId !== expectedCommandId) return false;
+  putEffect(db, { ...row, status: "pending", commandId, replay });
+  return true;
+}
+
 /** Cancel a call for an operator, provided that its status has not changed since it was read. */
 export function cutEffect(db: MemoryDatabase, cut: Of<"effect-cut">): boolean {
   const row = db.effects.get(cut.effectId);

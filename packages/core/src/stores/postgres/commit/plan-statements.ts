@@ -17,6 +17,7 @@ import {
   cancelEffects,
   cutEffects,
   endEffects,
+  reopenDeadEffects,
   restartDeadEffects,
   withdrawEffects,
 } from "./settle-effects.ts";
@@ -89,6 +90,7 @@ function settleCauses(
   return [
     ...endDeliveries(ofKind("delivery-done")),
     ...rescheduleDeliveries(ofKind("delivery-retry")),
+    ...reopenDeadEffects(ofKind("effect-reopened")),
     ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
     ...parkChildCalls(ofKind("child-awaited")),
     ...wakeChildCalls(ofKind("child-ended")),

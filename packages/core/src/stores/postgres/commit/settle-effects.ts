@@ -48,6 +48,16 @@ const RESTART_EFFECTS = checked(
   4,
 );
 
+const REOPEN_EFFECTS = checked(
+  "service call",
+  `
+  UPDATE sagascope.effect e
+  SET status = 'pending', finished_at = NULL, command_id = s.command_id, replay = s.replay::json
+  FROM unnest($1::bigint[], $2::text[], $3::text[], $4::text[]) AS s (id, expected, command_id, replay)
+  WHERE e.id = s.id AND e.status = 'dead' AND e.command_id IS NOT DISTINCT FROM s.expected`,
+  5,
+);
+
 /**
  * Cancels calls for an operator, provided that each still has the status that was read earlier. A call that has since
  * ended or been dead-lettered needs different handling.
@@ -95,6 +105,7 @@ type Ended = Extract<
   { readonly kind: "effect-done" | "effect-failed" | "effect-dead" }
 >;
 type Restart = Extract<Settlement, { readonly kind: "effect-again" }>;
+type Reopening = Extract<Settlement, { readonly kind: "effect-reopened" }>;
 type Cut = Extract<Settlement, { readonly kind: "effect-cut" }>;
 
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
@@ -121,6 +132,19 @@ export function restartDeadEffects(restarts: readonly Restart[]): readonly State
     restarts.length,
   ];
   return [{ operation: "restart service calls", text: RESTART_EFFECTS, values }];
+}
+
+/** The statement that reopens dead-lettered calls. It must precede {@link endEffects}. */
+export function reopenDeadEffects(reopenings: readonly Reopening[]): readonly Statement[] {
+  if (reopenings.length === 0) return [];
+  const values = [
+    reopenings.map(({ effectId }) => effectId),
+    reopenings.map(({ expectedCommandId }) => expectedCommandId ?? null),
+    reopenings.map(({ commandId }) => commandId),
+    reopenings.map(({ replay }) => JSON.stringify(replay)),
+    reopenings.length,
+  ];
+  return [{ operation: "reopen paused calls", text: REOPEN_EFFECTS, values }];
 }
 
 /** The statements that cancel calls for an operator. They fail if a call's status has changed since it was read. */
