@@ -115,6 +115,8 @@ export type {
   ResultOptions,
   SendOptions,
   StartResult,
+  StepOutcome,
+  WakeOptions,
   WriteOptions,
 } from "./client/client.ts";
 export {
@@ -201,6 +203,7 @@ export { type Fault, SagascopeError, StoreUnavailableError } from "./kernel/erro
 export { newId } from "./kernel/ids.ts";
 export type { JsonObject, JsonValue } from "./kernel/json.ts";
 export { jsonLogger, type LogFields, type Logger, silentLogger } from "./kernel/logger.ts";
+export { PendingError } from "./kernel/pending-error.ts";
 export type { RedactionSettings } from "./kernel/redaction/redaction-settings.ts";
 export { createRedactor, type Redactor, redact } from "./kernel/redaction/redactor.ts";
 export { NonRetryableError, RetryAfterError } from "./kernel/retry-errors.ts";

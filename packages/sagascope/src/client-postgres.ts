@@ -12,7 +12,9 @@ export {
   SagascopeError,
   type SendOptions,
   type StartResult,
+  type StepOutcome,
   shareOf,
   UnknownMachineError,
+  type WakeOptions,
   type WriteOptions,
 } from "./client.ts";

@@ -6,6 +6,8 @@ export type {
   ResultOptions,
   SendOptions,
   StartResult,
+  StepOutcome,
+  WakeOptions,
   WriteOptions,
 } from "../../core/src/client/client.ts";
 export {

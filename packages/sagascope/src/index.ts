@@ -24,7 +24,9 @@ export type {
   Service,
   ServiceCall,
   StartResult,
+  StepOutcome,
   TypedMachine,
+  WakeOptions,
 } from "@sagascope/core";
 export { assign, cancel, enqueueActions, raise } from "xstate";
 export type { CallLimit } from "../../core/src/charts/call-limit.ts";
@@ -42,6 +44,7 @@ export { readEnvelope } from "../../core/src/envelope/read-envelope.ts";
 export { durableCall } from "../../core/src/instances/actors/remote-actors.ts";
 export { engineNow } from "../../core/src/kernel/engine-time.ts";
 export { SagascopeError } from "../../core/src/kernel/errors.ts";
+export { PendingError } from "../../core/src/kernel/pending-error.ts";
 export { NonRetryableError, RetryAfterError } from "../../core/src/kernel/retry-errors.ts";
 export { saveProgress } from "../../core/src/kernel/save-progress.ts";
 export { shareOf } from "../../core/src/kernel/share.ts";

@@ -136,12 +136,25 @@ export type LookupResult<Result = undefined> =
   | ({ readonly found: "applied" } & (undefined extends Result
       ? { readonly result?: Result }
       : { readonly result: Result }))
-  | { readonly found: "refused" | "pending" | "nothing" };
+  | {
+      readonly found: "refused" | "pending" | "nothing";
+      /** With `pending`: replaces the data of the call's `PendingError`. */
+      readonly data?: JsonValue;
+    };
 
 /** How long a call's provider keeps idempotency keys, and how to ask it about one. */
 export interface KeyPolicy {
   readonly lifetimeMs?: number | undefined;
   readonly lookup?: ((call: never) => Promise<unknown>) | undefined;
+  /** Set if the call may finish later. */
+  readonly pending?: PendingPolicy | undefined;
+}
+
+/** How long the engine waits for a call that its provider has accepted, and how it stops the call. */
+export interface PendingPolicy {
+  readonly limitMs: number;
+  readonly abort?: ((call: never) => Promise<unknown>) | undefined;
+  readonly abortAfterMs?: number | undefined;
 }
 
 /** A call that runs a saga as its own instance, or undoes that instance. */

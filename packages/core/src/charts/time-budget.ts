@@ -14,7 +14,7 @@ export interface TimeLimits {
  * The largest time budget, about 30 years. A larger budget is meaningless, and could exceed the store's timestamp
  * range.
  */
-const BUDGET_MAX_MS = 1e12;
+export const BUDGET_MAX_MS = 1e12;
 const DELAY_PREFIX = "after.";
 
 /**

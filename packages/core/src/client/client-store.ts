@@ -1,4 +1,6 @@
+import type { Chart } from "../charts/chart.ts";
 import type { Envelope } from "../envelope/envelope.ts";
+import type { JsonValue } from "../kernel/json.ts";
 import type { Share } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
@@ -50,10 +52,20 @@ export interface PendingCall {
   readonly isDead?: boolean;
   /** The child saga that the call waits for. */
   readonly child?: InstanceKey | null | undefined;
+  /** Whether its provider has accepted the call, and has not finished it. */
+  readonly isAccepted?: boolean;
   /** Whether the call is due, and is held back only by its service's rate or concurrency limit. */
   readonly waitsForLimit: boolean;
   /** The progress of a `forEach` step's items. Has a `total` only if this call represents the whole `forEach`. */
   readonly items?: GroupProgress | null;
+}
+
+/** A call that its provider has accepted, and has not finished. */
+export interface AcceptedCall {
+  readonly key: string;
+  readonly data: JsonValue | undefined;
+  /** Whether its lookup is running, or is due after a hint. */
+  readonly isAsking: boolean;
 }
 
 /** The database operations that a client needs. */
@@ -80,12 +92,26 @@ export interface ClientStore {
   /** Undefined unless the instance is a saga. It reads all of its calls, so it is not for polling. */
   readLedger(key: InstanceKey): Promise<SagaReading | undefined>;
   findPending(key: InstanceKey): Promise<PendingWork>;
+  /** The pending calls of an instance and its descendants. */
+  findAccepted(key: InstanceKey): Promise<readonly AcceptedCall[]>;
+  /** Give a hint to the open calls of an instance and its descendants, if `isMeant` accepts their idempotency key. */
+  hint(key: InstanceKey, isMeant: (idempotencyKey: string) => boolean): Promise<void>;
+  /** The charts of a machine's versions. */
+  listCharts(machineId: string): Promise<readonly Chart[]>;
 }
 
 /** Waits until an instance has ended or is blocked. */
 export interface Settling {
-  /** @returns the last reading, which is not settled if the wait timed out */
-  wait(key: InstanceKey, timeoutMs: number, signal?: AbortSignal): Promise<InstanceReading>;
+  /**
+   * @param isEnough - ends the wait for an instance that has not settled. It is asked after each change, and about the last reading.
+   * @returns the last reading, which is not settled if the wait timed out
+   */
+  wait(
+    key: InstanceKey,
+    timeoutMs: number,
+    signal?: AbortSignal,
+    isEnough?: (reading: InstanceReading) => Promise<boolean>,
+  ): Promise<InstanceReading>;
   close(): Promise<void>;
 }
 

@@ -1,5 +1,7 @@
+import type { JsonValue } from "../kernel/json.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { MachineRef, TypesOf } from "../projects/machine-types.ts";
+import type { SagaFailure } from "../sagas/saga-types.ts";
 
 /** The current state of an instance. */
 export interface InstanceState<Ref = string> {
@@ -26,7 +28,10 @@ export interface WriteOptions {
 
 /** Options of `send`. */
 export interface SendOptions extends WriteOptions {
-  /** Makes the send idempotent: another event with this id for this instance is a duplicate. */
+  /**
+   * Makes the send idempotent: another event with this id and the same data for this instance is a duplicate. The same id with
+   * other data becomes a dead letter.
+   */
   readonly id?: string;
 }
 
@@ -39,7 +44,40 @@ export interface CancelOptions extends SendOptions {
   readonly reason?: string;
 }
 
-/** Options of `result`. */
+/** Options of `wake`. */
+export interface WakeOptions {
+  /** Wake only the call with this `idempotencyKey` or `idempotencyUuid`. Default: all calls of the saga and its children. */
+  readonly key?: string | undefined;
+}
+
+/** What `step` reports. */
+export type StepOutcome<Result = unknown> =
+  | { readonly status: "succeeded"; readonly result: Result }
+  | {
+      /** Its provider has accepted the call, and has not finished it. */
+      readonly status: "pending";
+      /** The latest data of its `PendingError` or its lookup. */
+      readonly data: JsonValue | undefined;
+      /** When it was accepted, and its deadline, in ISO 8601. */
+      readonly since: string;
+      readonly until: string;
+    }
+  /** Its `when` was false. */
+  | { readonly status: "skipped" }
+  | {
+      /** The step has failed, or the saga has failed elsewhere or was cancelled. */
+      readonly status: "failed";
+      readonly failure: SagaFailure;
+      /** False if the step was never called or had no effect. True even if its effect has been compensated since. */
+      readonly mayHaveTakenEffect: boolean;
+    };
+
+/** The results of a saga's steps by name. */
+type ResultsOf<Ref> = unknown extends TypesOf<Ref>["output"]
+  ? Readonly<Record<string, unknown>>
+  : TypesOf<Ref>["output"];
+
+/** Options of `result` and `step`. */
 export interface ResultOptions {
   /** How long to wait for the result; default 30,000 ms. The instance keeps running after a timeout. */
   readonly timeoutMs?: number;
@@ -117,6 +155,29 @@ export interface Client {
     subject: string,
     options?: ResultOptions,
   ): Promise<TypesOf<Ref>["output"]>;
-  /** Release the connections. A pending `result` is rejected. */
+  /**
+   * Wait until a saga's step has succeeded, was skipped or is pending, or the saga can no longer succeed. After a `wake`, a
+   * pending step is reported only once its lookup has run.
+   *
+   * @throws {NoResultError} if the saga was terminated, is blocked by a dead letter, or has none of these outcomes after `timeoutMs`
+   * @throws {InvalidConfigError} if no version of the saga has the step
+   */
+  step<
+    Ref extends MachineRef = string,
+    Name extends keyof ResultsOf<Ref> & string = keyof ResultsOf<Ref> & string,
+  >(
+    machine: Ref | string,
+    subject: string,
+    step: Name,
+    options?: ResultOptions,
+  ): Promise<StepOutcome<Required<ResultsOf<Ref>>[Name]>>;
+  /**
+   * Make the pending calls of a saga and its children ask their lookups now, as when a webhook arrives. It is only a hint, so
+   * it may be early, late or repeated. Nothing happens if the subject or the key is unknown. Resolves once the hint is stored.
+   *
+   * @throws {UnknownMachineError} if no worker has registered the machine
+   */
+  wake(machine: MachineRef, subject: string, options?: WakeOptions): Promise<void>;
+  /** Release the connections. A waiting `result` or `step` is rejected. */
   close(): Promise<void>;
 }

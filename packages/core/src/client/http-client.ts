@@ -17,6 +17,7 @@ import {
   DEFAULT_RESULT_TIMEOUT_MS,
   eventJson,
   idOfMachine,
+  requireHintKey,
   requireSubject,
   requireTimeout,
   startInputJson,
@@ -108,9 +109,6 @@ export function createHttpClient(options: HttpClientOptions): Client {
     throw errorOf(machineId, call.subject, response.status, answer ?? {});
   };
 
-  const waitOnce = (machine: MachineRef, subject: string, waitMs: number, signal?: AbortSignal) =>
-    request({ machine, subject, path: `/result?timeoutMs=${Math.ceil(waitMs)}`, signal });
-
   /**
    * Sleep between retries. An abort or `close` ends the sleep early, and the next request then throws the matching
    * error.
@@ -127,6 +125,32 @@ export function createHttpClient(options: HttpClientOptions): Client {
       inFlight.add(end);
       signal?.addEventListener("abort", end);
     });
+
+  /** Repeat a request that waits, through outages, until its outcome is `done`. */
+  const waitFor = async (
+    call: Call,
+    { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal }: ResultOptions = {},
+  ): Promise<JsonObject> => {
+    requireTimeout(timeoutMs);
+    const deadline = Date.now() + timeoutMs;
+    for (let leftMs = timeoutMs; ; ) {
+      const waitMs = Math.min(leftMs, HTTP_WAIT_MAX_MS);
+      const path = `${call.path}?timeoutMs=${Math.ceil(waitMs)}`;
+      const answer = await request({ ...call, path, signal }).catch((error: unknown) => {
+        const isOutage =
+          error instanceof ClientRequestError && OUTAGE_STATUSES.includes(error.status);
+        if (!isOutage || isClosed || Date.now() >= deadline) throw error;
+        return pause(Math.min(RETRY_MS, deadline - Date.now()), signal);
+      });
+      leftMs = answer ? leftMs - waitMs : Math.max(0, deadline - Date.now());
+      if (!answer || (answer.outcome === "timeout" && leftMs > 0)) continue;
+      if (answer.outcome === "done") return answer;
+      throw new NoResultError(String(answer.message), {
+        ...answer,
+        reason: answer.outcome,
+      } as unknown as NoResult);
+    }
+  };
 
   return {
     async start(machine, subject, ...[input, options]) {
@@ -156,29 +180,18 @@ export function createHttpClient(options: HttpClientOptions): Client {
       return { status, value, context, output, ...(ledger !== undefined && { ledger }) } as never;
     },
 
-    async result(
-      machine,
-      subject,
-      { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal }: ResultOptions = {},
-    ) {
-      requireTimeout(timeoutMs);
-      const deadline = Date.now() + timeoutMs;
-      for (let leftMs = timeoutMs; ; ) {
-        const waitMs = Math.min(leftMs, HTTP_WAIT_MAX_MS);
-        const answer = await waitOnce(machine, subject, waitMs, signal).catch((error: unknown) => {
-          const isOutage =
-            error instanceof ClientRequestError && OUTAGE_STATUSES.includes(error.status);
-          if (!isOutage || isClosed || Date.now() >= deadline) throw error;
-          return pause(Math.min(RETRY_MS, deadline - Date.now()), signal);
-        });
-        leftMs = answer ? leftMs - waitMs : Math.max(0, deadline - Date.now());
-        if (!answer || (answer.outcome === "timeout" && leftMs > 0)) continue;
-        if (answer.outcome === "done") return answer.output as never;
-        throw new NoResultError(String(answer.message), {
-          ...answer,
-          reason: answer.outcome,
-        } as unknown as NoResult);
-      }
+    async result(machine, subject, waiting) {
+      return (await waitFor({ machine, subject, path: "/result" }, waiting)).output as never;
+    },
+
+    async step(machine, subject, step, waiting) {
+      const path = `/steps/${encodeURIComponent(step)}`;
+      return (await waitFor({ machine, subject, path }, waiting)).step as never;
+    },
+
+    async wake(machine, subject, { key } = {}) {
+      requireHintKey(key);
+      await request({ machine, subject, path: "/wake", body: { key } });
     },
 
     async close() {

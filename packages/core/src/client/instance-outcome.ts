@@ -119,10 +119,11 @@ export function timeoutOf(
  */
 function callTexts(calls: readonly PendingCall[]): readonly string[] {
   const lists = calls.map(({ src }) => serviceOfGroup(src));
-  const texts = calls.flatMap(({ src, error, isDead, waitsForLimit, items, child }) => {
+  const texts = calls.flatMap(({ src, error, isDead, isAccepted, waitsForLimit, items, child }) => {
     const name = `'${serviceOfGroup(src) ?? src}'`;
     if (isDead)
       return `${name} has stopped and needs an operator${error ? `, after: ${error}` : ""}`;
+    if (isAccepted) return `${name} is pending at its provider`;
     if (child) return `${name} is waiting for the child saga ${nameOf(child)}`;
     if (items?.total !== undefined) return `${name} has not finished (${progressText(items)})`;
     if (waitsForLimit)

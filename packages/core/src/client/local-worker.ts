@@ -42,15 +42,18 @@ export interface LocalProgress {
  *
  * @param onRest - called when an instance may have settled. `read` is given only if it has completed, because any other
  *   outcome may have a dead letter to report.
+ * @param onCommit - called after each commit
  */
 export function followCommits(
   { listeners }: HandOver,
   onRest: (name: string, read: (() => InstanceReading) | undefined) => void,
+  onCommit: (name: string) => void,
 ): LocalProgress {
   const runningUntilMs = new Map<string, number>();
   const listener = (commit: StepCommit): void => {
     const { machineId, subject, instance, effects, deadLetters } = commit;
     const name = `${machineId}/${subject}`;
+    onCommit(name);
     const isCalling = effects.some(({ isQueued }) => !isQueued);
     if (instance?.status === "active" && isCalling && deadLetters.length === 0) {
       if (runningUntilMs.size >= RUNNING_MAX) runningUntilMs.clear();

@@ -29,6 +29,7 @@ export type Subscribe = (
 interface Waiter {
   readonly key: InstanceKey;
   readonly name: string;
+  readonly isEnough: ((reading: InstanceReading) => Promise<boolean>) | undefined;
   isOverdue: boolean;
   end(outcome: { readonly reading: InstanceReading } | { readonly error: unknown }): void;
 }
@@ -58,12 +59,14 @@ export function notifiedSettling(
     try {
       const readings = await store.read(
         batch.map(({ key }) => key),
-        last.size === 0,
+        last.size === 0 && batch.every(({ isEnough }) => isEnough === undefined),
       );
-      for (const [at, waiter] of batch.entries()) {
+      const judge = async (waiter: Waiter, at: number): Promise<void> => {
         const reading = readings[at] as InstanceReading;
-        if (isSettled(reading) || last.has(waiter)) waiter.end({ reading });
-      }
+        const isEnough = waiter.isEnough !== undefined && (await waiter.isEnough(reading));
+        if (isEnough || isSettled(reading) || last.has(waiter)) waiter.end({ reading });
+      };
+      await Promise.all(batch.map(judge));
     } catch (error) {
       const isOutage =
         error instanceof StoreUnavailableError && !(error instanceof ReleaseTooOldError);
@@ -83,14 +86,18 @@ export function notifiedSettling(
 
   const local =
     handOver &&
-    followCommits(handOver, (name, read) => {
-      const group = [...(waiters.get(name) ?? [])];
-      if (read === undefined) check(group);
-      else for (const waiter of group) waiter.end({ reading: read() });
-    });
+    followCommits(
+      handOver,
+      (name, read) => {
+        const group = [...(waiters.get(name) ?? [])];
+        if (read === undefined) check(group);
+        else for (const waiter of group) waiter.end({ reading: read() });
+      },
+      (name) => check([...(waiters.get(name) ?? [])].filter(({ isEnough }) => isEnough)),
+    );
 
   const checkUnlessRunning = (chosen: readonly Waiter[]): void =>
-    check(chosen.filter(({ name }) => !local?.isRunning(name)));
+    check(chosen.filter(({ name, isEnough }) => isEnough || !local?.isRunning(name)));
 
   const listen = (): void => {
     subscription ??= subscribe((names) =>
@@ -111,7 +118,7 @@ export function notifiedSettling(
   };
 
   return {
-    wait: (key, timeoutMs, signal) =>
+    wait: (key, timeoutMs, signal, isEnough) =>
       new Promise((resolve, reject) => {
         signal?.throwIfAborted();
         if (isClosed) throw new StoreClosedError("wait for a result");
@@ -126,6 +133,7 @@ export function notifiedSettling(
         const waiter: Waiter = {
           key,
           name: `${key.machineId}/${key.subject}`,
+          isEnough,
           isOverdue: false,
           end(outcome) {
             clearTimeout(timer);

@@ -75,6 +75,12 @@ export function eventJson(event: unknown): { readonly type: string; readonly dat
   return { type, data };
 }
 
+/** @throws {InvalidConfigError} unless the key of a hint is absent or a string */
+export function requireHintKey(key: unknown): void {
+  if (key !== undefined && typeof key !== "string")
+    throw new InvalidConfigError("key", "must be a string");
+}
+
 /** @throws {InvalidConfigError} unless the reason is absent or a string */
 export function cancelJson(reason: unknown): JsonObject {
   if (reason === undefined) return {};

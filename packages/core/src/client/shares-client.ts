@@ -76,6 +76,10 @@ export function createSharesClient<Database>(
     get: (machine, subject) => atOwner(subject, (client) => client.get(machine, subject)),
     result: (machine, subject, waiting) =>
       atOwner(subject, (client) => client.result(machine, subject, waiting)),
+    step: (machine, subject, step, waiting) =>
+      atOwner(subject, (client) => client.step(machine, subject, step, waiting)),
+    wake: (machine, subject, hint) =>
+      atOwner(subject, (client) => client.wake(machine, subject, hint)),
     close: async () => void (await Promise.all(clients.map((client) => client.close()))),
   };
 }

@@ -4,21 +4,25 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
+import { uuidOfKey } from "../planner/idempotency-key.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { withLettersOfCauses } from "../ports/ledger-standing.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
-import { failureOf, isSaga, needsLedger, stateOf, timeoutOf } from "./instance-outcome.ts";
+import { isSaga, stateOf } from "./instance-outcome.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
   eventJson,
   idOfMachine,
+  requireHintKey,
   requireSubject,
   requireTimeout,
   startInputJson,
 } from "./requests.ts";
+import { requireStep } from "./step-outcome.ts";
+import { readTimeout, throwFailure, waitForStep } from "./waits.ts";
 
 /** The `source` of events that clients send, which scopes their idempotency ids. */
 const CLIENT_SOURCE = "sagascope/client";
@@ -57,6 +61,7 @@ export function createStoreClient(
 
   // Orders each instance's requests, so that an event cannot overtake a start that the caller did not await.
   const inTurn = createTurns();
+  const knownSteps = new Set<string>();
 
   const send = async (
     machine: MachineRef,
@@ -109,16 +114,26 @@ export function createStoreClient(
       requireTimeout(timeoutMs);
       const key = await keyOf(machine, subject);
       const reading = await settling.wait(key, timeoutMs, signal);
-      const saga = needsLedger(reading) ? await store.readLedger(key) : undefined;
-      const failure = failureOf(key, reading, saga?.ledger);
-      if (failure !== undefined) throw failure;
+      await throwFailure(store, key, reading);
       if (reading.instance?.status === "done") return stateOf(reading.instance).output as never;
-      const pending = await store.findPending(key);
-      const family =
-        pending.calls.length > 0 && reading.instance && isSaga(reading.instance.snapshot)
-          ? await store.readLedger(key)
-          : undefined;
-      throw timeoutOf(key, reading, pending, family?.ledger);
+      throw await readTimeout(store, key, reading);
+    },
+
+    async step(machine, subject, step, { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal } = {}) {
+      requireTimeout(timeoutMs);
+      const key = await keyOf(machine, subject);
+      const name = `${key.machineId}/${step}`;
+      if (!knownSteps.has(name))
+        requireStep(key.machineId, await store.listCharts(key.machineId), step);
+      knownSteps.add(name);
+      return (await waitForStep(store, settling, key, step, { timeoutMs, signal })) as never;
+    },
+
+    async wake(machine, subject, { key: wanted } = {}) {
+      requireHintKey(wanted);
+      const isMeant = (key: string): boolean =>
+        wanted === undefined || wanted === key || wanted.toLowerCase() === uuidOfKey(key);
+      await store.hint(await keyOf(machine, subject), isMeant);
     },
 
     close: settling.close,

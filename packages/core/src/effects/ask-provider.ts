@@ -34,14 +34,16 @@ export async function askProvider(
   control: CallControl,
 ): Promise<Reply> {
   let found: Found | undefined;
+  let data: unknown;
   const request = control.forRequest();
   const code = async (call: never): Promise<unknown> => {
-    const answer: { readonly found?: unknown; readonly result?: unknown } = Object(
+    const answer: Partial<Record<"found" | "result" | "data", unknown>> = Object(
       await lookup(call),
     );
     if (!FINDINGS.includes(answer.found))
       throw new TypeError(`it must return { found } with one of '${FINDINGS.join("', '")}'`);
     found = answer.found as Found;
+    data = answer.data;
     if (
       found === "applied" &&
       !("result" in answer) &&
@@ -65,7 +67,7 @@ export async function askProvider(
   if (found === "applied") return { found, outcome };
   if (found === "refused") return failed(found, new LookupRefusedError(effect.src));
   return found === "pending"
-    ? failed(found, new LookupPendingError(effect.src))
+    ? failed(found, new LookupPendingError(effect.src, data))
     : { found: "nothing" };
 }
 

@@ -3,12 +3,20 @@ import { createLogThrottle } from "../kernel/log-throttle.ts";
 import type { LogFields, Logger } from "../kernel/logger.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
+const PENDING_PROBLEMS = {
+  lookup: "the lookup of a pending call failed, and will be repeated",
+  abort: "a pending call could not be aborted",
+  data: "the data of a pending call was not stored",
+} as const;
+
 /** Logs the problems of service calls. */
 export interface CallLog {
   /** @param error - already masked */
   failed(effect: EffectRecord, error: ErrorRecord): void;
   returnedResponse(effect: EffectRecord): void;
   foundNoResult(effect: EffectRecord): void;
+  /** A part of the code of a pending call has failed. The call stays pending, so the error is stored nowhere else. */
+  stillPending(effect: EffectRecord, part: "lookup" | "abort" | "data", error: ErrorRecord): void;
 }
 
 /**
@@ -34,6 +42,8 @@ export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
       const kind = [name, code, stack?.split("\n", 1)[0]].join("\0");
       warn(effect, line, kind, { error: { name, message, code, causes, stack } });
     },
+    stillPending: (effect, part, { name, message, code, causes, stack }) =>
+      warn(effect, PENDING_PROBLEMS[part], part, { error: { name, message, code, causes, stack } }),
     returnedResponse: (effect) =>
       warn(
         effect,

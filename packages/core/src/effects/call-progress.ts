@@ -47,7 +47,7 @@ export class AttemptProgress {
       throw new ProgressNotSavedError(src, "the effect store has no saveProgress method");
     }
     if (this.#control.reason !== undefined) throw new ProgressNotSavedError(src, STALE);
-    const progress = storable(src, value);
+    const progress = storableProgress(src, value);
     this.#effect = { ...this.#effect, call: { ...call, progress } };
     await before;
     await whenAvailable(this.#control.signal, async () => {
@@ -77,7 +77,8 @@ export async function withEarlierProgress(
   return progress === undefined ? effect : { ...effect, call: { ...effect.call, progress } };
 }
 
-function storable(src: string, value: unknown): JsonValue {
+/** @throws {ProgressNotSavedError} if the value is not JSON, or is too large */
+export function storableProgress(src: string, value: unknown): JsonValue {
   let progress: JsonValue;
   try {
     progress = toJsonValue(value);

@@ -7,7 +7,7 @@ import type { LateSuccessDependencies } from "./report-late-success.ts";
 
 /**
  * Whether the call repeats an earlier attempt: either one that a worker crash or shutdown interrupted, so that its
- * outcome is still unknown, or one that an operator asked to retry. So does a call that returns to its child saga.
+ * outcome is still unknown, or one that an operator asked to retry. So does a call that returns to its child saga, or is pending.
  */
 export function repeatsAttempt({
   errors,
@@ -15,8 +15,9 @@ export function repeatsAttempt({
   commandId,
   attempts,
   call,
+  pending,
 }: EffectRecord): boolean {
-  if (awaitedChildOf(call.progress) !== undefined) return true;
+  if ((pending ?? awaitedChildOf(call.progress)) !== undefined) return true;
   // Even after a crash in isolation: a stopped call only looks for its child, and runs none of the project's code.
   if (call.child !== undefined && deaths > 0) return true;
   if (commandId !== undefined && attempts === 1) return true;

@@ -114,10 +114,18 @@ export class LookupPendingError extends SagascopeError {
   readonly fault = "message";
   readonly outcomeUnknown = true;
 
-  constructor(service: string) {
+  readonly #data: unknown;
+
+  constructor(service: string, data?: unknown) {
     super(
       `the lookup of '${callLabel(service)}' found that its provider is still working on the call`,
     );
+    this.#data = data;
+  }
+
+  /** See `PendingError`. */
+  get data(): unknown {
+    return this.#data;
   }
 }
 

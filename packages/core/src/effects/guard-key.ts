@@ -2,12 +2,14 @@
 
 import type { KeyPolicy } from "../charts/logic.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { isPendingError } from "../kernel/pending-error.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
 import {
   endsAttempts,
   hasReturned,
   KeyExpiredError,
   LookupRefusedError,
+  PendingExpiredError,
 } from "../planner/errors.ts";
 import { type Asked, decideKey } from "../planner/saga/key-decision.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
@@ -18,6 +20,8 @@ import type { EffectRecord } from "../ports/records.ts";
 import { keyFactsOf } from "../projects/declared-keys.ts";
 import { askProvider, type Question, type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
+import { LookupFailedError, LookupPendingError } from "./errors.ts";
+import { abortIfDue, type StillPending } from "./pending-calls.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
 
@@ -33,8 +37,8 @@ export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
 
 /** Whether an earlier attempt had the call's key. Without a policy, only the time of another call's attempt is needed. */
 export function needsHistory(effect: EffectRecord, policy: KeyPolicy | undefined): boolean {
-  const { call, errors, deaths, commandId } = effect;
-  if (call.repeatsKey || call.earlierAttempts || call.replays || call.asks) return true;
+  const { call, errors, deaths, commandId, pending } = effect;
+  if (pending || call.repeatsKey || call.earlierAttempts || call.replays || call.asks) return true;
   const isGuarded = policy !== undefined || call.hasLookup || errors.some((one) => one.hasLookup);
   return isGuarded && (errors.length > 0 || deaths > 0 || commandId !== undefined);
 }
@@ -49,7 +53,7 @@ export async function loadKeyHistory(
   const { id, idempotencyKey, errors, attempts, replay, call } = effect;
   const checkedAt = replay?.checkedAt;
   // The next repair overwrites `replay`, and the next attempt of a saga's step is a new call.
-  if (checkedAt !== undefined) {
+  if (checkedAt !== undefined && effect.pending === undefined) {
     const after = Math.max(0, errors.length - (attempts - 1));
     const note: KeyNote = { kind: "checked", checkedAt, after, at: checkedAt };
     await whenAvailable(signal, async () => store.recordKeyNote?.(id, note));
@@ -57,8 +61,9 @@ export async function loadKeyHistory(
   return whenAvailable(signal, async () => {
     const calls = (await lanes.findKeyCalls?.(effect, [idempotencyKey])) ?? [];
     const history = keyHistoryOf(calls);
-    if (!history || history.mayHaveTakenEffect || !policy || !call.repeatsKey) return history;
-    // An operator may have found an effect although every attempt was turned away.
+    if (!history || !call.repeatsKey || effect.pending) return history;
+    if (!history.isAccepted && (history.mayHaveTakenEffect || !policy)) return history;
+    // An operator may have found an effect although every attempt was turned away, or none although the call was accepted.
     const snapshot = (await lanes.load([effect], [])).instance(effect)?.snapshot;
     return keyHistoryOf(calls, { snapshot, letters: await lanes.findPastLetters?.(effect) });
   });
@@ -69,10 +74,22 @@ export async function attemptWithKey(
   deps: CallRunDependencies,
   attempt: GuardedAttempt,
   control: CallControl,
-): Promise<EffectOutcome> {
-  const { effect, lookup, history } = attempt;
+): Promise<EffectOutcome | StillPending> {
+  const { history, pending: policy } = attempt;
   const settled = history && (await settleWithoutSending(deps, attempt, history, control));
-  if (settled !== undefined) return settled;
+  const outcome = settled ?? (await sendAndAsk(deps, attempt, control));
+  if (outcome.kind !== "failed" || policy === undefined) return outcome;
+  const { error } = outcome;
+  const isAccepted = isPendingError(error) || error instanceof LookupPendingError;
+  return isAccepted ? { kind: "pending", policy, data: error.data } : outcome;
+}
+
+async function sendAndAsk(
+  deps: CallRunDependencies,
+  attempt: GuardedAttempt,
+  control: CallControl,
+): Promise<EffectOutcome> {
+  const { effect, lookup, history, pending } = attempt;
   if (effect.call.hasLookup && lookup === undefined) {
     const at = deps.env.clock.now().toISOString();
     const note: KeyNote = { kind: "without-lookup", after: effect.errors.length, at };
@@ -83,6 +100,7 @@ export async function attemptWithKey(
   if (outcome.kind === "answered" || hasReturned(outcome) || isUnstorable(outcome.error))
     return outcome;
   if (lookup === undefined || control.reason !== undefined) return outcome;
+  if (pending && isPendingError(outcome.error)) return outcome;
   const record = effectError(deps.env, effect, outcome.error);
   // A request that was turned away may be its client's own repeat of one that took effect.
   const isLastChance =
@@ -91,7 +109,7 @@ export async function attemptWithKey(
   const reply = await ask(deps, { ...attempt, lookup }, effect.errors.length + 1, control);
   // The service's own error tells more than a lookup that settles nothing, unless it denies a doubt.
   if (reply.found === "nothing" || reply.found === "failure") return outcome;
-  return reply.found === "pending" && record.outcomeUnknown ? outcome : reply.outcome;
+  return reply.found === "pending" && record.outcomeUnknown && !pending ? outcome : reply.outcome;
 }
 
 /** @returns undefined if the key may be sent */
@@ -100,25 +118,46 @@ async function settleWithoutSending(
   attempt: GuardedAttempt,
   history: KeyHistory,
   control: CallControl,
-): Promise<EffectOutcome | undefined> {
-  const { effect, lookup } = attempt;
+): Promise<EffectOutcome | StillPending | undefined> {
+  const { effect, lookup, pending } = attempt;
   const { attempts, commandId, call, src } = effect;
   const policy = keyFactsOf(attempt);
   const readAtMs = deps.env.clock.now().getTime();
   const elapsedMs = (): number => deps.env.clock.now().getTime() - readAtMs;
   let decision = decideKey(history, policy);
+  let reply: Reply | undefined;
+  if (decision === "ask" && pending && history.isAccepted)
+    await abortIfDue(deps, attempt, pending, control);
   while (decision === "ask" && lookup !== undefined) {
     const startedMs = elapsedMs();
-    const reply = await ask(deps, { ...attempt, lookup }, effect.errors.length, control);
+    reply = await ask(deps, { ...attempt, lookup }, effect.errors.length, control);
     const asked: Asked = { found: reply.found, startedMs, endedMs: elapsedMs() };
     decision = decideKey(history, policy, asked);
     if (decision === "use-reply" && "outcome" in reply) return reply.outcome;
   }
+  if (decision === "wait") return waitOrExpire(deps, attempt, reply, control);
   if (decision === "send") return undefined;
   if (decision === "use-result") return { kind: "answered", output: history.output ?? null };
   if (decision === "stop-refused") return { kind: "failed", error: new LookupRefusedError(src) };
   const isOfRepair = attempts === 1 && (commandId ?? call.repeatsKey) !== undefined;
   return { kind: "failed", error: new KeyExpiredError(src, isOfRepair) };
+}
+
+/** An accepted call whose lookup has not decided stays pending until its deadline. */
+function waitOrExpire(
+  { env, log }: CallRunDependencies,
+  { effect, pending: policy }: GuardedAttempt,
+  reply: Reply | undefined,
+  { reason }: CallControl,
+): EffectOutcome | StillPending {
+  const error = reply && "outcome" in reply ? Object(reply.outcome).error : undefined;
+  if (policy === undefined || (effect.pending?.ageMs ?? 0) >= policy.limitMs) {
+    const last = error?.message ?? (reply ? "its lookup found nothing" : "it has no lookup");
+    return { kind: "failed", error: new PendingExpiredError(effect.src, last) };
+  }
+  if (error instanceof LookupFailedError && reason === undefined)
+    log.stillPending(effect, "lookup", effectError(env, effect, error));
+  return { kind: "pending", policy, data: error?.data };
 }
 
 /** @param after - see {@link KeyNote} */
@@ -129,6 +168,8 @@ async function ask(
   control: CallControl,
 ): Promise<Reply> {
   const reply = await askProvider(deps, question, control);
-  await recordReply(deps, question.effect, reply, { after }, control);
+  // The history of a pending call needs only the reply that ends it.
+  if (!question.effect.pending || reply.found === "applied" || reply.found === "refused")
+    await recordReply(deps, question.effect, reply, { after }, control);
   return reply;
 }

@@ -36,6 +36,7 @@ import {
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
 import { withStoppedGroup } from "./item-calls.ts";
 import { isRetriedByChart, nextAttemptInMs, withError } from "./next-attempt.ts";
+import { parkCall } from "./pending-calls.ts";
 import { noteLateAnswer, recordLate } from "./record-late.ts";
 import { runLookup } from "./run-lookup.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
@@ -92,7 +93,7 @@ export async function runCall(
   const firstSentAtMs =
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
-  if (keys || ready.call.asks || ready.call.hasLookup || history?.finding)
+  if (keys || ready.call.asks || ready.call.hasLookup || history?.finding || history?.isAccepted)
     return runGuarded(deps, { ...attempt, ...keys, history }, policy, controller);
   const progress = new AttemptProgress(deps.store, ready, controller);
   const outcome = await call(
@@ -141,6 +142,10 @@ async function runGuarded(
     ? runLookup(deps, attempt, controller)
     : attemptWithKey(deps, { ...attempt, send, isLast }, controller)
   ).finally(onSettled);
+  if (outcome.kind === "pending")
+    return controller.reason === undefined
+      ? parkCall(deps, effect, outcome, controller)
+      : undefined;
   if (!isAsked) return settleAttempt(deps, effect, policy, controller, outcome);
   if (controller.reason === undefined) deps.onResult(effect, outcome);
 }

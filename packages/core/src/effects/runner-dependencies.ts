@@ -5,6 +5,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import type { StepCommit } from "../ports/step-commit.ts";
 import type { CallAdmission } from "./call-admission.ts";
 import type { CallLog } from "./call-log.ts";
 import type { MailboxDependencies } from "./callback-mailboxes.ts";
@@ -40,6 +41,8 @@ export interface EffectRunnerDependencies {
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
   /** Called when a call is rescheduled, with its delay, and with 0 when a message waits for its callback. */
   readonly onRescheduled: (delayMs: number) => void;
+  /** Called when a call has become pending, or has been asked about after a hint. A further hint may have made it due. */
+  readonly onParked?: (commit: StepCommit) => void;
   /**
    * Called when a suspected poison call is waiting for its turn, or when other work may resume. If absent, as on a
    * simulated clock, calls are never isolated.

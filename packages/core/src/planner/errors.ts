@@ -118,6 +118,20 @@ export class KeyExpiredError extends SagascopeError {
   }
 }
 
+/** A call was still pending at its deadline, so its outcome is unknown. This ends the attempts. */
+export class PendingExpiredError extends SagascopeError {
+  readonly code = "PENDING_EXPIRED";
+  readonly fault = "message";
+  readonly outcomeUnknown = true;
+
+  /** @param lookup - what the last lookup reported, as a clause */
+  constructor(service: string, lookup: string) {
+    super(
+      `the provider accepted '${callLabel(service)}', but had not finished it by its deadline: ${lookup}`,
+    );
+  }
+}
+
 /** A lookup has found that the provider refused a call's key, for good. */
 export class LookupRefusedError extends SagascopeError {
   readonly code = "LOOKUP_REFUSED";
@@ -132,5 +146,9 @@ export class LookupRefusedError extends SagascopeError {
 
 /** Whether no further attempt follows this error, whatever the retry policy allows. */
 export function endsAttempts(error: unknown): boolean {
-  return isNonRetryable(error) || error instanceof KeyExpiredError;
+  return (
+    isNonRetryable(error) ||
+    error instanceof KeyExpiredError ||
+    error instanceof PendingExpiredError
+  );
 }

@@ -64,8 +64,13 @@ export interface UpkeepStore {
   purgeLetters(retention: LetterRetention): Promise<number>;
 }
 
-/** What a notification is about. `workers`: shards may have become free. A topic: feeds may have new events to read. */
-export type WakeReason = "deliveries" | "commands" | "workers" | { readonly topic: string };
+/** What a notification is about. `workers`: shards may have become free. `hints`: pending calls are due soon. A topic: feeds may have new events to read. */
+export type WakeReason =
+  | "deliveries"
+  | "commands"
+  | "workers"
+  | "hints"
+  | { readonly topic: string };
 
 /** Notifications that there may be new work. They can be lost, so polling remains the fallback. */
 export interface WakeUps {

@@ -15,6 +15,8 @@ export interface KeyHistory extends KeyOutcome {
    * because that assumption is safe only while the provider recognises the key.
    */
   readonly mayHaveTakenEffect: boolean;
+  /** Whether its provider has accepted it and not finished it, and no operator has since answered that it had no effect. */
+  readonly isAccepted: boolean;
   /** Whether the result of its success is stored. */
   readonly hasResult: boolean;
   /** That result, if the calls were read with `findKeyCalls`. */
@@ -59,7 +61,9 @@ export function keyHistoryOf(
     .filter((one) => one.kind === "response" || one.kind === "lookup")
     .find(({ hasResult }) => hasResult && hasSucceeded);
   const isKept = statements.findLast((one) => one.kind === "answer")?.answer === "kept";
-  const isInDoubt = isKept || attempts.some((one) => one.outcome === "unconfirmed");
+  const accepted = statements.findLastIndex((one) => one.kind === "accepted");
+  const isInDoubt =
+    isKept || accepted >= 0 || attempts.some((one) => one.outcome === "unconfirmed");
   return {
     ...outcome,
     statements,
@@ -67,6 +71,7 @@ export function keyHistoryOf(
     ageMs,
     lifeMs: check === undefined ? ageMs : Math.min(ageMs, firstSentAtMs + ageMs - check.atMs),
     mayHaveTakenEffect: hasSucceeded || (isInDoubt && !isRefused),
+    isAccepted: accepted > statements.findLastIndex(deniesEffect) && !hasSucceeded && !isRefused,
     hasResult: result !== undefined,
     output: result?.output,
     hasReference: attempts.every((one) => one.hasLookup || one.outcome === "declined"),
@@ -76,6 +81,13 @@ export function keyHistoryOf(
       (one) => one.kind === "attempt" || one.kind === "withheld" || one.kind === "checked",
     )?.kind,
   };
+}
+
+function deniesEffect(statement: KeyStatement): boolean {
+  return (
+    statement.kind === "checked" ||
+    (statement.kind === "answer" && statement.answer === "no-effect")
+  );
 }
 
 /** The history of one of a saga's keys. */

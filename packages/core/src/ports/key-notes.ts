@@ -21,6 +21,8 @@ export type KeyNote = {
       /** The operator's command that asked for it. */
       readonly commandId?: string | undefined;
     }
+  /** The provider has accepted the call, and will finish it later. */
+  | { readonly kind: "accepted" }
   /** An operator found that the key had had no effect, and had it sent again. */
   | { readonly kind: "checked"; readonly checkedAt: string }
   /** The call was planned with a lookup, and is about to be sent by code that has none. */

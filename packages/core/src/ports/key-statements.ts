@@ -26,6 +26,8 @@ export type KeyStatement =
     }
   /** The key was not sent, because it had expired. */
   | { readonly kind: "withheld" }
+  /** The provider has accepted the call, and will finish it later. */
+  | { readonly kind: "accepted" }
   /** The service returned. */
   | ({ readonly kind: "response"; readonly isLate: boolean } & WithResult)
   | ({
@@ -44,7 +46,7 @@ export interface AnswerRecords {
 }
 
 /** The codes of attempts that a lookup ended before anything was sent. */
-const ONLY_ASKED: readonly unknown[] = ["LOOKUP_FAILED", "LOOKUP_PENDING"];
+const ONLY_ASKED: readonly unknown[] = ["LOOKUP_FAILED", "LOOKUP_PENDING", "PENDING_EXPIRED"];
 
 /**
  * What has been said about a key, oldest first.
@@ -126,6 +128,7 @@ function statementOfError(error: ErrorRecord): KeyStatement {
 
 function statementOfNote(note: KeyNote): readonly KeyStatement[] {
   if (note.kind === "checked") return [{ kind: "checked", atMs: Date.parse(note.checkedAt) }];
+  if (note.kind === "accepted") return [{ kind: "accepted" }];
   if (note.kind !== "lookup") return [];
   const { found, result, at } = note;
   const stored = result !== undefined && { hasResult: true, output: JSON.parse(result) };

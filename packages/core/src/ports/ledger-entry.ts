@@ -1,5 +1,6 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { ANSWERS, type Answer } from "./answer.ts";
+import type { PendingTimes } from "./pending-calls.ts";
 import type { InstancePhase } from "./step-commit.ts";
 
 /** See {@link LedgerEntry.state}. */
@@ -77,6 +78,8 @@ export interface LedgerEntry {
   readonly deadLetterId?: string;
   /** Set while the step or its compensation is queued, in flight, paused or waiting for a retry. */
   readonly isPending?: true;
+  /** Set while the provider has accepted the step or its compensation, and has not finished it. */
+  readonly pending?: PendingTimes;
   /** Set if the saga no longer uses this key, because of a restart, a rewind or an attempt with another key. */
   readonly isSuperseded?: true;
   /** Set if the step is declared `readOnly`, so that it has no effect in any state. */

@@ -4,6 +4,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
 import type { Answer, ChildLedger } from "./ledger-entry.ts";
+import type { PendingState } from "./pending-calls.ts";
 import type {
   EffectCall,
   InstancePhase,
@@ -91,6 +92,8 @@ export interface EffectRecord {
   readonly queue?: string;
   /** The id of the permit, if the service's limits admitted this attempt. */
   readonly permitId?: string;
+  /** Set while the call waits for its provider to finish it. */
+  readonly pending?: PendingState | undefined;
   /**
    * Set if the call is still dead-lettered, and a lookup's finding is its outcome. `commandId` is then the lookup's, and this
    * has the one that is stored.
@@ -222,7 +225,7 @@ export interface CommandTarget extends TargetConditions {
 /** An unfinished service call or side effect: running, waiting for a retry, or dead-lettered. */
 export interface OpenCall extends EffectRecord {
   readonly status: "pending" | "dead";
-  /** Set if an attempt has failed, and the next one is not due yet. */
+  /** Set if an attempt has failed or is pending, and the next attempt or lookup is not due yet. */
   readonly isInBackoff?: true;
 }
 
@@ -272,6 +275,7 @@ export interface PastCall
     | "deaths"
     | "errors"
     | "startedAtMs"
+    | "pending"
   > {
   readonly status: string;
   /** For a compensation: the idempotency key of the call that it undoes. */

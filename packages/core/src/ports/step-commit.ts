@@ -7,6 +7,7 @@ import type { MachineEvent } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChildSettlement } from "./child-calls.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
+import type { PendingSettlement } from "./pending-calls.ts";
 
 /** An instance's lifecycle phase, for lists and counts. */
 export type InstancePhase =
@@ -30,6 +31,7 @@ export interface ShardFence {
 export type Settlement =
   | ItemSettlement
   | ChildSettlement
+  | PendingSettlement
   | {
       readonly kind: "delivery-done";
       readonly deliveryId: string;

@@ -1,6 +1,6 @@
 import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import { timeBudgetMs } from "../charts/time-budget.ts";
+import { BUDGET_MAX_MS, timeBudgetMs } from "../charts/time-budget.ts";
 import { hasLimits } from "../projects/machine-versions.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
@@ -38,5 +38,9 @@ export function timeBudgetOf(machine: MachineDefinition): number | undefined {
         ),
       ),
   });
-  return Number.isFinite(budgetMs) ? budgetMs : undefined;
+  const pendingMs = [...(saga?.calls.keys() ?? [])].map(
+    (id) => logic.keys?.[id]?.pending?.limitMs ?? 0,
+  );
+  const totalMs = pendingMs.reduce((sum, ms) => sum + ms, budgetMs ?? Infinity);
+  return totalMs <= BUDGET_MAX_MS ? totalMs : undefined;
 }

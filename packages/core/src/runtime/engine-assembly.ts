@@ -20,7 +20,7 @@ const LOST_CALL_SEARCH_DELAY_MS = 500;
 interface Scheduler
   extends Pick<
     EffectRunnerDependencies,
-    "concurrency" | "bytesMax" | "onSuspect" | "onBacklog" | "onEnded"
+    "concurrency" | "bytesMax" | "onParked" | "onSuspect" | "onBacklog" | "onEnded"
   > {
   /** Whether a clock from the options is corrected to the store's. The system clock always is. */
   readonly followsStoreClock: boolean;

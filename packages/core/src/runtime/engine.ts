@@ -15,6 +15,7 @@ import { runCommand } from "../operations/commands/run-command.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { HandOver } from "../ports/hand-over.ts";
+import { HINT_GAP_MS } from "../ports/pending-calls.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { intakesOfShare, undividedIntakesOf } from "../projects/project-of-share.ts";
@@ -146,8 +147,17 @@ export function createEngineWith(
       claimIn: (delayMs) => claims.runIn(delayMs),
       onSuspect: () => dispatcher.wake(),
       onBacklog: () => claims.runIn(0),
+      onParked(commit) {
+        claimHinted();
+        if (handOver) for (const listener of handOver.listeners) listener(commit);
+      },
     },
   );
+  /** A hinted call is due at once, or when the gap after its previous lookup has passed. */
+  const claimHinted = (): void => {
+    claims.runIn(0);
+    setTimeout(() => claims.runIn(0), HINT_GAP_MS).unref();
+  };
   const { env, prepareCharts, relays } = parts;
   const operations = { ...parts.operations, lanes: groupLoads(groupCommits(stores.lanes)) };
   /** Wake the job runner when a replay job's command ends, so that the job issues its next commands immediately. */
@@ -323,6 +333,7 @@ export function createEngineWith(
         // A stalled worker announces each of its own heartbeats, so reacting to them would be an endless loop.
         if (about === "workers") return shards.stall() ? undefined : balances.runIn(0);
         if (typeof about === "object") return feeds.hint(about.topic);
+        if (about === "hints") return claimHinted();
         if (about !== "commands") dispatcher.poke();
         if (about === "deliveries") return hasChildSagas ? claims.runIn(0) : undefined;
         commands.wake();

@@ -23,6 +23,8 @@ const COMPENSATION_RULES: Readonly<Record<OfCompensation | "retry", Rule<ModelCo
   compensate: ({ before }) => before === undefined && "'compensate'",
   compensateOnFailure: ({ before, now }) =>
     now.isOnFailure && !before?.isOnFailure && "'compensateOnFailure'",
+  compensatePendingMs: ({ before, now }) =>
+    before && now.canPend && !before.canPend && "'compensatePendingMs'",
   retry: ({ stored, before, chart, now }) =>
     now.request &&
     before?.request &&
@@ -40,6 +42,7 @@ const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelSt
     return isRetried(now) && !hasRetry && "'retry'";
   },
   pivot: ({ before, now }) => now.isPivot && !before?.isPivot && "'pivot'",
+  pendingMs: ({ before, now }) => before && now.canPend && !before.canPend && "'pendingMs'",
   onTimeout({ before, now }) {
     if (before?.kind !== "wait" || now.kind !== "wait") return undefined;
     return now.continuesOnTimeout && !before.continuesOnTimeout && "'onTimeout'";

@@ -27,6 +27,14 @@ const REMOVALS: Readonly<Record<OptionWith<"isCheckedWhenRemoved">, Removal>> = 
     problem:
       "no longer has 'compensateOnFailure', but its instances would call its compensation without a result",
   },
+  pendingMs: {
+    isRemoved: (before, after) => before.canPend && !after.canPend,
+    problem: "no longer has 'pendingMs', but its instances may have pending calls",
+  },
+  compensatePendingMs: {
+    isRemoved: (before, after) => before.compensation?.canPend && !after.compensation?.canPend,
+    problem: "no longer has 'compensatePendingMs', but its instances may have pending calls",
+  },
   pivot: {
     isRemoved: (before, after) => before.isPivot && !after.isPivot,
     problem: "is no longer the pivot, but its instances would not compensate after it",

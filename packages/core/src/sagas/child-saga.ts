@@ -11,6 +11,7 @@ const OWN_OPTIONS = [
   ...["timeoutMs", "retry", "keyPerAttempt", "limit", "compensate", "compensateRetry"],
   ...["compensateTimeoutMs", "compensateOnFailure", "compensateLimit"],
   ...["keyLifetimeMs", "compensateKeyLifetimeMs", "lookup", "compensateLookup"],
+  ...["pendingMs", "compensatePendingMs", "abort", "abortAfterMs"],
 ];
 
 /** The result of a builder's `machine()`, used as a child. */

@@ -1,6 +1,7 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { pastSkipped } from "./conditions.ts";
 import { compensatesItems } from "./for-each.ts";
+import { pendingMarksOf } from "./pending-options.ts";
 import { undoRequestState } from "./request-chart.ts";
 import type { SagaDeclaration } from "./saga-declaration.ts";
 import type { Compensable } from "./saga-stage.ts";
@@ -50,7 +51,10 @@ function compensationState(
   const [pass, ...more] = passes;
   const compensated = {
     target,
-    actions: [{ type: "sagaCompensated", params: { step: step.name } }],
+    actions: [
+      { type: "sagaCompensated", params: { step: step.name } },
+      ...pendingMarksOf(saga.keys, `compensate_${step.name}`),
+    ],
     ...announce(saga, step.name, "compensated"),
   };
   return {

@@ -1,6 +1,7 @@
 import { childOf } from "../charts/child-mark.ts";
 import type { KeyPolicy, LookupResult } from "../charts/logic.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { type PendingOptions, pendingPoliciesOf } from "./pending-options.ts";
 import { COMPENSATION_PREFIX } from "./saga-names.ts";
 
 /** How long the providers of a step and of its compensation keep idempotency keys. */
@@ -16,7 +17,7 @@ export interface KeyLifetimes {
 }
 
 /** The options with which the engine asks a provider about an idempotency key. */
-export interface Lookups<Call, Result, CompensationCall> {
+export interface Lookups<Call, Result, CompensationCall> extends PendingOptions<Call> {
   /**
    * Ask the provider what became of the step's idempotency key. It must change nothing. The engine calls it after an
    * attempt that may have taken effect, and before it sends such a key again. It has the step's timeout.
@@ -28,6 +29,7 @@ export interface Lookups<Call, Result, CompensationCall> {
 
 /** The options of a step that {@link keyPoliciesOf} reads. They have not been validated. */
 type KeyOptions = KeyLifetimes &
+  PendingOptions<never> &
   Partial<
     Record<
       "invoke" | "compensate" | "lookup" | "compensateLookup" | "keyPerAttempt" | "readOnly",
@@ -55,21 +57,23 @@ export function keyPoliciesOf(
   defaults: KeyLifetimes,
 ): Readonly<Record<string, KeyPolicy>> {
   checkKeyOptions(step, options);
+  const later = pendingPoliciesOf(step, options);
   const { invoke, compensate, keyLifetimeMs, compensateKeyLifetimeMs, readOnly } = options;
   if (readOnly || childOf(invoke) !== undefined) return {};
   const inherited = keyLifetimeMs ?? defaults.keyLifetimeMs;
   const calls = [
-    [invoke, step, keyLifetimeMs, options.lookup],
+    [invoke, step, keyLifetimeMs, options.lookup, later.invoke],
     [
       compensate,
       COMPENSATION_PREFIX + step,
       compensateKeyLifetimeMs ?? inherited,
       options.compensateLookup,
+      later.compensate,
     ],
   ] as const;
   return Object.fromEntries(
-    calls.flatMap(([code, id, lifetimeMs, lookup]) =>
-      code && (lifetimeMs ?? lookup) ? [[id, { lifetimeMs, lookup } as KeyPolicy]] : [],
+    calls.flatMap(([code, id, lifetimeMs, lookup, pending]) =>
+      code && (lifetimeMs ?? lookup) ? [[id, { lifetimeMs, lookup, pending } as KeyPolicy]] : [],
     ),
   );
 }

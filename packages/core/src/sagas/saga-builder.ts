@@ -16,6 +16,7 @@ import {
 } from "./for-each.ts";
 import { describeInput } from "./input-schema.ts";
 import { keyPoliciesOf } from "./key-options.ts";
+import { withPendingMarks } from "./pending-options.ts";
 import { checkPivot, findPivot } from "./pivot.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
 import { buildSagaChart } from "./saga-chart.ts";
@@ -217,7 +218,7 @@ function createBuilder(
       ...(Object.keys(keys).length === 0 ? {} : { keys }),
       ...(warnings.length === 0 ? {} : { warnings }),
     });
-    return { ...merged, ...childLogic(merged.services) };
+    return withPendingMarks({ ...merged, ...childLogic(merged.services) });
   };
   const build = (): JsonObject => {
     if (declared.stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");

@@ -2,6 +2,7 @@ import { START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { compensationStates } from "./compensation-chart.ts";
 import { choice, choiceState } from "./conditions.ts";
+import { pendingMarksOf } from "./pending-options.ts";
 import { followsPivot } from "./pivot.ts";
 import { requestState } from "./request-chart.ts";
 import type { SagaDeclaration } from "./saga-declaration.ts";
@@ -207,6 +208,7 @@ function stepState(saga: SagaDeclaration, step: SagaStep, place: StepPlace): Jso
         actions: [
           { type: "sagaRecord", params: { step: step.name } },
           ...(step.retry === undefined ? [] : [`${retryPrefix(step)}Reset`]),
+          ...pendingMarksOf(saga.keys, step.name),
         ],
         ...announce(saga, step.name, "completed"),
       },

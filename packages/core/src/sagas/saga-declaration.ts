@@ -1,3 +1,4 @@
+import type { MachineLogic } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { Conditions } from "./conditions.ts";
 import type { SagaStage } from "./saga-stage.ts";
@@ -11,5 +12,6 @@ export interface SagaDeclaration extends SagaEvents {
   readonly inputSchema: JsonObject | undefined;
   readonly stages: readonly SagaStage[];
   readonly conditions: Conditions;
+  readonly keys: MachineLogic["keys"];
   readonly onFailure: readonly string[];
 }

@@ -1,4 +1,4 @@
-import type { Chart, ChartTransition } from "../charts/chart.ts";
+import type { Chart, ChartInvoke, ChartTransition } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { MachineLogic } from "../charts/logic.ts";
 import {
@@ -10,7 +10,7 @@ import {
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { type ChartRequest, requestsOf } from "./chart-requests.ts";
-import { SAGA_STATES, serviceOfGroup, TIMED_OUT } from "./saga-names.ts";
+import { pendingMarkOf, SAGA_STATES, serviceOfGroup, TIMED_OUT } from "./saga-names.ts";
 import type { StepFacts } from "./step-facts.ts";
 
 /** What a saga's author declared. It is read from the chart, so it is known for every stored version, without its code. */
@@ -66,6 +66,8 @@ interface StepBase extends StepFacts {
   /** Whether the step is declared `readOnly`. */
   readonly isReadOnly: boolean;
   readonly isAfterPivot?: true;
+  /** Set if the step declares `pendingMs`. */
+  readonly canPend?: true;
   readonly compensation?: ModelCompensation;
 }
 
@@ -87,6 +89,8 @@ export interface ModelCompensation {
   readonly request?: ChartRequest;
   /** Whether the compensation also runs when its own step has failed. */
   readonly isOnFailure: boolean;
+  /** Set if the step declares `compensatePendingMs`. */
+  readonly canPend?: true;
 }
 
 const models = new WeakMap<Chart, SagaModel | undefined>();
@@ -201,7 +205,7 @@ function readCompensations(source: Source): readonly ModelCompensation[] {
     if (src === undefined) return [];
     const isOnFailure = at.state.meta?.compensateOnFailure === true;
     const ref = invoke?.id ?? `compensate_${step}`;
-    return { step, state: at.path, ref, src, request, isOnFailure };
+    return { step, state: at.path, ref, src, request, isOnFailure, ...pendingFactOf(invoke) };
   });
 }
 
@@ -233,7 +237,7 @@ function readStep(
     const isRetry = failed?.parent === parent && failed?.state.after !== undefined;
     const kind = serviceOfGroup(invoke.src) === name ? "forEach" : "call";
     const retry = isRetry && { retryState: failed.path, retryTimer: timerOf(failed)?.ref };
-    return { ...step, kind, src: invoke.src, ...retry };
+    return { ...step, kind, src: invoke.src, ...retry, ...pendingFactOf(invoke) };
   }
   const request = requestOf(source, at);
   if (request !== undefined) return { ...step, kind: "request", request };
@@ -242,6 +246,10 @@ function readStep(
   // The backoff between attempts has a timer too, but a guarded one.
   const [wake] = Object.values(state.after ?? {})[0] ?? [];
   return wake !== undefined && wake.guard === undefined ? { ...step, kind: "sleep" } : undefined;
+}
+
+function pendingFactOf(invoke: ChartInvoke | undefined): { readonly canPend: true } | undefined {
+  return runs(invoke?.onDone, pendingMarkOf(invoke?.id ?? "")) ? { canPend: true } : undefined;
 }
 
 function readWait({ state: { on = {}, after = {} } }: IndexedState): ModelWait | undefined {

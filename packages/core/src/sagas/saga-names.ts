@@ -38,6 +38,11 @@ export function stepOfCompensation(ref: string): string | undefined {
   return ref.startsWith(COMPENSATION_PREFIX) ? ref.slice(COMPENSATION_PREFIX.length) : undefined;
 }
 
+/** The action that marks a call that may be pending. It does nothing, but code without it cannot run the chart. */
+export function pendingMarkOf(callId: string): string {
+  return `sagaPending_${callId}`;
+}
+
 /** The prefix of the ref of an operator's lookup. No step has a name with this prefix. */
 export const LOOKUP_PREFIX = "lookup#";
 

@@ -192,7 +192,7 @@ export interface WaitOptions<
     Pick<KeyLifetimes, "compensateKeyLifetimeMs">,
     Pick<
       Lookups<never, never, SagaCall<Input, Results> & SentKey & { readonly result: Result }>,
-      "compensateLookup"
+      "compensateLookup" | "compensatePendingMs"
     > {
   /**
    * The event that completes the step; its data becomes the step's result. With a list, the first to arrive completes

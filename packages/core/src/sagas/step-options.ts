@@ -66,6 +66,14 @@ const STEP_OPTIONS = {
   compensateKeyLifetimeMs: { kinds: UNDONE_BY_CALL, defaultFor: "compensate" },
   lookup: { kinds: CALLS },
   compensateLookup: { kinds: UNDONE_BY_CALL },
+  pendingMs: { kinds: CALLS, isCheckedWhenAdded: true, isCheckedWhenRemoved: true },
+  compensatePendingMs: {
+    kinds: UNDONE_BY_CALL,
+    isCheckedWhenAdded: true,
+    isCheckedWhenRemoved: true,
+  },
+  abort: { kinds: CALLS },
+  abortAfterMs: { kinds: CALLS },
   limit: { kinds: CALLS },
   compensateLimit: { kinds: UNDONE_BY_CALL },
 } as const satisfies Record<string, OptionTraits>;

@@ -22,7 +22,11 @@ export function postgresAccess(pool: pg.Pool, takeStart?: TakeStart): Access {
   const store = postgresClientStore(sql);
   return {
     client: createStoreClient(takeStart ? handingStartsOver(store, () => takeStart) : store, {
-      wait: async (key) => (await store.read([key]))[0] as InstanceReading,
+      async wait(key, _timeoutMs, _signal, isEnough) {
+        const reading = (await store.read([key]))[0] as InstanceReading;
+        await isEnough?.(reading);
+        return reading;
+      },
       close: async () => undefined,
     }),
     openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,

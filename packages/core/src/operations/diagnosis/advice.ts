@@ -26,6 +26,8 @@ export interface SuggestedAction {
     | "compensate"
     | "restart"
     | "retry"
+    /** Run the lookup of a pending call at once. */
+    | "ask-now"
     /** Ask the provider. */
     | "lookup";
   readonly request: SuggestedRequest;
@@ -100,6 +102,8 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
       return problem.retries.some(({ nextAt, isExhausted }) => nextAt && !isExhausted)
         ? [onInstance("retry", at, { kind: "retry" })]
         : [];
+    case "pending":
+      return [onInstance("ask-now", at, { kind: "retry" })];
     case "awaits-event":
       return sendActions(at, problem);
     case "awaits-timer":

@@ -2,6 +2,7 @@
 
 import type { Retry } from "../../kernel/display-status.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { PathLevel, Position, StepPlace } from "./place.ts";
 import type { LimitFacts, ToleratedStep } from "./subject-facts.ts";
@@ -165,6 +166,8 @@ export type Problem = ProblemBase &
     | { readonly kind: "dead-end" }
     /** A call is in flight, waits for `limits`, or is retried after `error`. */
     | { readonly kind: "call"; readonly src: string; readonly limits?: LimitFacts | undefined }
+    /** The provider has accepted a call, and will finish it later. */
+    | ({ readonly kind: "pending"; readonly src: string } & PendingTimes)
     /** A `forEach` has no open item. */
     | { readonly kind: "items" }
     | { readonly kind: "retries"; readonly retries: readonly RetryInProgress[] }

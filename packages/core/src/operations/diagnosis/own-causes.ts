@@ -239,6 +239,10 @@ export function pivotOf(chart: Chart, name = ""): ProblemOf<"stopped">["pivot"] 
 function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: CallFacts): OwnCause {
   const { id, ref, src, isDead, attempts, error, waiting: limits } = call;
   const place = placeOfCall(instance.chart, ref);
+  if (call.pending !== undefined) {
+    const problem = { kind: "pending", ...place, src, ...call.pending } as const;
+    return { status: "waiting", problem, root: `call ${id}` };
+  }
   if (!isDead) {
     const idle = limits === undefined ? "running" : "waiting";
     const problem = { kind: "call", ...place, src, error, limits } as const;

@@ -80,6 +80,8 @@ export function clauseOf(problem: Problem): string {
       return "it has pending work, but no worker is running";
     case "call":
       return callClause(problem);
+    case "pending":
+      return `the provider accepted ${callName(problem.src, problem)} at ${problem.since} and has not finished it; its lookup is asked until ${problem.until}`;
     case "items":
       return progressText(problem.progress ?? {});
     case "retries":

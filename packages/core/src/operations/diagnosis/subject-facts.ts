@@ -3,6 +3,7 @@ import type { Retry } from "../../kernel/display-status.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
@@ -103,6 +104,8 @@ export interface CallFacts {
   readonly isInDoubt?: boolean | undefined;
   /** Set while the call is due but blocked by its service's limits. */
   readonly waiting?: LimitFacts | undefined;
+  /** Set while the call waits for its provider to finish it. */
+  readonly pending?: PendingTimes | undefined;
   /** The child saga that the call runs or undoes. */
   readonly child?: Position | undefined;
   /** The progress of a `forEach`. Has a `total` if this call represents the whole group of items. */

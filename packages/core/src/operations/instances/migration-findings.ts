@@ -62,6 +62,13 @@ function changeFindings(
   const replaced = changeOfKind(step, next) ?? (runs && `runs ${runs}`);
   if (replaced !== undefined && (hasEffect(step) || (isAtStep && runs !== undefined)))
     return [refusal(`step '${step.name}' has begun, and in the new version it ${replaced}`)];
+  const losesPending = isAtCompensation
+    ? step.compensation?.canPend && !next.compensation?.canPend
+    : isAtStep && step.canPend && !next.canPend;
+  if (losesPending)
+    return [
+      refusal(`step '${step.name}' may be pending, and the new version would not wait for it`),
+    ];
   const losesCompensation = step.compensation && !next.compensation && !hasPassedCompensation;
   const changes = [
     result !== undefined && (replaced ?? changeOfResult(step, next)),

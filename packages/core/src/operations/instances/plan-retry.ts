@@ -23,6 +23,8 @@ interface Backoff {
   readonly settlement: Settlement;
   /** Whether a step's `retry` allows no attempt after the next one. Unknown for a service's own retries. */
   readonly isLast?: boolean;
+  /** Whether the call is pending, so that only its lookup runs. */
+  readonly isPending?: boolean;
 }
 
 /** The idempotency keys of the attempts that a retry starts. */
@@ -33,7 +35,7 @@ export function keysOfRetry(situation: ActionContext): readonly string[] {
 }
 
 /**
- * End the backoff of an instance's steps and calls. This only moves due times: the engine makes each attempt as it
+ * End the backoff of an instance's steps and calls, and bring the lookups of its pending calls forward. This only moves due times: the engine makes each attempt as it
  * would have later, under the same limits, and after any event that was stored before.
  */
 export function planRetry(situation: ActionContext): InstancePlan {
@@ -93,8 +95,9 @@ function stepBackoffs({ instance, lookup, work }: ActionContext): readonly Backo
 
 function callBackoffs({ work }: ActionContext): readonly Backoff[] {
   return work.calls
-    .filter(({ kind, isInBackoff }) => kind === "invoke" && isInBackoff)
-    .map(({ id: effectId, token, kind, src, ref, idempotencyKey }) => ({
+    .filter(({ kind, isInBackoff, pending }) => isInBackoff && (kind === "invoke" || pending))
+    .map(({ id: effectId, token, kind, src, ref, idempotencyKey, pending }) => ({
+      isPending: pending !== undefined,
       call: { kind, src, ref, idempotencyKey },
       settlement: { kind: "effect-due", effectId, token },
     }));
@@ -106,13 +109,11 @@ function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): F
     .map(({ call }) => `'${callLabel(call.ref)}'`);
   if (last.length > 0)
     return finding("Retry", "warning", `this starts the last attempt of ${last.join(", ")}`);
-  return backoffs.length === 0
-    ? finding("Retry", "refusal", whyNothingWaits(situation))
-    : finding(
-        "Retry",
-        "fine",
-        "the next attempt starts early, and counts towards the limit of attempts",
-      );
+  if (backoffs.length === 0) return finding("Retry", "refusal", whyNothingWaits(situation));
+  const detail = backoffs.every(({ isPending }) => isPending)
+    ? "this asks the provider now, and uses no attempt"
+    : "the next attempt starts early, and counts towards the limit of attempts";
+  return finding("Retry", "fine", detail);
 }
 
 function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionContext): string {

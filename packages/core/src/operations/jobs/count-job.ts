@@ -2,7 +2,7 @@ import type { ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import { RESTART_SUCCESSES } from "../failures/restart-outcome.ts";
 
 const SUCCESSES: readonly string[] = [
-  ...["processed", "duplicate", "requested", "found_applied", "found_refused"],
+  ...["processed", "duplicate", "requested", "pending", "found_applied", "found_refused"],
   ...RESTART_SUCCESSES,
 ];
 /** The outcomes that leave an item as it was, although nothing has failed. */

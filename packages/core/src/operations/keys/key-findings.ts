@@ -61,6 +61,12 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
       `a lookup has found that the provider refused '${name}' for good, so its key is not sent again and the call fails: do it by hand if it is still needed, and skip the call`,
     );
   if (isChecked) return checkFinding(key);
+  if (decision === "wait")
+    return finding(
+      "Lookup",
+      "fine",
+      `the provider has accepted '${name}', so it is not sent again: its lookup is asked until it decides`,
+    );
   if (decision === "use-result")
     return finding(
       "Lookup",

@@ -3,6 +3,7 @@ import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { type KeyOutcome, keyOutcomeOf } from "../../ports/key-history.ts";
 import { isAnswered } from "../../ports/key-statements.ts";
+import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
@@ -28,11 +29,13 @@ export function attemptsOfCalls(stored: readonly PastCall[], isPassed: boolean):
   const isFound = settled.isFound || (outcome === "refused" && settled.isRefused);
   const doubt = isFound ? undefined : errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
   const error = doubt ?? errors.at(-1);
+  const pending = calls.at(-1)?.pending;
   return {
     outcome,
     ...(isFound && { source: "lookup" }),
     attempts: calls.reduce((sum, call) => sum + countAttempts(call), 0),
-    error: outcome === "succeeded" ? undefined : error,
+    error: outcome === "succeeded" || pending ? undefined : error,
+    ...(pending && { pending: pendingTimesOf(pending) }),
     isPending: calls.some(({ status }) => status === "pending" || status === "dead"),
   };
 }
@@ -85,7 +88,10 @@ function mayHaveTakenEffect({ status, deaths, errors }: PastCall): boolean {
 
 /** A replay resets a call's counter, but keeps its errors. */
 function countAttempts(call: PastCall): number {
-  return Math.max(call.attempts, call.errors.length + Number(isAnswered(call)));
+  return Math.max(
+    call.attempts,
+    call.errors.length + Number(isAnswered(call) || call.pending !== undefined),
+  );
 }
 
 /** Releases before 0.3 did not record `outcomeUnknown`, so infer it from what they stored of each error. */

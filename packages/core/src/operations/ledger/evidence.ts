@@ -4,7 +4,7 @@ import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
 
 /** The combined outcome of all attempts to perform a step under one key, or to compensate it. */
-export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "source"> {
+export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "source" | "pending"> {
   readonly outcome: "succeeded" | "skipped" | "refused" | "assumed" | "unknown";
   readonly isPending?: boolean;
 }

@@ -129,6 +129,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   const report = LATE_REPORTS.find(
     ({ name }) => name === (letter?.resolution === null ? letter.errorName : twice),
   );
+  const pending = step.pending ?? compensation?.pending;
   const isOpen = verdict.state === "unknown" || verdict.state === "declared";
   return {
     step: name,
@@ -140,6 +141,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(compensation && { compensation: shownAttempts(compensation) }),
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...((step.isPending || compensation?.isPending) && { isPending: true }),
+    ...(pending && { pending }),
     ...(!isCurrent && { isSuperseded: true }),
     ...(records.step?.isReadOnly
       ? { isReadOnly: true }

@@ -17,6 +17,8 @@ export type ReplayOutcome =
    * letter.
    */
   | "requested"
+  /** The provider has accepted the call, and will finish it later. */
+  | "pending"
   | "dead_lettered"
   /** The retried call failed again, and its instance has moved on, for example to compensate. */
   | "failed"

@@ -12,6 +12,7 @@ const OLD_KEY_MS = 24 * 60 * 60 * 1_000;
  *
  * - `use-result`: end with the stored result, which the provider would repeat if it still had the key.
  * - `use-reply`: end with what the lookup has just found, or with its failure.
+ * - `wait`: the provider has accepted the key, so only a later lookup can decide.
  * - `stop-refused`: fail, because the provider could answer a repeat with the acceptance that preceded its refusal.
  * - `stop-expired`: fail with an unknown outcome.
  */
@@ -20,6 +21,7 @@ export type KeyDecision =
   | "ask"
   | "use-result"
   | "use-reply"
+  | "wait"
   | "stop-refused"
   | "stop-expired";
 
@@ -39,8 +41,10 @@ export function decideKey(history: KeyHistory, policy: KeyFacts, asked?: Asked):
   if (asked === undefined) {
     if (history.hasResult && (isExpired || hasLookup || history.isFound)) return "use-result";
     if (hasLookup && (mayHaveTakenEffect || isRefused || isOld(history, policy))) return "ask";
-  } else if (asked.found !== "nothing" && asked.found !== "failure") return "use-reply";
+  } else if (isFinal(asked.found) || (asked.found === "pending" && !history.isAccepted))
+    return "use-reply";
   if (isRefused) return "stop-refused";
+  if (history.isAccepted) return "wait";
   // A key that was turned away may hide a request that its client resent, so it waits for the lookup once it has expired.
   if (asked?.found === "failure" && (mayHaveTakenEffect || isExpired))
     return history.latest === "checked" && !isExpired ? "send" : "use-reply";
@@ -50,6 +54,10 @@ export function decideKey(history: KeyHistory, policy: KeyFacts, asked?: Asked):
     if (isNothingTrusted(history)) return "send";
   }
   return mayHaveTakenEffect && isExpired ? "stop-expired" : "send";
+}
+
+function isFinal(found: Asked["found"]): boolean {
+  return found === "applied" || found === "refused";
 }
 
 /** What an attempt would do now, if its lookup found nothing. */
@@ -75,6 +83,6 @@ export function isOld({ ageMs }: KeyHistory, { lifetimeMs = OLD_KEY_MS }: KeyFac
 }
 
 /** Whether a lookup would find the call if it had taken effect. */
-export function isNothingTrusted({ hasReference, hasSucceeded }: KeyHistory): boolean {
-  return hasReference && !hasSucceeded;
+export function isNothingTrusted({ hasReference, hasSucceeded, isAccepted }: KeyHistory): boolean {
+  return hasReference && !hasSucceeded && !isAccepted;
 }

@@ -9,12 +9,18 @@ import {
   versionOf,
 } from "../machines/machine-runtime.ts";
 
-/** The lifetime and lookup that the code declares for a call, if any. */
-export function keyPolicyOf({ definition }: MachineRuntime, ref: string): KeyPolicy | undefined {
+/** The lifetime and lookup that the code declares for a call, if any. A call may be pending only if its chart says so too. */
+export function keyPolicyOf(
+  { definition, saga }: MachineRuntime,
+  ref: string,
+): KeyPolicy | undefined {
   const { keys } = definition.logic;
   if (keys === undefined) return undefined;
   const id = callIdOf(ref);
-  return Object.hasOwn(keys, id) ? keys[id] : undefined;
+  const policy = Object.hasOwn(keys, id) ? keys[id] : undefined;
+  if (policy?.pending === undefined) return policy;
+  const declared = saga?.calls.get(id) ?? saga?.compensations.find((one) => one.ref === id);
+  return declared?.canPend ? policy : { ...policy, pending: undefined };
 }
 
 /** {@link keyPolicyOf} for a stored call, or for the call that an operator's lookup asks about. */

@@ -16,7 +16,8 @@ export function stopsOfStep(
 ): readonly Settlement[] {
   const { compiled, saga, definition, machineId } = runtime;
   if (instance === undefined || saga === undefined) return [];
-  if (definition.logic.children === undefined && !isCancelling(compiled, step.snapshot)) return [];
+  const { children, keys } = definition.logic;
+  if ((children ?? keys) === undefined && !isCancelling(compiled, step.snapshot)) return [];
   return [...saga.calls.values()]
     .filter(({ name, state }) => step.states.includes(state) && mustStop(runtime, step, name))
     .map(({ name: ref, src }) =>
@@ -35,14 +36,16 @@ export function mustStop(runtime: MachineRuntime, position: Position, step: stri
 }
 
 /**
- * Whether this step runs a child saga in a `parallel` group in which another step has failed. The group waits for all
- * its steps, and unlike a service call, a child may never end by itself.
+ * Whether this step runs a child saga, or may be pending, in a `parallel` group in which another step has failed. The group
+ * waits for all its steps, and unlike an ordinary call, these may never end by themselves.
  */
 export function isStoppedBySibling(
   { saga }: MachineRuntime,
   position: Pick<Position, "states">,
   step: string,
 ): boolean {
-  const { child, group } = saga?.calls.get(step) ?? {};
-  return child !== undefined && group !== undefined && hasFailedInGroup(position, group);
+  const { child, canPend, group } = saga?.calls.get(step) ?? {};
+  return (
+    (child ?? canPend) !== undefined && group !== undefined && hasFailedInGroup(position, group)
+  );
 }

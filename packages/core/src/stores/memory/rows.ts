@@ -142,6 +142,12 @@ export interface EffectRow extends Omit<EffectWrite, "call" | "commandId" | "rep
   readonly startedAtMs?: number | undefined;
   readonly found?: Found;
   readonly notes?: readonly KeyNote[] | undefined;
+  /** Set once the call's provider has accepted it. */
+  readonly accepted?: { readonly sinceMs: number; readonly untilMs: number } | undefined;
+  readonly claimedAtMs?: number | undefined;
+  readonly wokenAtMs?: number | undefined;
+  /** Whether the call has received a hint since it was last claimed. */
+  readonly isWoken?: boolean | undefined;
 }
 
 /** One attempt's share of its service's limits; see `PermitReport`. */

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { parseChart } from "../../charts/parse-chart.ts";
 import type { Client } from "../../client/client.ts";
 import {
   type ClientStore,
@@ -16,6 +17,7 @@ import { WITHDRAWN_QUEUE } from "../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/names.ts";
+import { hintCall } from "../../stores/memory/effects/pending-calls.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
@@ -36,7 +38,7 @@ export interface DrivenEngine {
   heldBecause(chartId: number): string | undefined;
 }
 
-/** The client of an in-memory engine. Only `result` runs the engine, and its timeout is simulated time. */
+/** The client of an in-memory engine. Only `result` and `step` run the engine, and their timeout is simulated time. */
 export function createMemoryClient(engine: DrivenEngine): Client {
   const { clock } = engine;
   const store = memoryClientStore(engine);
@@ -48,9 +50,12 @@ export function createMemoryClient(engine: DrivenEngine): Client {
 
 function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
   return {
-    async wait(key, timeoutMs, signal) {
+    async wait(key, timeoutMs, signal, isEnough) {
       const read = async () => (await store.read([key]))[0] as InstanceReading;
-      const isOver = async () => signal?.aborted === true || isSettled(await read());
+      const isOver = async () => {
+        const reading = await read();
+        return signal?.aborted === true || (await isEnough?.(reading)) || isSettled(reading);
+      };
       const endsAtMs = performance.now() + timeoutMs;
       await engine.advance(timeoutMs, isOver);
       // Callback actors run on real timers, so keep polling in real time while any is active.
@@ -59,7 +64,9 @@ function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
         await engine.advance(timeoutMs, isOver);
       }
       signal?.throwIfAborted();
-      return read();
+      const last = await read();
+      await isEnough?.(last);
+      return last;
     },
     close: async () => undefined,
   };
@@ -109,7 +116,27 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     );
   };
 
+  const openCallsOfFamily = (key: InstanceKey) =>
+    [key, ...descendantsOf(key)].flatMap((member) =>
+      db.openEffects.rows().filter((row) => isOf(member)(row) && row.status === "pending"),
+    );
+
   return {
+    findAccepted: async (key) =>
+      openCallsOfFamily(key)
+        .filter(({ accepted }) => accepted !== undefined)
+        .map(({ idempotencyKey, progress, leasedBy, isWoken = false }) => ({
+          key: idempotencyKey,
+          data: progress === undefined ? undefined : JSON.parse(progress),
+          isAsking: isWoken || leasedBy !== undefined,
+        })),
+    hint: async (key, isMeant) =>
+      db.transaction(() => {
+        for (const row of openCallsOfFamily(key))
+          if (isMeant(row.idempotencyKey)) hintCall(db, row);
+      }),
+    listCharts: async (machineId) =>
+      db.charts.rows().flatMap((row) => (row.machineId === machineId ? parseChart(row.chart) : [])),
     async requireMachine(machineId) {
       if (db.machines.get(machineId) === undefined) throw new UnknownMachineError(machineId);
       return undefined;
@@ -142,12 +169,14 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
               queue = WITHDRAWN_QUEUE,
               dueAtMs,
               leasedUntilMs = 0,
+              accepted,
             }) => ({
               src,
               error: errors.at(-1)?.message,
               items,
               child: awaitedChildOf(JSON.parse(progress)),
               isDead: status === "dead",
+              isAccepted: accepted !== undefined,
               waitsForLimit:
                 queue !== WITHDRAWN_QUEUE && Math.max(dueAtMs, leasedUntilMs) <= db.nowMs(),
             }),

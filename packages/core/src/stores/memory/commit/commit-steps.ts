@@ -4,6 +4,7 @@ import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { countWork } from "../../../ports/work-counts.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { addCounts } from "../counts/add-counts.ts";
+import { parkPendingCall } from "../effects/pending-calls.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { insertStepEvents } from "../outbox/publish-events.ts";
@@ -75,6 +76,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   ];
   requireAll("service call", ended, (settlement) => endEffect(db, settlement));
   requireAll("service call", ofKind(all, "child-awaited"), (one) => parkChildCall(db, one));
+  requireAll("service call", ofKind(all, "effect-parked"), (one) => parkPendingCall(db, one));
   for (const one of ofKind(all, "child-ended")) wakeChildCall(db, one);
   const again = ofKind(all, "effect-again");
   requireAll("service call", again, (settlement) => startEffectAgain(db, settlement));

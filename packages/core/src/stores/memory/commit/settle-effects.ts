@@ -46,6 +46,7 @@ export function startEffectAgain(db: MemoryDatabase, again: Of<"effect-again">):
     dueAtMs: db.nowMs(),
     commandId: again.commandId,
     replay: again.replay,
+    accepted: undefined,
     leasedBy: undefined,
     leasedUntilMs: undefined,
   });

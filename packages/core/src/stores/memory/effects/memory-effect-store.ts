@@ -32,6 +32,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     const claimed = {
       ...withNewAttempt(db, row),
       startedAtMs: row.startedAtMs ?? db.nowMs(),
+      claimedAtMs: db.nowMs(),
+      isWoken: false,
       token: row.token + 1,
       leasedBy: worker.workerId,
       leasedUntilMs: db.nowMs() + worker.effectLeaseMs,

@@ -88,8 +88,13 @@ export function findCalls(
 
 function isInBackoff(
   db: MemoryDatabase,
-  { status, leasedBy, dueAtMs, errors }: EffectRow,
+  { status, leasedBy, dueAtMs, errors, accepted }: EffectRow,
 ): boolean {
   const isDelayed = dueAtMs > db.nowMs() && dueAtMs < PAUSED_DUE_AT_MS;
-  return status === "pending" && leasedBy === undefined && isDelayed && errors.length > 0;
+  return (
+    status === "pending" &&
+    leasedBy === undefined &&
+    isDelayed &&
+    (errors.length > 0 || accepted !== undefined)
+  );
 }

@@ -14,6 +14,7 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/names.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
+import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import type { Published } from "../outbox/publish-and-wake.ts";
 import { lookUpAndInsert } from "../outbox/publish-events.ts";
@@ -23,9 +24,11 @@ import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { knownSubjects } from "./known-subjects.ts";
+import { postgresPendingCalls } from "./pending-calls.ts";
 
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 const FIND_MACHINE_AND_SHARE = `SELECT ${STORED_SHARE} AS share FROM sagascope.machine WHERE machine_id = $1`;
+const LIST_VERSIONS = `SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE machine_id = $1 ORDER BY id DESC`;
 const UNDEFINED_TABLE = "42P01";
 
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type,
@@ -68,9 +71,9 @@ const FIND_PENDING = `
          (SELECT coalesce(json_agg(c), '[]') FROM (
             SELECT src, errors -> -1 ->> 'message' AS error, CASE WHEN items ? 'total' THEN items END AS items,
                    queue NOT IN ('', '${WITHDRAWN_QUEUE}') AND greatest(due_at, leased_until) <= clock_timestamp() AS "waitsForLimit",
-                   status = 'dead' AS "isDead", min(${childOfCall("effect")}::text)::json AS child
+                   status = 'dead' AS "isDead", accepted_at IS NOT NULL AS "isAccepted", min(${childOfCall("effect")}::text)::json AS child
             FROM sagascope.effect WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND status IN ('pending', 'dead')
-            GROUP BY 1, 2, 3, 4, 5 ORDER BY min(id) LIMIT 5) c) AS calls,
+            GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY min(id) LIMIT 5) c) AS calls,
          ARRAY (SELECT label FROM sagascope.timer WHERE machine_id = $1 AND subject = $2 AND due_at < '${PAUSED_DUE_AT}'
                 ORDER BY due_at LIMIT 5) AS timers,
          (SELECT ${LETTER} FROM sagascope.dead_letter l WHERE l.machine_id = $1 AND l.subject = $2 AND l.resolved_at IS NULL
@@ -158,6 +161,13 @@ export function postgresClientStore(sql: Sql): ClientStore {
         readings[n - 1] = { instance: instance ?? undefined, blocker: blocker ?? undefined };
       }
       return readings;
+    },
+
+    ...postgresPendingCalls(sql),
+
+    async listCharts(machineId) {
+      const versions = await sql.query<ChartVersion>("list versions", LIST_VERSIONS, [machineId]);
+      return [...(await readCharts(sql, versions)).values()].map(({ chart }) => chart);
     },
 
     readLedger: (key) => readLedger(sql, key),

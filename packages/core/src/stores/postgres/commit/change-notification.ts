@@ -32,6 +32,7 @@ export function createChangeNotification(): ChangeNotification {
       for (const settlement of settlements) {
         if ("commandId" in settlement) note(names.c, settlement.commandId);
         const { kind } = settlement;
+        if (kind === "effect-parked" && settlement.isNews) note(names.i, `${machineId}/${subject}`);
         if ("letterId" in settlement || kind === "letters-of-effect-resolved") flags.d = 1;
       }
       if (deadLetters.length > 0) flags.d = 1;

@@ -11,6 +11,7 @@ import {
   noteCommandProgress,
   requestResumes,
 } from "./finish-commands.ts";
+import { parkPendingCalls } from "./park-pending-calls.ts";
 import { parkChildCalls, wakeChildCalls } from "./settle-children.ts";
 import { endDeliveries, rescheduleDeliveries } from "./settle-deliveries.ts";
 import {
@@ -93,6 +94,7 @@ function settleCauses(
     ...reopenDeadEffects(ofKind("effect-reopened")),
     ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
     ...parkChildCalls(ofKind("child-awaited")),
+    ...parkPendingCalls(ofKind("effect-parked")),
     ...wakeChildCalls(ofKind("child-ended")),
     ...restartDeadEffects(ofKind("effect-again")),
     ...cutEffects(ofKind("effect-cut")),

@@ -8,7 +8,7 @@ import type { Statement } from "../statement.ts";
  * Locks an item's group before the item. Stopping a group skips its locked items, so without this an item could be
  * parked without noticing the stop.
  */
-const LOCK_GROUP = "SELECT FROM sagascope.effect WHERE id = $1 FOR SHARE";
+export const LOCK_GROUP = "SELECT FROM sagascope.effect WHERE id = $1 FOR SHARE";
 
 /** The counters are reset, because no earlier run of the call did anything that this one does not repeat. */
 const PARK_CALL = checked(

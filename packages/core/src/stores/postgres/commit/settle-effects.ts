@@ -41,7 +41,7 @@ const RESTART_EFFECTS = checked(
   `
   UPDATE sagascope.effect e
   SET status = 'pending', attempts = 0, due_at = clock_timestamp(), finished_at = NULL, command_id = s.command_id,
-      replay = s.replay::json,
+      replay = s.replay::json, accepted_at = NULL,
       leased_by = NULL, leased_until = NULL
   FROM unnest($1::bigint[], $2::text[], $3::text[]) AS s (id, command_id, replay)
   WHERE e.id = s.id AND e.status = 'dead'`,

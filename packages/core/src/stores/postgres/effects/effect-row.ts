@@ -1,4 +1,5 @@
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
+import type { PendingState } from "../../../ports/pending-calls.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, ReplayOrigin } from "../../../ports/step-commit.ts";
 
@@ -13,11 +14,19 @@ export const inMs = (time: string): string =>
 export const STARTED_AT_MS = inMs(FIRST_STARTED_AT);
 export const AGE_MS = inMs(`clock_timestamp() - ${FIRST_STARTED_AT}`);
 
+/** Whether the provider of call `e` has accepted it, and has yet to finish it. */
+export const IS_PENDING = "e.status = 'pending' AND e.accepted_at IS NOT NULL";
+
+/** The `PendingState` of call `e`; null unless it is pending. */
+export const PENDING_STATE = `CASE WHEN ${IS_PENDING} THEN json_build_object(
+  'sinceMs', ${inMs("e.accepted_at")}, 'untilMs', ${inMs("e.pending_until")}, 'ageMs', ${inMs("clock_timestamp() - e.accepted_at")},
+  'quietMs', ${inMs("clock_timestamp() - greatest(e.accepted_at, e.woken_at)")}) END`;
+
 /** Columns of `sagascope.effect e`. */
 export const EFFECT_COLUMNS = `
   e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, e.call, e.idempotency_key, e.cause_event_id,
   e.cause_depth, e.attempts, e.deaths, e.errors, e.command_id, e.replay, e.status, e.queue, e.progress::text,
-  ${STARTED_AT_MS} AS started_at_ms,
+  ${STARTED_AT_MS} AS started_at_ms, ${PENDING_STATE} AS pending,
   (SELECT i.chart_id FROM sagascope.instance i WHERE i.machine_id = e.machine_id AND i.subject = e.subject) AS chart_id`;
 
 export interface EffectRow {
@@ -42,6 +51,7 @@ export interface EffectRow {
   readonly queue: string;
   readonly progress: string | null;
   readonly started_at_ms: number | null;
+  readonly pending: PendingState | null;
   readonly chart_id: number | null;
   /** The id of the call's permit; set only when the call is leased under its service's limits. */
   readonly permit_id?: string | null;
@@ -69,6 +79,7 @@ export function toEffect(row: EffectRow): EffectRecord {
     ...(row.command_id === null ? {} : { commandId: row.command_id }),
     ...(row.replay === null ? {} : { replay: row.replay }),
     ...(row.queue === "" ? {} : { queue: row.queue }),
+    ...(row.pending ? { pending: row.pending } : {}),
     ...(row.permit_id ? { permitId: row.permit_id } : {}),
   };
 }

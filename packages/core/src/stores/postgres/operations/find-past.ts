@@ -3,14 +3,15 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Found, KeyNote } from "../../../ports/key-notes.ts";
 import { lateFactsOf, lateOutputOf } from "../../../ports/late-output.ts";
+import type { PendingState } from "../../../ports/pending-calls.ts";
 import type { KeyCall, PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { COMPENSATION_PREFIX, LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
-import { AGE_MS, STARTED_AT_MS } from "../effects/effect-row.ts";
+import { AGE_MS, PENDING_STATE, STARTED_AT_MS } from "../effects/effect-row.ts";
 import { childOfCall } from "../instances/family-sql.ts";
 import type { Sql } from "../sql.ts";
 
-type Optional = "startedAtMs" | "ageMs" | "found" | "notes";
+type Optional = "startedAtMs" | "ageMs" | "found" | "notes" | "pending";
 
 export interface PastCallRow
   extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate" | "child" | Optional> {
@@ -18,6 +19,7 @@ export interface PastCallRow
   readonly ageMs: number | null;
   readonly found: Found | null;
   readonly notes: readonly KeyNote[] | null;
+  readonly pending: PendingState | null;
   readonly child: InstanceKey | null;
   readonly late: JsonObject | null;
   /** The stored call; set only for a compensation, or if an attempt was interrupted. */
@@ -36,7 +38,7 @@ const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
 const CALL_COLUMNS = `
   e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
   e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer, e.found, e.notes,
-  ${STARTED_AT_MS} AS "startedAtMs", ${AGE_MS} AS "ageMs",
+  ${STARTED_AT_MS} AS "startedAtMs", ${AGE_MS} AS "ageMs", ${PENDING_STATE} AS pending,
   CASE WHEN ${IS_COMPENSATION} OR e.deaths > 0 OR e.status = 'cancelled' THEN e.call END AS call, ${childOfCall("e")} AS child`;
 
 /** A replayed compensation is stored as an action. */
@@ -118,12 +120,13 @@ function toKeyCall({ output, ...row }: KeyCallRow): KeyCall {
 }
 
 export function toPastCall(stored: PastCallRow): PastCall {
-  const { late, call, child, startedAtMs, ageMs, found, notes, ...row } = stored;
+  const { late, call, child, startedAtMs, ageMs, found, notes, pending, ...row } = stored;
   return {
     ...row,
     ...(startedAtMs !== null && ageMs !== null && { startedAtMs, ageMs }),
     ...(found && { found }),
     ...(notes && { notes }),
+    ...(pending && { pending }),
     ...(call?.hasLookup && { hasLookup: true }),
     ...lateFactsOf(late),
     stepIdempotencyKey: call?.stepIdempotencyKey,

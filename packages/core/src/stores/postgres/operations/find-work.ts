@@ -75,7 +75,7 @@ export function toWork({ calls, timers, letters, cause }: WorkRow): InstanceWork
     calls: calls.map((row) => ({
       ...toEffect({ ...row, id: String(row.id), token: String(row.token) }),
       status: row.status as OpenCall["status"],
-      ...(row.is_delayed && row.errors.length > 0 && { isInBackoff: true }),
+      ...(row.is_delayed && (row.errors.length > 0 || row.pending) && { isInBackoff: true }),
     })),
     timers: timers.map(toTimer),
     letters: letters.map(({ sealed, effect_id, ...row }) =>

@@ -26,7 +26,7 @@ export const RETRYING_WORK = `
   FROM sagascope.effect w LEFT JOIN LATERAL (${lastFailedCall("w.ref")}) p ON true
   WHERE w.status = 'pending' AND (w.errors::text <> '[]' OR coalesce(w.brief_call, w.call::text) LIKE '%"earlierAttempts":%')
     AND (w.errors::text <> '[]' OR p.ref IS NOT NULL)
-    AND w.kind = 'invoke' AND w.queue <> '${WITHDRAWN_QUEUE}' AND w.due_at < '${PAUSED_DUE_AT}'
+    AND w.kind = 'invoke' AND w.accepted_at IS NULL AND w.queue <> '${WITHDRAWN_QUEUE}' AND w.due_at < '${PAUSED_DUE_AT}'
     AND (w.leased_by IS NULL OR w.call::text NOT LIKE '%"actor":{%"kind":"callback"%')`;
 
 /** A query for `machine_id` and `subject` of every retrying instance. */

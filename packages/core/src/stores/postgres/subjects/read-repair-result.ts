@@ -49,6 +49,7 @@ export async function readRepairResult(
     return { status: "failed", error: error ?? found.error, detail: found.detail };
   }
   if ("delivery" in report && report.delivery !== undefined) return undefined;
+  if (report.outcome === "pending") return undefined;
   if (report.outcome === "requested") return judgeReply(await readLetter(sql, command));
   if (kind === "restart" || kind === "retry") {
     const [{ outcome } = { outcome: "lost" }] = (await JUDGES[kind]?.(sql, [id])) ?? [];

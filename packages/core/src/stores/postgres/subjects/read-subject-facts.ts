@@ -19,6 +19,7 @@ import type {
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
+import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
@@ -62,7 +63,8 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
     readonly snapshot: unknown;
     readonly retries: readonly StoredRetry[] | null;
     readonly failed: FailedRow | null;
-    readonly calls: readonly (WithErrors<CallFacts> & {
+    readonly calls: readonly (WithErrors<Omit<CallFacts, "pending">> & {
+      readonly pending: PendingState | null;
       readonly call: unknown;
       readonly deaths: number;
     })[];
@@ -188,6 +190,7 @@ function toInstanceFacts(
       ref: rest.ref ?? undefined,
       child: rest.child ?? undefined,
       waiting: rest.waiting ?? undefined,
+      pending: rest.pending ? pendingTimesOf(rest.pending) : undefined,
       items: rest.items ?? undefined,
       error: lastErrorText(errors, redactor, call),
     })),

@@ -1,3 +1,4 @@
+import { PENDING_STATE } from "../effects/effect-row.ts";
 import { IN_SHARED_LIMIT } from "../effects/list-limits.ts";
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { childOfCall } from "../instances/family-sql.ts";
@@ -37,6 +38,7 @@ const TOLERATED = `
 
 const CALLS = `
   SELECT e.id::text, e.ref, e.src, e.status = 'dead' AS "isDead", e.attempts, e.deaths, e.errors, e.items, ${childOfCall("e")} AS child,
+         ${PENDING_STATE} AS pending,
          CASE WHEN e.errors::text <> '[]' THEN e.call END AS call,
          CASE WHEN e.queue <> '' AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
            THEN (${LIMITS}) END AS waiting

@@ -1,13 +1,20 @@
 import type { Logger } from "../../../kernel/logger.ts";
 import type { WakeReason, WakeUps } from "../../../ports/engine-stores.ts";
 import { listenOn } from "../listen-on.ts";
-import { COMMANDS_CHANNEL, FEED_CHANNEL, WORK_CHANNEL, WORKERS_CHANNEL } from "./channels.ts";
+import {
+  COMMANDS_CHANNEL,
+  FEED_CHANNEL,
+  HINTS_CHANNEL,
+  WORK_CHANNEL,
+  WORKERS_CHANNEL,
+} from "./channels.ts";
 
 /** The wake reason for each channel. The wake-up on connecting has no reason, because anything may have been missed. */
 const WAKE_REASONS: Readonly<Record<string, WakeReason>> = {
   [WORK_CHANNEL]: "deliveries",
   [COMMANDS_CHANNEL]: "commands",
   [WORKERS_CHANNEL]: "workers",
+  [HINTS_CHANNEL]: "hints",
 };
 
 /** LISTEN on a dedicated connection, so that no query delays a notification. */

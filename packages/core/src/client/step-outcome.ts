@@ -1,0 +1,83 @@
+// What `client.step` reports, given what has been read of a saga.
+
+import type { Chart } from "../charts/chart.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import { leavesOf } from "../ports/ledger-standing.ts";
+import { sagaModelOf } from "../sagas/saga-model.ts";
+import { SAGA_STATES } from "../sagas/saga-names.ts";
+import { isStepState, isTerminated } from "../sagas/saga-state.ts";
+import type { SagaContext, SagaFailure } from "../sagas/saga-types.ts";
+import type { StepOutcome } from "./client.ts";
+import type { AcceptedCall, InstanceReading } from "./client-store.ts";
+import { isSaga, stateOf } from "./instance-outcome.ts";
+
+type Context = SagaContext<unknown, Readonly<Record<string, unknown>>> & {
+  readonly failures?: Readonly<Record<string, SagaFailure>>;
+};
+
+/** An outcome that a snapshot shows. Only the ledger tells whether a failed step may have taken effect. */
+export type SnapshotOutcome =
+  | Extract<StepOutcome, { readonly status: "succeeded" | "skipped" }>
+  | { readonly status: "failed"; readonly failure: SagaFailure };
+
+/** Undefined while the step has not ended. */
+export function outcomeInSnapshot(
+  { instance }: InstanceReading,
+  step: string,
+): SnapshotOutcome | undefined {
+  if (!instance || !isSaga(instance.snapshot) || isTerminated(instance, true)) return undefined;
+  const { results, skipped, error, failures } = stateOf(instance).context as unknown as Context;
+  const { states, phase } = instance;
+  const goesForward = states.some((one) => isStepState(one) || one === SAGA_STATES.idle);
+  if (!goesForward && phase !== "completed")
+    return error ? { status: "failed", failure: error } : undefined;
+  if (Object.hasOwn(results, step)) return { status: "succeeded", result: results[step] };
+  // A saga may also have completed on a version without the step.
+  if (skipped?.includes(step) || phase === "completed") return { status: "skipped" };
+  const failure = states.some((one) => one.endsWith(`.${step}.failed`)) && failures?.[step];
+  return failure ? { status: "failed", failure } : undefined;
+}
+
+/** Whether any call of a step, or of the children that it ran, took effect or may have. */
+export function mayHaveTakenEffect(ledger: readonly LedgerEntry[], step: string): boolean {
+  return entriesOf(ledger, step).some(
+    ({ state, answer, isReadOnly }) =>
+      !isReadOnly && state !== "refused" && state !== "assumed" && answer !== "no-effect",
+  );
+}
+
+/** The first pending call of a step, of its items or of its children, and whether a lookup is about to report on any of them. */
+export function findPendingOutcome(
+  ledger: readonly LedgerEntry[],
+  accepted: readonly AcceptedCall[],
+  step: string,
+): { readonly outcome: StepOutcome; readonly isAsking: boolean } | undefined {
+  const byKey = new Map(accepted.map((call) => [call.key, call]));
+  const calls = entriesOf(ledger, step).flatMap(({ key = "", pending }) => {
+    const call = byKey.get(key);
+    return call && pending ? { ...call, pending } : [];
+  });
+  if (calls[0] === undefined) return undefined;
+  return {
+    outcome: { status: "pending", data: calls[0].data, ...calls[0].pending },
+    isAsking: calls.some(({ isAsking }) => isAsking),
+  };
+}
+
+function entriesOf(ledger: readonly LedgerEntry[], step: string): readonly LedgerEntry[] {
+  const own = ledger.filter((entry) => entry.step === step && !entry.isSuperseded);
+  return leavesOf(own).map(({ entry }) => entry);
+}
+
+/** @throws {InvalidConfigError} unless one of a machine's charts is a saga with this step, and the step has a result */
+export function requireStep(machineId: string, charts: readonly Chart[], step: unknown): void {
+  const steps = charts.flatMap((chart) => sagaModelOf(chart)?.steps ?? []);
+  const names = new Set<unknown>(steps.flatMap(({ kind, name }) => (kind === "sleep" ? [] : name)));
+  if (names.has(step)) return;
+  if (steps.length === 0) throw new InvalidConfigError("machine", `'${machineId}' is not a saga`);
+  throw new InvalidConfigError(
+    "step",
+    `must be a step of '${machineId}' that has a result (${[...names].join(", ")}), got '${String(step)}'`,
+  );
+}

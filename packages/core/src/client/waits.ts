@@ -1,0 +1,64 @@
+// The reads with which `result` and `step` end their waits.
+
+import type { InstanceKey } from "../ports/engine-store.ts";
+import type { StepOutcome } from "./client.ts";
+import type { ClientStore, InstanceReading, Settling } from "./client-store.ts";
+import type { NoResultError } from "./errors.ts";
+import { failureOf, isSaga, needsLedger, timeoutOf } from "./instance-outcome.ts";
+import { findPendingOutcome, mayHaveTakenEffect, outcomeInSnapshot } from "./step-outcome.ts";
+
+/** @throws {NoResultError} if the instance has ended without a result, or is blocked */
+export async function throwFailure(
+  store: ClientStore,
+  key: InstanceKey,
+  reading: InstanceReading,
+): Promise<void> {
+  const saga = needsLedger(reading) ? await store.readLedger(key) : undefined;
+  const failure = failureOf(key, reading, saga?.ledger);
+  if (failure !== undefined) throw failure;
+}
+
+/** The error of a wait that has timed out. */
+export async function readTimeout(
+  store: ClientStore,
+  key: InstanceKey,
+  reading: InstanceReading,
+): Promise<NoResultError> {
+  const pending = await store.findPending(key);
+  const family =
+    pending.calls.length > 0 && reading.instance && isSaga(reading.instance.snapshot)
+      ? await store.readLedger(key)
+      : undefined;
+  return timeoutOf(key, reading, pending, family?.ledger);
+}
+
+/** See `Client.step`. A call whose lookup has not answered by the timeout is still reported as pending. */
+export async function waitForStep(
+  store: ClientStore,
+  settling: Settling,
+  key: InstanceKey,
+  step: string,
+  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal | undefined },
+): Promise<StepOutcome> {
+  let pending: StepOutcome | undefined;
+  const isPending = async (): Promise<boolean> => {
+    const accepted = await store.findAccepted(key);
+    const saga = accepted.length > 0 ? await store.readLedger(key) : undefined;
+    const found = saga && findPendingOutcome(saga.ledger, accepted, step);
+    pending = found?.outcome;
+    return found?.isAsking === false;
+  };
+  const isEnough = async (one: InstanceReading): Promise<boolean> =>
+    outcomeInSnapshot(one, step) !== undefined ||
+    (one.instance?.status === "active" && isPending());
+  const reading = await settling.wait(key, timeoutMs, signal, isEnough);
+  const ended = outcomeInSnapshot(reading, step);
+  if (ended?.status === "failed") {
+    const { ledger = [] } = (await store.readLedger(key)) ?? {};
+    return { ...ended, mayHaveTakenEffect: mayHaveTakenEffect(ledger, step) };
+  }
+  if (ended !== undefined) return ended;
+  if (pending !== undefined && reading.instance?.status === "active") return pending;
+  await throwFailure(store, key, reading);
+  throw await readTimeout(store, key, reading);
+}
