@@ -113,6 +113,17 @@ const STAGE_EDITS: Readonly<Record<string, StageEdit>> = {
     to: { pauseOn: undefined },
     isHarmless: true,
   },
+  "add pendingMs to": {
+    kinds: ["step", "forEach"],
+    from: { ...PLAIN, keyPerAttempt: false, keys: "lookup" },
+    to: { pends: true },
+    isHarmless: true,
+  },
+  "remove pendingMs from": {
+    kinds: ["step"],
+    from: { ...PLAIN, keyPerAttempt: false, keys: "lookup", pends: true },
+    to: { pends: false },
+  },
   "retry for a time in": {
     kinds: ["step", "request"],
     to: { attempts: Infinity, retryForMs: TIMEOUT_MS },

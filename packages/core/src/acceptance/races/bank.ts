@@ -5,11 +5,13 @@ import type { Providers } from "../simulation/providers.ts";
 import type { Order } from "../simulation/scenario.ts";
 
 /** What becomes of the first request of a step, such as `charge` or `undo charge`. Every other request succeeds. */
-export type Script = Readonly<Record<string, "queues" | "declines">>;
+export type Script = Readonly<Record<string, "queues" | "pends" | "declines">>;
 
 /** A request that the script has kept in a queue. */
 export interface Queued {
   readonly isCompensation: boolean;
+  /** Set if the bank has answered that it will decide later. */
+  readonly pendingKey?: string | undefined;
   /** Apply or decline the request, without answering yet. Only the first decision counts. */
   decide(behaviour: "succeeds" | "declines"): Promise<Behaviour>;
   decided(): string | undefined;
@@ -57,12 +59,13 @@ export function createBank(providers: Providers, script: Script): Bank {
       const scripted = !seen.has(place) && script[(isCompensation ? "undo " : "") + step.name];
       seen.add(place);
       await turnOf(order);
-      if (scripted !== "queues") return perform(scripted || "succeeds");
+      if (scripted !== "queues" && scripted !== "pends") return perform(scripted || "succeeds");
       return new Promise((resolve) => {
         let decided: string | undefined;
         let decision: Promise<Behaviour> | undefined;
         accountOf(rootOf(order)).queued = {
           isCompensation,
+          pendingKey: scripted === "pends" ? call.idempotencyKey : undefined,
           decide(behaviour) {
             decided ??= behaviour;
             decision ??= perform(behaviour);
@@ -71,10 +74,13 @@ export function createBank(providers: Providers, script: Script): Bank {
           decided: () => decided,
           answer: async () => resolve(await (decision as Promise<Behaviour>)),
         };
+        if (scripted === "pends") resolve("pends");
       });
     },
     async lookUp(order, key, isCompensation) {
       await turnOf(order);
+      const { queued } = accountOf(rootOf(order));
+      if (queued?.pendingKey === key && !queued.decided()) return { found: "pending" };
       const isRefused = declined.has(key) && !providers.hasAccepted(key);
       return isRefused ? { found: "refused" } : providers.lookUp(order, key, isCompensation);
     },

@@ -109,7 +109,9 @@ function lateAnswer(kind: string, isRefund: boolean, behaviour: "succeeds" | "de
     kind,
     // A provider decides once per key.
     appliesTo: async ({ account: { queued } }) =>
-      queued?.isCompensation === isRefund && (queued.decided() ?? behaviour) === behaviour,
+      queued?.isCompensation === isRefund &&
+      !queued.pendingKey &&
+      (queued.decided() ?? behaviour) === behaviour,
     prepare:
       async ({ account: { queued } }) =>
       async () => {
@@ -134,6 +136,40 @@ function finding(found: string, behaviour?: "succeeds" | "declines"): Move {
         account.asked?.();
         return id;
       };
+    },
+  };
+}
+
+function wake({ stage, root }: Family): Promise<void> {
+  return stage.backend.client.wake(root.saga.name, root.subject);
+}
+
+async function isPending(family: Family): Promise<boolean> {
+  const [members = []] = await family.stage.read([family]);
+  return members.some(({ ledger }) => ledger.some(({ pending }) => pending));
+}
+
+/** The bank has applied a pending call, and the move is its webhook. */
+const HINT: Move = {
+  name: "hint",
+  kind: "hint",
+  appliesTo: isPending,
+  async prepare(family) {
+    await family.account.queued?.decide("succeeds");
+    return () => wake(family);
+  },
+};
+
+/** A hint has started the lookup of a pending call before the race, and the move is the provider's answer. */
+function decision(found: string, behaviour?: "succeeds" | "declines"): Move {
+  return {
+    name: `pending call found ${found}`,
+    kind: `pending call found ${found}`,
+    appliesTo: isPending,
+    async prepare(family) {
+      if (behaviour) await family.account.queued?.decide(behaviour);
+      await wake(family);
+      return async () => family.account.asked?.();
     },
   };
 }
@@ -187,6 +223,10 @@ export const WRITERS: readonly Move[] = [
   finding("applied", "succeeds"),
   finding("refused", "declines"),
   finding("nothing"),
+  HINT,
+  decision("applied", "succeeds"),
+  decision("refused", "declines"),
+  decision("pending"),
   TIMER,
 ];
 

@@ -1,4 +1,5 @@
 // Plays two moves on a family of their own: one after the other, or one while a write of the other is held.
+import { PENDING_TICKS, TICK_MS } from "../simulation/scenario.ts";
 import { serve } from "./bank.ts";
 import { commandNamed, type Move, type Start } from "./moves.ts";
 import { type Outcome, readOutcomes } from "./outcome.ts";
@@ -42,6 +43,8 @@ export async function bringIntoTrouble(
   await stage.run();
   for (const event of story) {
     if (event === "timeout") await stage.backend.advance(TIMEOUT_MS);
+    else if (event === "pause") await stage.backend.advance(PAUSE_MS);
+    else if (event === "deadline") await stage.backend.advance(PENDING_TICKS * TICK_MS);
     else if (event === "charge")
       await Promise.all(families.map(({ account }) => account.queued?.decide("succeeds")));
     else {

@@ -10,7 +10,7 @@ export interface Trouble {
   readonly saga: Saga;
   readonly isInChild: boolean;
   readonly script: Script;
-  /** What happens after the start: a `timeout`, a `charge` that takes effect without an answer, or a command by its name. */
+  /** What happens after the start: a `timeout`, a short `pause`, the `deadline` of a pending call, a `charge` that takes effect without an answer, or a command by its name. */
   readonly story: readonly string[];
 }
 
@@ -46,6 +46,7 @@ const BRANCH = around({
 });
 const PAUSING = around(single("charge", { ...asking, pauseOn: "any-error" }));
 const PAUSING_REQUEST = around(single("charge", { isRequest: true, pauseOn: "any-error" }));
+const LATER = around(single("charge", { ...asking, pends: true, pauseOn: "retryable-error" }));
 const CAUTIOUS = around(single("charge", { compensation: "alsoOnFailure" }));
 const RETRYING = around(single("charge", { attempts: 2 }));
 const PIVOT = [
@@ -75,6 +76,9 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
   "answered call": [CALL, SILENT, "timeout", "resolve no-effect"],
   "found charge": [CALL, SILENT, "timeout", "charge", "lookup"],
   "paused call": [PAUSING, SILENT, "timeout"],
+  "pending call": [LATER, { charge: "pends" }, "pause"],
+  "pending call past its deadline": [LATER, { charge: "pends" }, "deadline"],
+  "pending refund": [LATER, { ship: "declines", "undo charge": "pends" }, "pause"],
   "paused request": [PAUSING_REQUEST, SILENT, "timeout"],
   "paused pivot": [PIVOT, SILENT, "timeout"],
   "retrying after the pivot": [PAST_PIVOT, SILENT, "timeout"],

@@ -9,6 +9,7 @@ const LAG_TICKS = 1;
 interface Keyed {
   readonly key: string;
   readonly behaviour: Behaviour;
+  readonly step: { readonly pends?: boolean | undefined };
   readonly caller: { readonly lacksLookups?: boolean | undefined };
 }
 
@@ -63,7 +64,9 @@ export function createBankKeys<Request extends Keyed>(
       const isRefused = refusedLater.has(key) || latest.get(key)?.behaviour === "declines";
       if (first === undefined) return { found: isRefused ? "refused" : "nothing" };
       // Code without a lookup does not send the reference that a lookup searches for.
-      if (first.request.caller.lacksLookups) return { found: "nothing" };
+      if (first.request.caller.lacksLookups && !first.request.step.pends)
+        return { found: "nothing" };
+      if (first.request.behaviour === "pendsThenRefuses") return { found: "refused" };
       if (isLagging && tickNow() - first.tick <= LAG_TICKS) return { found: "nothing" };
       return isUnapplied(first.request)
         ? { found: "pending" }

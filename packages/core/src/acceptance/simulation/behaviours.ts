@@ -1,3 +1,4 @@
+import { PendingError } from "../../kernel/pending-error.ts";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
 
 /** One way in which a provider, together with its client library, can treat a request. */
@@ -36,13 +37,17 @@ export const BEHAVIOURS = {
   /** The answer is lost, and a lookup then finds a refusal. */
   acceptsThenRefuses: { takesEffect: false, answer: failure({ code: "ECONNRESET" }) },
   repeatsAcceptance: { takesEffect: false, answer: "result" },
+  /** The answer is prompt, and says that the provider will decide later. */
+  pends: { takesEffect: true, answer: () => new PendingError() },
+  pendsThenRefuses: { takesEffect: false, answer: () => new PendingError() },
 } as const satisfies Record<string, Treatment>;
 
 export type Behaviour = keyof typeof BEHAVIOURS;
 
-/** The behaviours that any request can meet. `bank-keys.ts` chooses the others, which only a lookup reveals. */
+/** The behaviours that any request can meet. `bank-keys.ts` and `bank-pending.ts` choose the others, which only a lookup reveals. */
 export const DRAWN_BEHAVIOURS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter(
-  (name) => name !== "acceptsThenRefuses" && name !== "repeatsAcceptance",
+  (name) =>
+    !["acceptsThenRefuses", "repeatsAcceptance", "pends", "pendsThenRefuses"].includes(name),
 );
 
 export function refusalOf(behaviour: Behaviour): Treatment["refusal"] {

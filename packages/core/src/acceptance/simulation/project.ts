@@ -11,6 +11,7 @@ import {
   ITEM_CONCURRENCY,
   KEY_LIFETIME_TICKS,
   LIMITED_CALLS_PER_TICK,
+  PENDING_TICKS,
   type Saga,
   type Step,
   stepsUpTo,
@@ -32,8 +33,8 @@ export interface Release {
   readonly lacksLookups?: boolean;
 }
 
-/** The code of a step's call, or of its lookup. */
-export type ServiceOf = (step: Step, isCompensation: boolean, isLookup?: boolean) => Service;
+/** The code of a step's call, or of its lookup or `abort`. */
+export type ServiceOf = (step: Step, isCompensation: boolean, part?: "lookup" | "abort") => Service;
 
 /** How a scenario's durations become those of a project. */
 export interface Pace {
@@ -145,9 +146,15 @@ export function buildMachine(
   });
   const keysOf = (step: Step): object => ({
     ...(step.keys && { keyLifetimeMs: Math.round(KEY_LIFETIME_TICKS * tickMs) }),
-    ...(step.keys === "lookup" && { lookup: serviceOf(step, false, true) }),
+    ...(step.keys === "lookup" && { lookup: serviceOf(step, false, "lookup") }),
     ...(step.keys === "lookup" &&
-      step.compensation !== "none" && { compensateLookup: serviceOf(step, true, true) }),
+      step.compensation !== "none" && { compensateLookup: serviceOf(step, true, "lookup") }),
+    ...(step.pends && {
+      pendingMs: PENDING_TICKS * tickMs,
+      abort: serviceOf(step, false, "abort"),
+      ...(step.attempts > 1 && { abortAfterMs: 3.5 * tickMs }),
+      ...(step.compensation !== "none" && { compensatePendingMs: PENDING_TICKS * tickMs }),
+    }),
   });
   const childCallOf = (step: Step) => ({
     ...policiesOf(step),

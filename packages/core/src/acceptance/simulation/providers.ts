@@ -1,6 +1,7 @@
 import type { LookupResult, ServiceCall } from "../../charts/logic.ts";
 import type { Timers } from "../../kernel/clock.ts";
 import { createBankKeys } from "./bank-keys.ts";
+import { createPendingBank, type PendingBank } from "./bank-pending.ts";
 import { BEHAVIOURS, type Behaviour, DRAWN_BEHAVIOURS, errorMessageOf } from "./behaviours.ts";
 import { placeOf, rootOf } from "./children.ts";
 import {
@@ -43,7 +44,8 @@ export interface Request {
   readonly attempt: number;
   readonly tick: number;
   readonly caller: Caller;
-  readonly behaviour: Behaviour;
+  /** The bank changes it when it refuses a pending request. */
+  behaviour: Behaviour;
   readonly timing: "prompt" | "lateAnswer" | "lateEffect" | "queued";
   /**
    * The response; absent if none reached the caller. `isLate` means that the call's signal had already been aborted.
@@ -72,7 +74,7 @@ export interface Entry {
 }
 
 /** A bank, a warehouse and a courier. Each applies an idempotency key once, but the warehouse forgets a key that it has undone. */
-export interface Providers {
+export interface Providers extends Pick<PendingBank, "abort" | "takeWebhooks"> {
   /** Resolves when the provider answers, with the behaviour to pass to `readAnswer`. */
   call(
     caller: Caller,
@@ -207,7 +209,11 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   const after = (ticks: number, run: () => void) =>
     ticks === 0 ? run() : void timers.after(ticks * TICK_MS, run);
 
+  const pending = createPendingBank(seed, unapplied, after);
+
   return {
+    abort: pending.abort,
+    takeWebhooks: pending.takeWebhooks,
     call: (caller, order, step, isCompensation, call) =>
       new Promise((resolve, reject) => {
         if (caller.endTick !== undefined) return;
@@ -225,7 +231,12 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         );
         const usual = isDecided && drawn.behaviour === "declines" ? "succeeds" : drawn.behaviour;
         const isRefund = isCompensation && step.keys === "lookup" && !caller.isRemote;
-        const behaviour = isRefund ? keys.treatRefund(key, usual) : usual;
+        const sameKey = step.pends ? requests.filter((one) => one.key === key) : [];
+        const mayPend = step.pends && timing === "prompt" && !hasRecovered;
+        const later = step.pends
+          ? pending.treat(key, mayPend ? usual : "fails", sameKey)
+          : undefined;
+        const behaviour = later ?? (isRefund ? keys.treatRefund(key, usual) : usual);
         const request: Request = {
           order,
           step,
@@ -236,7 +247,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
           attempt,
           caller,
           behaviour,
-          timing,
+          timing: behaviour === "pends" ? "lateEffect" : timing,
           tick: tickNow(),
         };
         requests.push(request);
@@ -248,11 +259,13 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
           request.isForgotten =
             keys.receive(request) && step.keys !== undefined && timing !== "queued";
           if (does.takesEffect) unapplied.add(request);
-          after(timing === "lateEffect" ? delayTicks : 0, () => {
+          const apply = (): void => {
             if (!unapplied.delete(request)) return;
             if (isCompensation) undo(request, call);
             else book(order, step, key, request);
-          });
+          };
+          if (behaviour === "pends") pending.accept(request, apply);
+          else after(timing === "lateEffect" ? delayTicks : 0, apply);
           after(delayTicks, () => {
             const hasLeft = caller.endTick !== undefined || (obeysSignal && signal.aborted);
             if (does.answer === "none" || hasLeft) return;

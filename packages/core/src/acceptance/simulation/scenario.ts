@@ -11,6 +11,8 @@ export const TICK_MS = 10_000;
 export const DELAY_TICKS_MAX = 7;
 /** How long the bank keeps the keys of a step with `keys`. It exceeds the lag of a lookup and the wait for its answer together. */
 export const KEY_LIFETIME_TICKS = 4.2;
+/** The deadline of a pending call. The bank takes longer for some. */
+export const PENDING_TICKS = 5.5;
 /** The concurrency of every `forEach`. Every generated `forEach` has more items than this. */
 export const ITEM_CONCURRENCY = 2;
 /** The rate of the limit that all sagas share. */
@@ -63,6 +65,8 @@ export interface Step {
   readonly stopsMachine?: boolean;
   /** Set if the bank forgets the keys of this step and its compensation, with what the step declares for that. */
   readonly keys?: "lifetime" | "lookup";
+  /** Whether the bank may finish the step and its compensation later. Needs `keys: "lookup"`. */
+  readonly pends?: boolean;
 }
 
 export interface Stage {

@@ -109,19 +109,21 @@ export async function startWorker(
   const { clock } = backend;
   const caller: Caller = { lacksLookups: release.lacksLookups };
   const serviceOf =
-    (step: Step, isCompensation: boolean, isLookup?: boolean): Service =>
+    (step: Step, isCompensation: boolean, part?: "lookup" | "abort"): Service =>
     (call) => {
       const order = findOrder(world.orders, call.subject, call.context.input) as Order;
-      return isLookup
+      if (part === "abort") return Promise.resolve(providers.abort(call.idempotencyKey));
+      return part === "lookup"
         ? providers.lookUp(order, call.idempotencyKey, isCompensation)
         : providers
             .call(caller, order, step, isCompensation, call)
             .then((behaviour) => readAnswer(behaviour, call.idempotencyKey));
     };
-  const codeOf: ServiceOf = (step, isCompensation, isLookup) =>
-    isLookup && release.lacksLookups
+  const codeOf: ServiceOf = (step, isCompensation, part) =>
+    part === "lookup" && release.lacksLookups && !step.pends
       ? (undefined as never)
-      : serviceOf(step, isCompensation, isLookup);
+      : serviceOf(step, isCompensation, part);
+
   const pace = { tickMs: TICK_MS, defaultTimeoutMs };
   const project = defineProject(
     describeProject(sagas, release, codeOf, world.remote.receive, pace),

@@ -19,6 +19,7 @@ export const SAFETY: readonly FamilyRule[] = [
   noEffectIsDoubled,
   noEffectIsUndoneTwice,
   noForgottenKeyIsSent,
+  noAcceptedKeyIsSent,
   noResendIsLeftUnasked,
   noEffectIsHidden,
   noUndoingIsHidden,
@@ -79,6 +80,21 @@ function* noForgottenKeyIsSent(root: Report): Iterable<string> {
       .some((one) => one.key === key && one.caller.lacksLookups);
     if (isForgotten && !(isHidden && (step.keys === "lifetime" || wasBlind)))
       yield `${key} was sent again after the bank had forgotten it`;
+  }
+}
+
+/** Except if its worker ended before it could store the acceptance, or an operator has answered that it had no effect. */
+function* noAcceptedKeyIsSent(root: Report, taken: readonly Taken[]): Iterable<string> {
+  if (taken.some(({ command }) => JSON.stringify(command).includes('"no-effect"'))) return;
+  const requests = membersOf(root).flatMap((member) => member.requests);
+  for (const [at, { key, behaviour, answer, caller }] of requests.entries()) {
+    const isStored = answer?.isLate === false && (caller.endTick ?? Infinity) > answer.tick;
+    if (
+      behaviour.startsWith("pends") &&
+      isStored &&
+      requests.slice(at + 1).some((one) => one.key === key)
+    )
+      yield `${key} was sent again after the bank had accepted it`;
   }
 }
 

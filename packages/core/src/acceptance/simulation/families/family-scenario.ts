@@ -32,7 +32,7 @@ export interface FamilyScenario {
 }
 
 /**
- * @param options.forgetsKeys - whether the bank forgets the keys of every third family
+ * @param options.forgetsKeys - whether the bank forgets the keys of every third family, and finishes those of every sixth later
  * @param options.share - the share that owns all orders
  */
 export function buildFamilyScenario(
@@ -45,6 +45,7 @@ export function buildFamilyScenario(
     // Every fifth root is a machine, so that a few scenarios or families suffice to have one.
     buildFamily(dice, `family${at}`, {
       isXState: (seed + at) % 5 === 2,
+      pends: forgetsKeys && (seed + at) % 6 === 4,
       keyDice: forgetsKeys && (seed + at) % 3 === 2 ? createDice(seed, at, "keys") : undefined,
     }),
   );
@@ -102,13 +103,18 @@ function single(step: Step): Stage {
   return { kind: step.isRequest ? "request" : "step", name: step.name, steps: [step] };
 }
 
+interface KeyOptions {
+  readonly keyDice: Dice | undefined;
+  readonly pends: boolean;
+}
+
 function buildFamily(
   dice: Dice,
   name: string,
-  { isXState, keyDice }: { readonly isXState: boolean; readonly keyDice: Dice | undefined },
+  { isXState, ...keys }: KeyOptions & { readonly isXState: boolean },
 ): Family {
   const distrustsErrors = dice.chance(0.3);
-  const stages = buildStages(dice, name, keyDice);
+  const stages = buildStages(dice, name, keys);
   const flat = { name, stages, layouts: [stages], distrustsErrors };
   const nesting = { dice, name, children: new Map<string, Saga>() };
   if (isXState) return { flat, nested: buildInvoker(nesting, stages) };
@@ -116,7 +122,7 @@ function buildFamily(
   return { flat, nested: { name, stages: layouts[0] ?? [], layouts, distrustsErrors } };
 }
 
-function buildStages(dice: Dice, family: string, keyDice: Dice | undefined): readonly Stage[] {
+function buildStages(dice: Dice, family: string, { keyDice, pends }: KeyOptions): readonly Stage[] {
   const count = dice.int(3, 5);
   const pivotAt = dice.chance(0.25) ? dice.int(1, count - 1) : count;
   const irreversibleAt = dice.chance(0.15) ? dice.int(0, count - 1) : count;
@@ -132,10 +138,12 @@ function buildStages(dice: Dice, family: string, keyDice: Dice | undefined): rea
       compensationAttempts: dice.pick([1, 1, 2]),
       ...(at < pivotAt && dice.chance(0.15) && { pauseOn: "any-error" }),
       ...(keyDice && { keys: keyDice.pick(["lifetime", "lookup", "lookup"]), provider: "bank" }),
+      ...(pends && { keys: "lookup", pends, provider: "bank" }),
     });
     // Only the bank applies a request id once, as the protocol demands.
     const sent =
-      dice.chance(0.4) && ({ isRequest: true, provider: "bank", keys: undefined } as const);
+      dice.chance(0.4) &&
+      ({ isRequest: true, provider: "bank", keys: undefined, pends: false } as const);
     if (at === pivotAt) return single({ ...stepOf(`step${at}`), ...sent, isPivot: true });
     const kind = dice.pick(["step", "step", "step", "step", "parallel", "parallel", "forEach"]);
     if (kind === "step") return single({ ...stepOf(`step${at}`), ...sent });

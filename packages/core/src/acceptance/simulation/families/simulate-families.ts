@@ -190,6 +190,8 @@ async function startStack(
         messages.some(({ tick }) => tick === world.tickNow());
       let wasBusy = avoidsTies && orders.some(hasMessage) && (await runWorkers());
       for (const order of orders) await playCustomer(world, order, world.tickNow());
+      for (const { order, key } of world.providers.takeWebhooks())
+        await backend.client.wake(order.saga.name, order.subject, { key });
       for (let elapsedMs = 0; elapsedMs < TICK_MS; elapsedMs += pollMs) {
         wasBusy = (await runWorkers()) || wasBusy;
         await backend.advance(pollMs);

@@ -18,7 +18,7 @@ export const OF_ANY_OPERATOR = [
   ]),
   ...["crossed by a late answer", "crossed by a second operator"],
   ...["grandchild", "item child", "invoked saga", "resendsUnseen"],
-  ...["advised lookup", "found by a lookup"],
+  ...["advised lookup", "found by a lookup", "pends", "pendsThenRefuses"],
 ];
 /** These occur in a few families of a hundred, so only a run of {@link RARE_FAMILIES_MIN} requires them. */
 export const RARE = [
@@ -29,6 +29,7 @@ export const RARE = [
   "abandon pivot",
   "pass-over",
   "expired key",
+  "pending past its deadline",
   "expired key sent after an answer",
 ];
 export const RARE_FAMILIES_MIN = 1_000;
@@ -79,6 +80,7 @@ export function listSituations({ taken, roots }: FamilyRun): readonly string[] {
       .flatMap(({ source, error }) => [
         ...(source === "lookup" ? ["found by a lookup"] : []),
         ...(error?.code === "KEY_EXPIRED" ? ["expired key"] : []),
+        ...(error?.code === "PENDING_EXPIRED" ? ["pending past its deadline"] : []),
       ]),
     ...roots.map(({ result }) => result),
     ...members.flatMap(({ requests }) => requests.map(({ behaviour }) => behaviour)),
