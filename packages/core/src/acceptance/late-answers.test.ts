@@ -251,6 +251,22 @@ it("a restart refunds a kept charge under a new id, if its first refund ran befo
   expect(bank.books()).toEqual([]);
 });
 
+it("a restart refunds a kept charge under a new id, if it landed after its skipped refund", async () => {
+  const bank = createBank({ ship: "refused" });
+  const order = sagaBuilder("order")
+    .request("charge", { ...CHARGE, compensateOnFailure: true })
+    .step("ship", bank.step("ship"))
+    .machine();
+  const { run, work, queue, prompt, summary } = await startIncident(bank, [order]);
+  await run("skip", { answer: "no-effect" });
+  await work(queue.splice(0).reverse());
+  await run("resolve", { answer: "kept" });
+  prompt.add("charge").add("refund");
+  await run("restart");
+  expect(await summary()).toMatchObject({ entries: ["charge: undone", "ship: refused"] });
+  expect(bank.books()).toEqual([]);
+});
+
 it("an answer for a forEach covers a failed item whose compensation may have had an effect", async () => {
   const invoke = async ({ index }: { index: number }) => index && Promise.reject(new Error("odd"));
   const compensate = () => Promise.reject(new Error("down"));

@@ -52,7 +52,8 @@ export function buildRelease(
 
 function definitionOf(source: Source, version: string, outside: Outside): MachineDefinition {
   if (source.xstate !== undefined) return xstateOf(source, source.xstate, version, outside);
-  const serviceOf: ServiceOf = (step, isCompensation) => async (call) => {
+  const serviceOf: ServiceOf = (step, isCompensation, part) => async (call) => {
+    if (part !== undefined) return { found: "nothing" };
     const misuse = findMisuse(source, step, isCompensation, call);
     if (misuse !== undefined) outside.onMisuse(`${call.subject}: ${misuse}`);
     return outside.serviceOf(step, isCompensation)(call);

@@ -67,8 +67,10 @@ function carriedKeys(
 ): Pick<SagaRun, "reused" | "spentUndos"> {
   const { snapshot } = instance;
   const reused = keysToReuse(saga, instance, ledger);
-  const isSpent = ({ step, key = "", compensation }: LedgerEntry): boolean =>
+  const isSpent = ({ step, key = "", compensation, answer }: LedgerEntry): boolean =>
     ownUndoOf(runOf(snapshot), key) !== "undo" ||
+    // The command has landed since its compensation was sent and skipped, so the compensation may have run first.
+    (answer === "kept" && skipAnswersOf(snapshot)?.[key]?.answer === "no-effect") ||
     skipAnswersOf(snapshot)?.[key]?.isCompensated === true ||
     (compensation !== undefined &&
       compensation.error === undefined &&
