@@ -53,13 +53,15 @@ const PROBES: Readonly<Record<string, Probe>> = {
       ["/start", 404],
       ["/events", 400],
       ["/cancel", 404],
+      ["/steps/[step]", 404],
+      ["/wake", 404],
     ].map(([suffix, through]) => [
       `/api/v1/machines/[machine]/instances/[subject]${suffix}`,
       {
         url: `/api/v1/machines/x/instances/x${suffix}`,
-        params: { machine: "x", subject: "x" },
+        params: { machine: "x", subject: "x", step: "x" },
         through,
-        ...(/start|events|cancel/.test(`${suffix}`) ? { body: "{}" } : {}),
+        ...(/start|events|cancel|wake/.test(`${suffix}`) ? { body: "{}" } : {}),
       },
     ]),
   ),

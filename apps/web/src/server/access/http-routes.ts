@@ -78,6 +78,8 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
   { path: `${INSTANCE_PATH}/cancel`, methods: ["POST"], may: CLIENT_WRITE },
   { path: `${INSTANCE_PATH}/result`, methods: ["GET"], may: CLIENT_READ },
   { path: `${INSTANCE_PATH}/start`, methods: ["POST"], may: CLIENT_WRITE },
+  { path: `${INSTANCE_PATH}/steps/[step]`, methods: ["GET"], may: CLIENT_READ },
+  { path: `${INSTANCE_PATH}/wake`, methods: ["POST"], may: CLIENT_WRITE },
   { path: "/api/v1/openapi.json", methods: ["GET"], may: { kind: "anybody" } },
   {
     path: "/asyncapi-viewer/[kind]/[name]",

@@ -1,10 +1,11 @@
-import type { Client, InstanceState } from "@sagascope/core";
+import type { Client, InstanceState, StepOutcome } from "@sagascope/core";
 import { answerJson, maskLedger, type TokenGrant } from "@sagascope/core/internal";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import { AccessRefusedError } from "../access/errors.ts";
 import { ownersMayUnseal } from "../access/unmasked-access.ts";
 import { database } from "../database/database.ts";
 import { readRedaction, shown } from "../reads/redacted.ts";
+import { maskFailure, maskStep, type SagaFailure } from "./mask-outcomes.ts";
 import { processClients } from "./process-client.ts";
 
 /** How a token reads the instances of a machine. */
@@ -14,6 +15,9 @@ export interface InstanceReader {
   data(fields: Readonly<Record<string, unknown>>): Promise<object>;
   ledger(state: InstanceState): Promise<InstanceState["ledger"]>;
   errorText(message: string): Promise<string>;
+  failure(failure: SagaFailure): Promise<object>;
+  /** Prepare the response fields that hold a step's outcome. */
+  step(name: string, outcome: StepOutcome): Promise<object>;
 }
 
 /**
@@ -36,6 +40,8 @@ export async function readerFor(token: TokenGrant, machine: string): Promise<Ins
       data: async (fields) => answerJson(fields),
       ledger: async ({ ledger }) => ledger,
       errorText: async (message) => message,
+      failure: async (failure) => failure,
+      step: async (_name, step) => answerJson({ step }),
     };
   }
   const readRedactor = async () => (await readRedaction(prisma)).of(machine);
@@ -53,5 +59,9 @@ export async function readerFor(token: TokenGrant, machine: string): Promise<Ins
       return maskLedger(ledger, await readRedactor(), context);
     },
     errorText: async (message) => (await readRedactor()).redactErrorText(message, undefined),
+    failure: async (failure) => maskFailure(failure, machine, await readRedaction(prisma)),
+    step: async (name, outcome) => ({
+      step: maskStep(name, outcome, machine, await readRedaction(prisma)),
+    }),
   };
 }

@@ -10,6 +10,8 @@ import {
   sendBody,
   startBody,
   started,
+  stepResult,
+  wakeBody,
 } from "./schemas.ts";
 
 const WRITE_SCOPES = "Needs a token with the scope `client` or `operate`.";
@@ -53,6 +55,21 @@ export function clientOpenApi(): object {
           timeoutMs,
         ]),
       },
+      [`${path}/steps/{step}`]: {
+        get: read(
+          "getStep",
+          "Wait until a saga's step has succeeded, was skipped or is pending, or the saga can no longer succeed.",
+          stepResult,
+          [pathParameter("step"), timeoutMs],
+        ),
+      },
+      [`${path}/wake`]: {
+        post: write(
+          "wakeInstance",
+          "Make the pending calls of a saga and its children ask their lookups now. Nothing happens if the subject or key is unknown.",
+          wakeBody,
+        ),
+      },
     },
   };
 }
@@ -88,24 +105,23 @@ function read(
   operationId: string,
   summary: string,
   answer: z.ZodType,
-  query: readonly object[] = [],
+  parameters: readonly object[] = [],
 ): object {
   return {
     operationId,
     summary,
     description: READ_SCOPES,
-    parameters: [...pathParameters(), ...query],
+    parameters: [...pathParameters(), ...parameters],
     responses: { 200: { description: "OK", content: contentOf(answer) }, ...refusals({}) },
   };
 }
 
 function pathParameters(): readonly object[] {
-  return ["machine", "subject"].map((name) => ({
-    name,
-    in: "path",
-    required: true,
-    schema: { type: "string" },
-  }));
+  return ["machine", "subject"].map(pathParameter);
+}
+
+function pathParameter(name: string): object {
+  return { name, in: "path", required: true, schema: { type: "string" } };
 }
 
 function refusals(more: Readonly<Record<number, string>>): object {

@@ -47,11 +47,21 @@ export const cancelBody = z.strictObject({
   correlationId,
 });
 
+export const wakeBody = z.strictObject({
+  key: z
+    .string()
+    .optional()
+    .describe(
+      "Wake only the call with this idempotency key or UUID. Default: all calls of the saga and its children.",
+    ),
+  reason,
+});
+
 export const resultQuery = z.strictObject({
   timeoutMs: z.coerce.number().int().min(0).max(HTTP_WAIT_MAX_MS).default(HTTP_WAIT_MAX_MS),
 });
 
-/** The response to a send or cancel. */
+/** The response to a send, cancel or wake. */
 export const accepted = z.object({ accepted: z.literal(true) });
 
 /** The response to a start. */
@@ -80,6 +90,11 @@ const attempts = z.object({
     .describe(MASKED),
 });
 
+const pendingTimes = z.object({
+  since: z.string().describe("When the provider accepted the call, in ISO 8601."),
+  until: z.string().describe("Its deadline, in ISO 8601."),
+});
+
 const ledgerEntry = z.object({
   step: z.string(),
   item: z.number().optional().describe("The index of a forEach item."),
@@ -92,6 +107,7 @@ const ledgerEntry = z.object({
   compensation: attempts.optional(),
   deadLetterId: z.string().optional(),
   isPending: z.literal(true).optional(),
+  pending: pendingTimes.optional().describe("Set while the provider has not finished the call."),
   isSuperseded: z.literal(true).optional(),
   isReadOnly: z.literal(true).optional(),
   isIrreversible: z.literal(true).optional(),
@@ -113,6 +129,7 @@ const stepFailure = z.object({
   type: z.string().describe("The error's name."),
   message: z.string().describe(MASKED),
   code: z.string().optional(),
+  data: z.unknown().optional().describe(`The data of a rejection. ${MASKED}`),
 });
 
 const sagaFailure = stepFailure.extend({
@@ -131,17 +148,34 @@ export const instanceState = z.object({
   revive,
 });
 
+const noResult = z.object({
+  outcome: z
+    .enum(["failed", "cancelled", "stuck", "timeout"])
+    .describe("After timeout, ask again to keep waiting."),
+  message: z.string().describe("Why it ended, or what it waits for."),
+  states: z.array(z.string()),
+  deadLetterId: z.string().optional(),
+  failure: sagaFailure.optional().describe("For a saga that failed or was cancelled."),
+});
+
 export const instanceResult = z.union([
   z.object({ outcome: z.literal("done"), output: z.unknown().optional(), revive }),
-  z.object({
-    outcome: z
-      .enum(["failed", "cancelled", "stuck", "timeout"])
-      .describe("After timeout, ask again to keep waiting."),
-    message: z.string().describe("Why it ended, or what it waits for."),
-    states: z.array(z.string()),
-    deadLetterId: z.string().optional(),
-    failure: sagaFailure.optional().describe("For a saga that failed or was cancelled."),
+  noResult,
+]);
+
+const stepOutcome = z.union([
+  z.object({ status: z.literal("succeeded"), result: z.unknown().optional().describe(MASKED) }),
+  pendingTimes.extend({
+    status: z.literal("pending"),
+    data: z.unknown().optional().describe(`The data of its PendingError or lookup. ${MASKED}`),
   }),
+  z.object({ status: z.literal("skipped") }),
+  z.object({ status: z.literal("failed"), failure: sagaFailure, mayHaveTakenEffect: z.boolean() }),
+]);
+
+export const stepResult = z.union([
+  z.object({ outcome: z.literal("done"), step: stepOutcome, revive }),
+  noResult,
 ]);
 
 /** The body of every error response. */

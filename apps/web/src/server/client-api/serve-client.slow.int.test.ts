@@ -1,4 +1,11 @@
-import { type Client, createClient, defineProject, fromXState, sagaBuilder } from "@sagascope/core";
+import {
+  type Client,
+  createClient,
+  defineProject,
+  fromXState,
+  PendingError,
+  sagaBuilder,
+} from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
@@ -63,6 +70,28 @@ const payment = sagaBuilder<{ password: string }>("payment")
   })
   .machine();
 
+const REDIRECT = {
+  url: "https://bank.example/confirm?client_secret=pi_1_secret_2",
+  iban: "x",
+  voucher: "v-1",
+};
+/** The keys of the charges that the provider has finished. */
+const confirmed = new Set<string>();
+const deposit = sagaBuilder("deposit")
+  .step("charge", {
+    pendingMs: 3_600_000,
+    invoke: (): Promise<{ password: string }> => Promise.reject(new PendingError(REDIRECT)),
+    lookup: async ({ idempotencyKey }) =>
+      confirmed.has(idempotencyKey)
+        ? { found: "applied", result: { password: "hunter2" } }
+        : { found: "pending" },
+  })
+  .machine();
+const stay = sagaBuilder("stay").step("pay", { invoke: deposit, input: () => ({}) }).machine();
+const review = sagaBuilder<object, { type: "YES" } | { type: "NO"; password: string }>("review")
+  .waitFor("verdict", { event: "YES", rejectEvent: "NO", timeoutMs: 3_600_000 })
+  .machine();
+
 let database: WebTestDatabase;
 let stop: () => Promise<void>;
 let client: Client;
@@ -70,17 +99,22 @@ let token: string;
 
 /** Route a request to its handler as Next.js does, with the path parameters decoded. */
 async function serve(url: URL | string, init?: RequestInit) {
-  const { serveCancel, serveGet, serveResult, serveSend, serveStart } = await import(
-    "./serve-client.ts"
-  );
-  const [machine = "", , subject = "", action = ""] = new URL(url).pathname
+  const { serveCancel, serveGet, serveResult, serveSend, serveStart, serveStep, serveWake } =
+    await import("./serve-client.ts");
+  const [machine = "", , subject = "", action = "", step] = new URL(url).pathname
     .split("/")
     .slice(4)
     .map(decodeURIComponent);
   const handler =
-    { start: serveStart, events: serveSend, cancel: serveCancel, result: serveResult }[action] ??
-    serveGet;
-  return handler(new Request(url, init), Promise.resolve({ machine, subject }));
+    {
+      start: serveStart,
+      events: serveSend,
+      cancel: serveCancel,
+      result: serveResult,
+      steps: serveStep,
+      wake: serveWake,
+    }[action] ?? serveGet;
+  return handler(new Request(url, init), Promise.resolve({ machine, subject, step }));
 }
 
 beforeAll(async () => {
@@ -90,7 +124,17 @@ beforeAll(async () => {
   vi.stubGlobal("fetch", serve);
   ({ stop } = await startTestEngine(
     database,
-    defineProject({ name: "hotel", machines: [fromXState(booking), fromXState(receipt), payment] }),
+    defineProject({
+      name: "hotel",
+      machines: [
+        fromXState(booking),
+        fromXState(receipt),
+        payment,
+        { ...deposit, redaction: { extraKeys: ["voucher"] } },
+        stay,
+        review,
+      ],
+    }),
   ));
   ({ token } = await createApiToken(fromPg(database.pool), {
     name: "app",
@@ -155,6 +199,52 @@ it("the HTTP client cancels an instance and passes the reason to it", async () =
   });
 });
 
+it("the HTTP client awaits a pending step and wakes it, with secrets masked by the rules of a child saga too", async () => {
+  await client.start("stay", "s-1");
+  expect(await client.step("stay", "s-1", "pay")).toEqual({
+    status: "pending",
+    data: { url: "https://bank.example/confirm?client_secret=***", iban: "***", voucher: "***" },
+    since: expect.any(String),
+    until: expect.any(String),
+  });
+
+  const key = (await client.get("stay", "s-1"))?.ledger?.[0]?.child?.ledger[0]?.key ?? "";
+  await client.wake("stay", "unknown");
+  await client.wake("stay", "s-1", { key: "unknown" });
+  const woken = () => database.prisma.effect.count({ where: { wokenAt: { not: null } } });
+  expect(await woken()).toBe(0);
+  confirmed.add(key);
+  await client.wake("stay", "s-1", { key });
+  await client.result("stay", "s-1");
+  expect(await client.step("stay", "s-1", "pay")).toEqual({
+    status: "succeeded",
+    result: { charge: { password: "***" } },
+  });
+});
+
+it("the HTTP client reports a step's timeout and its failure, with secrets masked", async () => {
+  await client.start(review, "v-1", {});
+  await expect(client.step(review, "v-1", "verdict", { timeoutMs: 0 })).rejects.toMatchObject({
+    reason: "timeout",
+  });
+  await client.send(review, "v-1", { type: "NO", password: "hunter2" });
+  const failure = { reason: "rejected", data: { password: "***" } };
+  expect(await client.step(review, "v-1", "verdict")).toMatchObject({ status: "failed", failure });
+  await expect(client.result(review, "v-1")).rejects.toMatchObject({ failure });
+
+  await client.start(payment, "p-2", { password: "correct-horse" });
+  expect(await client.step(payment, "p-2", "charge")).toMatchObject({
+    failure: { message: "*** was not accepted" },
+  });
+});
+
+it("the HTTP client is told the steps of a saga if it names an unknown one", async () => {
+  await expect(client.step("payment", "p-1", "chrage")).rejects.toMatchObject({
+    status: 400,
+    message: expect.stringContaining("(reserve, charge), got 'chrage'"),
+  });
+});
+
 it.each(["HTTP", "database"])(
   "a large number such as 1e16 reaches the machine as a number when sent through the %s client",
   async (kind) => {
@@ -208,6 +298,7 @@ it("the client API explains why a request is invalid", async () => {
     ["b/start", '{"nights":2}', "nights"],
     ["b/events", '{"event":{}}', "event.type"],
     ["b/cancel", '{"reason":5}', "reason"],
+    ["b/wake", '{"key":5}', "key"],
     ["%00/start", "{}", "subject"],
   ] as const) {
     const response = await post(path, body);
@@ -296,6 +387,15 @@ describe("an API token with the unmasked scope", () => {
     expect(
       await database.prisma.auditEntry.findMany({ where: { target: `token ${created.id}` } }),
     ).toMatchObject([{ actor: admin.email, detail: UNMASKED }]);
+  });
+
+  it("reads the data of a pending step", async () => {
+    const unmasked = clientOf(await createToken(database.pool, admin, UNMASKED));
+    await unmasked.start("deposit", "d-1");
+    expect(await unmasked.step("deposit", "d-1", "charge")).toMatchObject({ data: REDIRECT });
+    await unmasked.wake("deposit", "d-1");
+    const hinted = { subject: "d-1", wokenAt: { not: null } };
+    expect(await database.prisma.effect.count({ where: hinted })).toBe(1);
   });
 
   it("must also have the client scope", async () => {

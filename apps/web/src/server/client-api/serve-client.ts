@@ -1,4 +1,4 @@
-import { NoResultError } from "@sagascope/core";
+import { NoResultError, type ResultOptions } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import type { TokenGrant } from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
@@ -13,14 +13,23 @@ import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
 import { countIngestRequest } from "../limits/limits.ts";
 import { auditedWrite, type ClientWrite } from "./audited-write.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
-import { readerFor } from "./instance-reader.ts";
+import { type InstanceReader, readerFor } from "./instance-reader.ts";
 import { processClients } from "./process-client.ts";
-import { cancelBody, INSTANCE_PATH, resultQuery, sendBody, startBody } from "./schemas.ts";
+import {
+  cancelBody,
+  INSTANCE_PATH,
+  resultQuery,
+  sendBody,
+  startBody,
+  wakeBody,
+} from "./schemas.ts";
 
 /** The decoded path parameters of the client API. */
 interface InstanceName {
   readonly machine: string;
   readonly subject: string;
+  /** Only in the path of a step. */
+  readonly step?: string | undefined;
 }
 
 /** What Next passes to a route of the client API. */
@@ -31,10 +40,8 @@ export interface InstanceParams {
 type Answer = (request: ApiRequest, name: InstanceName) => Promise<JsonAnswer>;
 type Serve = (request: Request, params: InstanceParams["params"]) => Promise<Response>;
 
-interface Operation {
+interface Operation extends InstanceName {
   readonly request: ApiRequest;
-  readonly machine: string;
-  readonly subject: string;
   readonly token: TokenGrant;
 }
 
@@ -74,6 +81,15 @@ export const answerCancel: Answer = operation("/cancel", async (call) => {
   return ACCEPTED;
 });
 
+/** `POST …/wake` */
+export const answerWake: Answer = operation("/wake", async (call) => {
+  const { key, reason } = await bodyOf(call, wakeBody);
+  // Not in the audit entry's transaction, which would hold the locks of several calls and could deadlock with a worker.
+  await processClients(database().pool).display.wake(call.machine, call.subject, { key });
+  await write(call, { action: "wake", reason, run: async () => {} });
+  return ACCEPTED;
+});
+
 /** `GET …`: read an instance's current state. */
 export const answerGet: Answer = operation("", async ({ token, machine, subject }) => {
   const { client, data, ledger } = await readerFor(token, machine);
@@ -84,29 +100,18 @@ export const answerGet: Answer = operation("", async ({ token, machine, subject 
   return ok({ status, value, ...(await data({ context, output })), ledger: await ledger(state) });
 });
 
-/** `GET …/result`. An instance without a result gets a normal response, not an HTTP error. */
-export const answerResult: Answer = operation(
-  "/result",
-  async ({ request, token, machine, subject }) => {
-    const { timeoutMs } = resultQuery.parse(Object.fromEntries(queryOf(request)));
-    const { client, data, errorText } = await readerFor(token, machine);
-    try {
-      const output = await client.result(machine, subject, { timeoutMs, signal: request.signal });
-      return ok({ outcome: "done", ...(await data({ output })) });
-    } catch (error) {
-      if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
-      if (!(error instanceof NoResultError)) throw error;
-      const { reason: outcome, states, deadLetterId, failure } = error;
-      const message = await errorText(error.message);
-      const { child } = failure ?? {};
-      const shown = failure && {
-        ...failure,
-        message: await errorText(failure.message),
-        ...(child && { child: { ...child, message: await errorText(child.message) } }),
-      };
-      return ok({ outcome, message, states, deadLetterId, failure: shown });
-    }
-  },
+/** `GET …/result` */
+export const answerResult: Answer = operation("/result", (call) =>
+  answerWait(call, async ({ client, data }, waiting) =>
+    data({ output: await client.result(call.machine, call.subject, waiting) }),
+  ),
+);
+
+/** `GET …/steps/{step}` */
+export const answerStep: Answer = operation("/steps/[step]", ({ step = "", ...call }) =>
+  answerWait(call, async (reader, waiting) =>
+    reader.step(step, await reader.client.step(call.machine, call.subject, step, waiting)),
+  ),
 );
 
 // The handlers above, adapted for the Next.js routes in `app/api/v1`.
@@ -115,6 +120,8 @@ export const serveSend: Serve = forNext(answerSend);
 export const serveCancel: Serve = forNext(answerCancel);
 export const serveGet: Serve = forNext(answerGet);
 export const serveResult: Serve = forNext(answerResult);
+export const serveStep: Serve = forNext(answerStep);
+export const serveWake: Serve = forNext(answerWake);
 
 /**
  * Adapt a handler to a Next.js route. The parameters are passed on unchanged: Next.js has already decoded them, and
@@ -134,12 +141,31 @@ function write<Result>(call: Operation, change: ClientWrite<Result>): Promise<Re
     : change.run(processClients(database().pool).display);
 }
 
+/** Answer a request that waits. A wait that ends without a result gets a normal response, not an HTTP error. */
+async function answerWait(
+  { request, token, machine }: Operation,
+  wait: (reader: InstanceReader, waiting: ResultOptions) => Promise<object>,
+): Promise<JsonAnswer> {
+  const { timeoutMs } = resultQuery.parse(Object.fromEntries(queryOf(request)));
+  const reader = await readerFor(token, machine);
+  try {
+    return ok({ outcome: "done", ...(await wait(reader, { timeoutMs, signal: request.signal })) });
+  } catch (error) {
+    if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
+    if (!(error instanceof NoResultError)) throw error;
+    const { reason: outcome, states, deadLetterId, failure } = error;
+    const message = await reader.errorText(error.message);
+    const shown = failure && (await reader.failure(failure));
+    return ok({ outcome, message, states, deadLetterId, failure: shown });
+  }
+}
+
 function ok(body: object): JsonAnswer {
   return { status: 200, body };
 }
 
 function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>): Answer {
-  return async (request, { machine, subject }) => {
+  return async (request, { machine, subject, step }) => {
     try {
       const { pool } = database();
       const sql = fromPgPrepared(pool);
@@ -155,6 +181,7 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
         request,
         machine,
         subject,
+        step,
         token: entry,
       });
     } catch (error) {

@@ -4,6 +4,8 @@ import {
   answerResult,
   answerSend,
   answerStart,
+  answerStep,
+  answerWake,
 } from "../client-api/serve-client.ts";
 import type { ApiRequest, JsonAnswer } from "../http/api-exchange.ts";
 import { answerEvents } from "../ingest/serve-events.ts";
@@ -14,7 +16,7 @@ export type DirectHandler = (request: ApiRequest) => Promise<JsonAnswer>;
 const SEGMENT = String.raw`([^/\\?#]+)`;
 const EVENTS = new RegExp(String.raw`^/api/events/${SEGMENT}(?:\?|$)`);
 const INSTANCE = new RegExp(
-  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(/start|/events|/cancel|/result)?(?:\?|$)`,
+  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(?:(/start|/events|/cancel|/result|/wake)|/steps/${SEGMENT})?(?:\?|$)`,
 );
 
 const INSTANCE_HANDLERS = new Map([
@@ -23,6 +25,8 @@ const INSTANCE_HANDLERS = new Map([
   ["POST/events", answerSend],
   ["POST/cancel", answerCancel],
   ["GET/result", answerResult],
+  ["GET/steps", answerStep],
+  ["POST/wake", answerWake],
 ]);
 
 /**
@@ -35,10 +39,10 @@ export function findDirectHandler(method: string, url: string): DirectHandler | 
   if (topic !== undefined) {
     return method === "POST" ? (request) => answerEvents(request, topic) : undefined;
   }
-  const [machine, subject, action] = segmentsOf(INSTANCE, url);
-  const answer = INSTANCE_HANDLERS.get(method + action);
+  const [machine, subject, action, step] = segmentsOf(INSTANCE, url);
+  const answer = INSTANCE_HANDLERS.get(method + (step ? "/steps" : action));
   if (machine === undefined || subject === undefined || answer === undefined) return undefined;
-  return (request) => answer(request, { machine, subject });
+  return (request) => answer(request, { machine, subject, step });
 }
 
 function segmentsOf(pattern: RegExp, url: string): readonly string[] {

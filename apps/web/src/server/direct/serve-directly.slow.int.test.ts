@@ -167,6 +167,8 @@ it.each([
   ["GET", "/api/v1/machines/gate/instances/../result"],
   ["POST", "/api/v1/machines/gate/instances/a"],
   ["GET", "/api/v1/machines/gate/instances/a/start"],
+  ["GET", "/api/v1/machines/gate/instances/a/steps/"],
+  ["POST", "/api/v1/machines/gate/instances/a/steps/pay"],
   ["GET", "/api/v1/openapi.json"],
   ["GET", "/instances"],
 ])(

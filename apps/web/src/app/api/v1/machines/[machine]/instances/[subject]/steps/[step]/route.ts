@@ -1,0 +1,7 @@
+import { type InstanceParams, serveStep } from "@/server/client-api/serve-client.ts";
+
+export const dynamic = "force-dynamic";
+
+export function GET(request: Request, { params }: InstanceParams): Promise<Response> {
+  return serveStep(request, params);
+}
