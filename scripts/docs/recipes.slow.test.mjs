@@ -3,11 +3,17 @@ import { transformSync } from "esbuild";
 import { describe, expect, it } from "vitest";
 import * as xstate from "xstate";
 import { lostAnswer, outage, refusal } from "../../packages/core/src/acceptance/forward-shop.ts";
+import { assertVerified } from "../../packages/core/src/testing/kit/assert-verified.ts";
 import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-engine.ts";
+import { simulatedClock } from "../../packages/core/src/testing/kit/simulated-clock.ts";
 import * as sagascope from "../../packages/sagascope/src/index.ts";
 import { fromRoot } from "../steps/paths.mjs";
 
 const DAY_MS = 86_400_000;
+const START = "2027-12-31T12:00:00.000Z";
+/** The ends of the first months of a subscription that begins at `START`. */
+const MONTH_ENDS = ["01-31", "02-29", "03-31", "04-30"].map((day) => `2028-${day}T12:00:00.000Z`);
+const EXTENSIONS = MONTH_ENDS.map((end) => `extend ${end}`);
 const PROVIDERS = ["bank", "carrier", "mail", "fleet", "stock", "licences"];
 const page = readFileSync(fromRoot("docs/how-to/saga-recipes.md"), "utf8");
 
@@ -47,11 +53,13 @@ async function start(name, input, refused = [], down = undefined) {
     transformSync(source, { loader: "ts", format: "cjs" }).code,
   );
   load(module, (id) => ({ sagascope, xstate })[id], ...PROVIDERS.map(() => provider));
-  const engine = createMemoryEngine(
-    sagascope.defineProject({ name: "shop", machines: Object.values(module.exports) }),
-  );
+  const machines = Object.values(module.exports);
+  const project = sagascope.defineProject({ name: "shop", machines });
+  const engine = createMemoryEngine(project, { clock: simulatedClock(new Date(START)) });
   await engine.client.start(name, "s-1", input);
   return {
+    project,
+    engine,
     calls,
     send: (event) => engine.client.send(name, "s-1", event),
     /** The providers' books and the open dead letters after some days. */
@@ -111,8 +119,34 @@ it("an order books every shipment, or is refunded", async () => {
 });
 
 it("a subscription refunds only the period that fails", async () => {
-  const { after } = await start("subscription", undefined, ["extend 3"]);
-  expect(await after(200)).toEqual(["charge 900", "charge 900", "extend 1", "extend 2"]);
+  const { after } = await start("subscription", undefined, [EXTENSIONS[2]]);
+  expect(await after(200)).toEqual(["charge 900", "charge 900", EXTENSIONS[0], EXTENSIONS[1]]);
+});
+
+it("a subscription is billed by calendar month, on the last day of a shorter one", async () => {
+  const { engine, calls } = await start("subscription", undefined, [], {});
+  for (const [index, end] of MONTH_ENDS.slice(0, -1).entries()) {
+    await engine.advance(Date.parse(end) - engine.clock.now().getTime() - 1);
+    expect(calls, end).not.toContain(EXTENSIONS[index + 1]);
+    await engine.advance(1);
+    expect(calls, end).toContain(EXTENSIONS[index + 1]);
+  }
+});
+
+it.each([
+  ["during a billing", { call: EXTENSIONS[0], forMs: 300_000 }],
+  ["between billings", {}],
+])("a subscription that is stopped %s keeps its month, and ends", async (_, down) => {
+  const { engine, after, send } = await start("subscription", undefined, [], down);
+  await engine.advance(60_000);
+  await send({ type: "STOP" });
+  expect(await after(1)).toEqual(["charge 900", EXTENSIONS[0]]);
+  expect((await engine.client.get("subscription", "s-1")).status).toBe("done");
+});
+
+it("a subscription passes verification", async () => {
+  const { project } = await start("subscription");
+  expect(() => assertVerified(project)).not.toThrow();
 });
 
 /** A run of each recipe that reaches all of its steps, and the call whose refusal undoes it. */
@@ -126,7 +160,7 @@ const STORIES = {
     undoneBy: "dispatch B-1",
   },
   order: { input: { cents: 5, skus: ["a"] }, undoneBy: "book a" },
-  subscription: { undoneBy: "extend 1" },
+  subscription: { undoneBy: EXTENSIONS[0] },
 };
 
 it("has a story for every recipe", () => {

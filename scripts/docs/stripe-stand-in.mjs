@@ -1,72 +1,173 @@
-// A local stand-in for the part of Stripe's API that the recipe uses. As Stripe documents, it stores the first response under its
-// idempotency key, even an error, and forgets the key after 24 hours. A list needs no key, and has no delay.
-import { once } from "node:events";
-import http from "node:http";
-import { text } from "node:stream/consumers";
+// A stand-in for the part of Stripe's API that the payment guide uses. It is the `stripe` package's `fetch`, so nothing connects.
+// As Stripe documents, it stores the first response under its idempotency key, even an error, and forgets the key after 24 hours.
+// A list has the newest objects first, and no delay.
+import Stripe from "stripe";
 
+export const WEBHOOK_SECRET = "whsec_local";
 const KEY_LIFETIME_MS = 86_400_000;
-const failure = (status, type, more) => ({
-  status,
-  body: { error: { type, message: type, ...more } },
-});
 
-/** `faults` holds the fault of the next new key, by collection. While `isDown`, every connection is dropped. */
-export async function startStripe(nowMs) {
+/** The status of a confirmed payment, by its payment method. Any other method does not exist. */
+const CONFIRMED = {
+  pm_card: "succeeded",
+  pm_declined: "requires_payment_method",
+  pm_3ds: "requires_action",
+  pm_sepa: "processing",
+};
+
+const ok = (body) => ({ status: 200, body: structuredClone(body) });
+const failure = (status, type, code = type) => ({
+  status,
+  body: { error: { type, code, message: code } },
+});
+const invalid = (code) => failure(400, "invalid_request_error", code);
+
+/**
+ * - `faults` holds the fault of the next new key, by collection. While `isDown`, every connection is reset.
+ * - `refundStatus` is the first status of a refund.
+ * - `events` holds the webhooks, which the test delivers. `beforeResponse` runs when a POST has taken effect.
+ */
+export function createStripe(nowMs) {
   const stored = new Map();
   const books = { payment_intents: [], refunds: [] };
-  const standIn = { books, faults: {}, isDown: false, posts: 0 };
+  const standIn = {
+    books,
+    events: [],
+    faults: {},
+    isDown: false,
+    refundStatus: "succeeded",
+    posts: { payment_intents: 0, refunds: 0 },
+    beforeResponse: async () => {},
+  };
+
+  function emit(type, object) {
+    const id = `evt_${standIn.events.length + 1}`;
+    standIn.events.push({ id, object: "event", type, data: { object: structuredClone(object) } });
+  }
+
+  /** Give a payment or refund a status. A payment that returns to `requires_payment_method` has been declined. */
+  function settle(object, status) {
+    object.status = status;
+    if (object.object === "refund")
+      return emit(status === "failed" ? "refund.failed" : "refund.updated", object);
+    const isDeclined = status === "requires_payment_method";
+    const redirect_to_url = { url: `https://bank.example/${object.id}` };
+    object.last_payment_error = isDeclined ? { type: "card_error" } : null;
+    object.next_action =
+      status === "requires_action" ? { type: "redirect_to_url", redirect_to_url } : null;
+    emit(`payment_intent.${isDeclined ? "payment_failed" : status}`, object);
+  }
+
+  function add(collection, form, fields) {
+    const metadata = [...form].flatMap(([name, value]) =>
+      name.startsWith("metadata[") ? [[name.slice("metadata[".length, -1), value]] : [],
+    );
+    const object = {
+      id: `${collection}_${books[collection].length + 1}`,
+      object: collection.slice(0, -1),
+      created: Math.floor(nowMs() / 1_000),
+      metadata: Object.fromEntries(metadata),
+      ...fields,
+    };
+    books[collection].push(object);
+    return object;
+  }
+
+  function createPayment(form, fault) {
+    const status = CONFIRMED[form.get("payment_method")];
+    if (status === undefined) return invalid("resource_missing");
+    const payment = add("payment_intents", form, {
+      customer: form.get("customer"),
+      amount: Number(form.get("amount")),
+      status: "requires_payment_method",
+      last_payment_error: null,
+      next_action: null,
+    });
+    if (form.get("confirm") === "true" && fault !== "500 unconfirmed") settle(payment, status);
+    return payment.last_payment_error ? failure(402, "card_error", "card_declined") : ok(payment);
+  }
+
+  function createRefund(form) {
+    const payment_intent = form.get("payment_intent");
+    if (findPayment(payment_intent)?.status !== "succeeded")
+      return invalid("payment_intent_unexpected_state");
+    const refund = add("refunds", form, { payment_intent });
+    settle(refund, standIn.refundStatus);
+    return ok(refund);
+  }
+
+  const findPayment = (id) => books.payment_intents.find((one) => one.id === id);
+
+  function cancel(id) {
+    const payment = findPayment(id);
+    if (!payment.status.startsWith("requires_")) return invalid("payment_intent_unexpected_state");
+    settle(payment, "canceled");
+    return ok(payment);
+  }
 
   function create(collection, form, fault) {
     if (fault === "500 before") return failure(500, "api_error");
-    const object = {
-      id: `${collection}_${books[collection].length + 1}`,
-      customer: form.get("customer"),
-      payment_intent: form.get("payment_intent"),
-      metadata: { key: form.get("metadata[key]") },
-      status: fault === "processing" ? "processing" : "succeeded",
-    };
-    books[collection].push(object);
-    const isDeclined = form.get("payment_method") === "pm_declined";
-    if (isDeclined) object.status = "requires_payment_method";
-    if (fault === "500 after") return failure(500, "api_error");
-    return isDeclined
-      ? failure(402, "card_error", { code: "card_declined" })
-      : { status: 200, body: { ...object } };
+    const answer = collection === "refunds" ? createRefund(form) : createPayment(form, fault);
+    return fault?.startsWith("500") ? failure(500, "api_error") : answer;
   }
 
-  function post(collection, key, form) {
-    standIn.posts += 1;
+  async function post(collection, key, form) {
+    standIn.posts[collection] += 1;
     const known = stored.get(key);
     if (known && nowMs() - known.atMs < KEY_LIFETIME_MS) return known;
     const fault = standIn.faults[collection];
     delete standIn.faults[collection];
     standIn.isDown = fault === "outage after" || fault === "outage before";
-    if (fault !== "outage before")
-      stored.set(key, { ...create(collection, form, fault), atMs: nowMs() });
+    if (fault === "503 before" || fault === "outage before") return failure(503, "api_error");
+    stored.set(key, { ...create(collection, form, fault), atMs: nowMs() });
+    await standIn.beforeResponse();
     return stored.get(key);
   }
 
   function list(collection, query) {
-    const data = books[collection].filter((one) =>
-      [...query].every(([name, value]) => one[name] === value),
-    );
-    return { status: 200, body: { object: "list", data, has_more: false } };
+    const matches = (one) =>
+      one.created >= Number(query.get("created[gte]") ?? 0) &&
+      ["customer", "payment_intent"].every(
+        (name) => !query.has(name) || one[name] === query.get(name),
+      );
+    const all = books[collection].filter(matches).reverse();
+    const from = all.findIndex(({ id }) => id === query.get("starting_after")) + 1;
+    const to = from + Number(query.get("limit") ?? 10);
+    return ok({ object: "list", data: all.slice(from, to), has_more: to < all.length });
   }
 
-  const server = http.createServer(async (request, response) => {
-    const { pathname, searchParams } = new URL(request.url, "http://stripe");
-    const collection = pathname.split("/")[2];
-    const form = new URLSearchParams(await text(request));
-    if (standIn.isDown) return response.destroy();
-    const answer =
-      request.method === "GET"
-        ? list(collection, searchParams)
-        : post(collection, request.headers["idempotency-key"], form);
-    if (standIn.isDown) return response.destroy();
-    response.writeHead(answer.status, { "content-type": "application/json" });
-    response.end(JSON.stringify(answer.body));
+  function answer(url, { method, headers, body }) {
+    const { pathname, searchParams } = new URL(url);
+    const [, , collection, id, verb] = pathname.split("/");
+    if (method === "GET") return list(collection, searchParams);
+    if (verb === "cancel") return cancel(id);
+    return post(collection, new Headers(headers).get("idempotency-key"), new URLSearchParams(body));
+  }
+
+  async function respond(url, request) {
+    const response = standIn.isDown ? undefined : await answer(url, request);
+    if (standIn.isDown) throw Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
+    return Response.json(response.body, { status: response.status });
+  }
+
+  const client = new Stripe("sk_test_local", {
+    host: "127.0.0.1",
+    httpClient: Stripe.createFetchHttpClient(respond),
+    maxNetworkRetries: 0,
+    telemetry: false,
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const close = () => server.close().closeAllConnections();
-  return Object.assign(standIn, { port: server.address().port, close });
+  client.getInitialNetworkRetryDelay = () => 0; // the SDK resends once after a closed connection
+
+  return Object.assign(standIn, {
+    client,
+    settle,
+    dispute: ({ id }) =>
+      emit("charge.dispute.created", { id: `dispute_of_${id}`, payment_intent: id, metadata: {} }),
+    /** The request with which Stripe delivers an event. */
+    requestOf(event, secret = WEBHOOK_SECRET) {
+      const payload = JSON.stringify(event, null, 2);
+      const signature = client.webhooks.generateTestHeaderString({ payload, secret });
+      const headers = { "stripe-signature": signature };
+      return new Request("http://127.0.0.1/webhook", { method: "POST", headers, body: payload });
+    },
+  });
 }
