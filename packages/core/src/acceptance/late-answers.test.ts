@@ -257,12 +257,14 @@ it("a restart refunds a kept charge under a new id, if it landed after its skipp
     .request("charge", { ...CHARGE, compensateOnFailure: true })
     .step("ship", bank.step("ship"))
     .machine();
-  const { run, work, queue, prompt, summary } = await startIncident(bank, [order]);
+  const { engine, run, work, queue, prompt, summary } = await startIncident(bank, [order]);
   await run("skip", { answer: "no-effect" });
   await work(queue.splice(0).reverse());
   await run("resolve", { answer: "kept" });
   prompt.add("charge").add("refund");
   await run("restart");
+  const refunds = (await engine.inspect.events()).filter(({ type }) => type === "refund");
+  expect(new Set(refunds.map(({ envelope }) => JSON.parse(envelope).requestid)).size).toBe(2);
   expect(await summary()).toMatchObject({ entries: ["charge: undone", "ship: refused"] });
   expect(bank.books()).toEqual([]);
 });
