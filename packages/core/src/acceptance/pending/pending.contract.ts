@@ -349,6 +349,16 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       expect([await shop.state(), bank.sent.length]).toEqual(["completed", 1]);
     });
 
+    it("is warned before skipping a pending call, and cannot answer for one", async () => {
+      const { bank, ...shop } = await openOrder({}, declines);
+      await shop.start();
+      const { warnings } = await shop.operate({ kind: "skip", output: { id: "by hand" } });
+      expect(String(warnings)).toContain("may still finish 'charge'");
+      const { refusals } = await shop.operate({ kind: "skip", answer: "kept" });
+      expect(String(refusals)).toContain("the provider may still finish");
+      expect([await shop.state(), bank.sent.length]).toEqual([{ compensating: "charge" }, 2]);
+    });
+
     it("renews the deadline with a resume, which ends at once and sends nothing", async () => {
       const { bank, ...shop } = await openOrder({ pauseOn: "retryable-error" });
       await shop.start();

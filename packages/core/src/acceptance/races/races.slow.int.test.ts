@@ -27,7 +27,7 @@ const SAMPLE: readonly string[] = [
   "pending call / skip / pending call found applied",
   "pending call in a child / compensate at the parent / pending call found pending",
   "pending call past its deadline / resume / finding applied",
-  "pending refund / skip kept / pending call found refused",
+  "pending refund / retry / pending call found refused",
   "paused request in a child / resume / compensate at the parent",
   "paused pivot / abandon pivot / late refusal",
   "retrying after the pivot / cancel / retry",

@@ -5,6 +5,7 @@ import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { isItem, itemEnded, itemGroupOf } from "../../planner/saga/item-groups.ts";
+import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated, withoutStepEvent } from "../../planner/saga/saga-events.ts";
 import { answersFor } from "../../planner/saga/skip-answers.ts";
@@ -269,7 +270,7 @@ function chooseCall(
 }
 
 function callFinding(
-  { lookup, instance }: ActionContext,
+  { action, lookup, instance }: ActionContext<SkipAction>,
   call: OpenCall | undefined,
   why: string,
   { isStepSkipped }: PlannedAnswer,
@@ -295,6 +296,17 @@ function callFinding(
       "Service call",
       "refusal",
       `'${callLabel(call.ref)}' has not ended: wait for it`,
+    );
+  // Unlike a late response, the end of a pending call reaches the engine only through the call's own lookups.
+  if (
+    call.status === "pending" &&
+    lookup.kind === "found" &&
+    keyPolicyOf(lookup.runtime, call.ref)?.pending
+  )
+    return finding(
+      "Service call",
+      action.answer === undefined ? "warning" : "refusal",
+      `the provider may still finish '${callLabel(call.ref)}', and after a skip nothing would report how: wait for its lookup`,
     );
   const state = call.status === "dead" ? "is dead-lettered" : "is open";
   return finding("Service call", "fine", `'${callLabel(call.src)}' ${state}`);
