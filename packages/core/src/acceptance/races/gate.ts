@@ -6,6 +6,7 @@ import type { StepCommit } from "../../ports/step-commit.ts";
 
 /** Every other method counts as a write, so that the matrix also holds one that is added later. */
 const READS_AND_LEASES = /^(find|list|load|read|due|has|is|claim|reclaim|renew|hold)/;
+const FACT_READS = ["findLetter", "findMembers"];
 const POLL_MS = 10;
 const BLOCKED = `
   SELECT FROM pg_stat_activity
@@ -26,7 +27,7 @@ export interface Gate {
   /** @param inSession - the same worker's stores on the gate's session */
   wrap(stores: EngineStores, inSession: EngineStores): EngineStores;
   writeCount(): number;
-  /** Hold the write with this number, counting from 1. */
+  /** Hold the write with this number, counting from 1. With 0, hold the next command before it reads its facts. */
   hold(at: number, isInside: boolean): Hold;
 }
 
@@ -47,6 +48,7 @@ export function asSession(pool: pg.Pool): pg.Pool {
 export function createGate(pool: pg.Pool, session: pg.Pool): Gate {
   let writeCount = 0;
   let pass: Pass | undefined;
+  let passRead: ((name: string, read: Write) => Promise<unknown>) | undefined;
 
   const untilBlocked = async (work: Promise<unknown>): Promise<void> => {
     const ended = Promise.allSettled([work]);
@@ -63,7 +65,11 @@ export function createGate(pool: pg.Pool, session: pg.Pool): Gate {
           writeCount += 1;
           return pass?.(name, write, () => Object(inSession)[name](...args)) ?? write();
         };
-        return [name, READS_AND_LEASES.test(name) ? call : gated];
+        const read = (...args: unknown[]) => passRead?.(name, () => call(...args)) ?? call(...args);
+        return [
+          name,
+          FACT_READS.includes(name) ? read : READS_AND_LEASES.test(name) ? call : gated,
+        ];
       }),
     );
 
@@ -81,15 +87,29 @@ export function createGate(pool: pg.Pool, session: pg.Pool): Gate {
       let held: Promise<string> | undefined;
       let open: Write | undefined;
       const reached = new Promise<void>((onReached) => {
-        pass = (name, write, inSession) => {
-          if (writeCount !== heldCount) return write();
-          const begun = isInside ? session.query("BEGIN").then(inSession) : Promise.resolve();
-          const finish = isInside ? () => session.query("COMMIT").then(() => begun) : write;
+        const keep = (name: string, begun: Promise<unknown>, finish: Write): Promise<unknown> => {
           held = begun.then(() => name);
           onReached();
           return new Promise((resolve, reject) => {
             open = () => finish().then(resolve, reject);
           });
+        };
+        pass = (name, write, inSession) => {
+          if (at === 0 || writeCount !== heldCount) return write();
+          const begun = isInside ? session.query("BEGIN").then(inSession) : Promise.resolve();
+          return keep(
+            name,
+            begun,
+            isInside ? () => session.query("COMMIT").then(() => begun) : write,
+          );
+        };
+        if (at > 0) return;
+        let letterReads = 0;
+        passRead = (name, read) => {
+          // The first read of a dead letter only finds the command's lane.
+          if (name === "findLetter" && ++letterReads === 1) return read();
+          passRead = undefined;
+          return keep(name, Promise.resolve(), read);
         };
       });
       return {
@@ -104,7 +124,7 @@ export function createGate(pool: pg.Pool, session: pg.Pool): Gate {
           await open?.();
         },
         end() {
-          pass = undefined;
+          [pass, passRead] = [undefined, undefined];
         },
       };
     },

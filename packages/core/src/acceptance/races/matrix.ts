@@ -109,13 +109,29 @@ export async function judgeCells(
   await playNew(cells.flatMap(ordersOf));
   await playNew([...cells.flatMap(ordersOf).flatMap(withServed), ...cells.flatMap(racesOf)]);
   await playNew(cells.flatMap(racesOf).flatMap(withServed));
-  return cells.map((cell) => {
+  /** A held command keeps its saga from reacting to the other move. So does one that has yet to read its facts. */
+  const referencesOf = (cell: Cell, race: Play): readonly Play[] => {
     const orders = ordersOf(cell).flatMap(withServed);
+    const isMatched = orders.some(
+      (one) => compare(resultOf(one).outcome, resultOf(race).outcome) === "",
+    );
+    const isOfLane = isCommand(race.moves[race.first]) && !race.isInside;
+    return isMatched || !isOfLane ? orders : [...orders, { ...race, heldAt: 0 }];
+  };
+  await playNew(
+    cells.flatMap((cell) =>
+      racesOf(cell)
+        .flatMap(withServed)
+        .flatMap((race) => referencesOf(cell, race)),
+    ),
+  );
+  return cells.map((cell) => {
     const races = racesOf(cell).flatMap(withServed);
     const violations = races.flatMap((race) => {
       const { outcome, held } = resultOf(race);
       const title = `${cell.name}: ${describePlay(race)}`;
       if (held === undefined) return `${title}: the hold was not reached`;
+      const orders = referencesOf(cell, race);
       const differences = orders.map((order) => compare(resultOf(order).outcome, outcome));
       if (differences.includes("")) return [];
       const details = orders.map((order, at) => `\n  ${describePlay(order)}:${differences[at]}`);
@@ -129,20 +145,30 @@ export async function judgeCells(
 function listRaces({ writer, handsOver }: Cell, order: Play, writeCount: number): readonly Play[] {
   const { moves, first } = order;
   if (first === 1 && moves[0] === moves[1]) return [];
-  const isCommand = COMMANDS.some((one) => one === moves[first]) || writer === "job";
-  const holds = Array.from({ length: isCommand ? 1 : writeCount }, (_, at) => at + 1);
+  const holds = Array.from({ length: isCommand(moves[first]) ? 1 : writeCount }, (_, at) => at + 1);
   // A second command would only wait for the audit log's lock.
-  const goesInside = ["late success", "late refund", "finding applied"].includes(writer);
+  const goesInside = [
+    "late success",
+    "late refund",
+    "finding applied",
+    "pending call found applied",
+  ].includes(writer);
   return holds.flatMap((heldAt) => [
     { ...order, heldAt, handsOver },
     ...(goesInside ? [{ ...order, heldAt, isInside: true }] : []),
   ]);
 }
 
+function isCommand(move: Move): boolean {
+  return move.kind === "job" || COMMANDS.some((one) => one === move);
+}
+
 function describePlay({ moves, first, heldAt, isInside, handsOver, servesBetween }: Play): string {
   const [one, other] = [moves[first].name, moves[1 - first]?.name];
   const served = servesBetween ? " and its calls" : "";
   if (heldAt === undefined) return `${first + 1}. ${one}${served}, then ${other}`;
+  if (heldAt === 0)
+    return `${first + 1}. ${one} waits in its lane for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
   const where = isInside ? "before COMMIT" : "at the port";
   return `write ${heldAt} of ${first + 1}. ${one} held ${where} for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
 }

@@ -17,7 +17,8 @@ export interface Play {
   readonly moves: readonly [Move, Move];
   /** The move that starts first. */
   readonly first: 0 | 1;
-  /** Which write of that move is held while the other lands, counting from 1. */
+  /** Which write of that move is held while the other lands, counting from 1. With 0, the move is a command that
+   * waits in its lane before it reads anything, so the order is still sequential. */
   readonly heldAt?: number;
   readonly isInside?: boolean;
   readonly handsOver?: boolean;
