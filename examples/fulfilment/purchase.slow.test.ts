@@ -10,6 +10,7 @@ import {
   CLOSED_MANIFEST_POSTCODE,
   ISSUER_DOWN_CARD,
   LOST_ANSWER_CARD,
+  SECURE_CARD,
   UNSERVED_POSTCODE,
 } from "./world/special-values.ts";
 import { createWorld } from "./world/world.ts";
@@ -25,7 +26,7 @@ async function buy(details: Partial<OrderDetails>) {
   await engine.client.start(purchase, "order-1", { ...ORDER, ...details });
   await engine.advance(120_000);
   const calls = (path: string) => world.calls().filter(({ operation }) => operation === path);
-  return { engine, calls, result: () => engine.client.result(purchase, "order-1") };
+  return { engine, world, calls, result: () => engine.client.result(purchase, "order-1") };
 }
 
 describe("the purchase saga", () => {
@@ -41,6 +42,18 @@ describe("the purchase saga", () => {
     const { calls, result } = await buy(paidWith(ISSUER_DOWN_CARD));
     expect((await result()).charge.captureId).toMatch(/^C-/);
     expect(calls("card/captures")).toMatchObject([{ requests: 5, carriedOut: 1 }]);
+  });
+
+  it("waits for 3-D Secure, and continues when it is woken", async () => {
+    const { engine, world, calls, result } = await buy(paidWith(SECURE_CARD));
+    const charge = () => engine.client.step(purchase, "order-1", "charge");
+    expect(await charge()).toMatchObject({ status: "pending", data: { action: "3-D Secure" } });
+    world.call("card/confirmations", "", { order: "order-1" });
+    await engine.client.wake(purchase, "order-1");
+    await engine.advance(5_000);
+    expect((await result()).charge.captureId).toMatch(/^C-/);
+    expect(calls("card/captures")).toMatchObject([{ requests: 1 }]);
+    expect(await engine.openLetters()).toEqual([]);
   });
 
   it("undoes everything without a retry if the carrier refuses", async () => {

@@ -76,7 +76,7 @@ export function shopOn(broker: Broker | undefined): Project {
       order,
       paperwork,
       payment,
-      { ...purchase, compatibleWith: ["1"] },
+      { ...purchase, compatibleWith: ["1", "2"] },
       warehouse,
     ],
     ...(broker === undefined

@@ -14,7 +14,7 @@ const RETRIED = { retry, compensateRetry: retry };
 
 /** A saga of nine steps that takes an order from the fraud check to the carrier. */
 export const purchase = sagaBuilder<OrderDetails, Review>("purchase", {
-  version: "2",
+  version: "3",
   startEvent: "shop.purchase.start",
   unrecognizedErrors: "unknown",
 })
@@ -41,6 +41,8 @@ export const purchase = sagaBuilder<OrderDetails, Review>("purchase", {
       if (!answer.approved) throw new NonRetryableError(answer.reason);
       return { captureId: answer.captureId };
     },
+    // A payment that needs 3-D Secure is pending. A webhook then wakes the saga, and the lookup decides.
+    pendingMs: 3_600_000,
     lookup: findCapture,
     compensate: (call) => refundCard(call, call.context.input),
   })

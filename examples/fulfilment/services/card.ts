@@ -1,4 +1,4 @@
-import type { LookupResult } from "@sagascope/core";
+import { type LookupResult, PendingError } from "@sagascope/core";
 import type { OrderDetails } from "../order-details.ts";
 import { acceptedBody, callWorld, type OutsideCall, reasonOf, textIn } from "./call-world.ts";
 
@@ -13,12 +13,18 @@ export class CardDeclinedError extends Error {
   override readonly name = "CardDeclinedError";
 }
 
+const ACCEPTED = 202;
 const DECLINED = 402;
 const NOT_FOUND = 404;
 
-/** Capture a payment. A declined card is returned as a result, so that a chart can branch on it. */
+/**
+ * Capture a payment. A declined card is returned as a result, so that a chart can branch on it.
+ *
+ * @throws {PendingError} if the customer has yet to confirm the payment
+ */
 export async function captureCard(call: OutsideCall, payment: Payment): Promise<CaptureAnswer> {
   const reply = await callWorld("card/captures", call, payment);
+  if (reply.status === ACCEPTED) throw new PendingError({ action: textIn(reply.body, "action") });
   if (reply.status === DECLINED) return { approved: false, reason: reasonOf(reply) };
   return { approved: true, captureId: textIn(acceptedBody(reply), "captureId") };
 }
@@ -38,6 +44,7 @@ export async function chargeCard(call: OutsideCall, payment: Payment) {
 export async function findCapture(call: OutsideCall): Promise<LookupResult<{ captureId: string }>> {
   const reply = await callWorld("card/capture-searches", call, {});
   if (reply.status === NOT_FOUND) return { found: "nothing" };
+  if (reply.status === ACCEPTED) return { found: "pending" };
   if (reply.status === DECLINED) return { found: "refused" };
   return { found: "applied", result: { captureId: textIn(acceptedBody(reply), "captureId") } };
 }

@@ -5,6 +5,7 @@ import {
   ISSUER_DOWN_CARD,
   LOST_ANSWER_CARD,
   NO_REFUND_CARD,
+  SECURE_CARD,
   SOLD_OUT_SKU,
   UNSERVED_POSTCODE,
 } from "../world/special-values.ts";
@@ -74,6 +75,7 @@ const EVENTS: Readonly<Record<Scenario, Story>> = {
   "saga-compensated": (order, at) => [at("start", START, sentNowhere(order))],
   "saga-stuck": (order, at) => [at("start", START, sentNowhere(paidWith(order, NO_REFUND_CARD)))],
   "purchase-happy": (order, at) => [at("start", PURCHASE, order)],
+  "purchase-pending": (order, at) => [at("start", PURCHASE, paidWith(order, SECURE_CARD))],
   "purchase-reviewed": (order, at) => [
     at("start", PURCHASE, withLine(order, "samovar-brass", REVIEW_FROM_TOTAL)),
     at("approve", "shop.purchase.approve", { by: "risk team" }, 10_000),

@@ -16,7 +16,8 @@ export const SCENARIO_PERCENT = {
   "saga-compensated": 3, // the carrier refuses the address: refunded, stock released
   "saga-stuck": 1, // the carrier refuses and the refund fails too: needs an operator
   // Scenarios for the saga `purchase`.
-  "purchase-happy": 16,
+  "purchase-happy": 14,
+  "purchase-pending": 2, // the charge is pending until the customer confirms it, and a webhook reports that
   "purchase-reviewed": 2, // a large order waits for its approval
   "purchase-retried": 3, // the card issuer is unavailable for a minute: retried, then completed
   "purchase-compensated": 3, // the carrier refuses the address: everything is undone
@@ -40,6 +41,7 @@ const OPENING: Readonly<Record<number, Scenario>> = {
   43: "purchase-retried",
   44: "purchase-compensated",
   45: "purchase-unknown",
+  46: "purchase-pending",
 };
 
 /** Choose the scenario of order `number`. */

@@ -1,13 +1,17 @@
 import { parseArgs } from "node:util";
 import { whenAskedToStop } from "../when-asked-to-stop.ts";
 import { serveWorld } from "./serve-world.ts";
+import { createWebhook } from "./webhook.ts";
 import { createWorld } from "./world.ts";
 
 const HELP = `Simulates the shop's external services in one process: card company, warehouse, carrier and mail.
 
   --seed <n>   random seed (default 1)
   --port <n>   port on 127.0.0.1 (default: WORLD_PORT, or 4290)
-  --calm       disable random failures, outages and declines`;
+  --calm       disable random failures, outages and declines; no customer confirms a payment`;
+
+/** How long a customer takes to pass 3-D Secure. */
+const CONFIRM_MS = 60_000;
 
 const { values } = parseArgs({
   options: {
@@ -30,7 +34,15 @@ if (values.help) {
 }
 
 function start(seed: number, port: number, calm: boolean): void {
-  const server = serveWorld(createWorld(seed, calm, () => performance.now()));
+  const webhook = createWebhook(process.env.DATABASE_URL);
+  const world = createWorld(seed, calm, () => performance.now(), {
+    onPending(order) {
+      if (!calm)
+        setTimeout(() => world.call("card/confirmations", "", { order }), CONFIRM_MS).unref();
+    },
+    onConfirmed: (order, key) => void webhook.deliver(order, key),
+  });
+  const server = serveWorld(world);
   server.once("error", (error) => {
     console.error(`world: cannot listen on port ${port}: ${error.message}`);
     process.exitCode = 1;
@@ -41,5 +53,6 @@ function start(seed: number, port: number, calm: boolean): void {
   whenAskedToStop(() => {
     server.close();
     server.closeAllConnections();
+    void webhook.close();
   });
 }

@@ -7,6 +7,7 @@ import {
   ISSUER_DOWN_MS,
   LOST_ANSWER_CARD,
   NO_REFUND_CARD,
+  SECURE_CARD,
   SOLD_OUT_SKU,
   UNSERVED_POSTCODE,
 } from "./special-values.ts";
@@ -30,6 +31,9 @@ export interface Operation {
   readonly company: Company;
   readonly carryOut: (request: Request) => Answer;
 }
+
+/** The status of a request that will finish later. */
+export const ACCEPTED = 202;
 
 /** The simulated companies' operations, by URL path. */
 export const OPERATIONS: ReadonlyMap<string, Operation> = new Map<string, Operation>([
@@ -63,6 +67,12 @@ function capture({ body, conditions, random, sinceFirstMs }: Request): Answer {
   }
   if (card === DECLINED_CARD) return refuse(402, "card declined: insufficient funds");
   if (random() < conditions.declineRate) return refuse(402, "card declined: do not honour");
+  if (card === SECURE_CARD) return { status: ACCEPTED, body: { action: "3-D Secure" } };
+  return captured(random);
+}
+
+/** The answer of a capture that has succeeded. */
+export function captured(random: Random): Answer {
   return accept("captureId", "C", random);
 }
 

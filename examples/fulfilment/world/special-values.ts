@@ -15,6 +15,9 @@ export const ISSUER_DOWN_MS = 60_000;
 export const LOST_ANSWER_CARD = "4000000000005043";
 export const SEARCH_LAG_MS = 90_000;
 
+/** A card that needs 3-D Secure: its payment is pending until the customer confirms it. */
+export const SECURE_CARD = "4000000000003220";
+
 /** A card that is approved, but can never be refunded. */
 export const NO_REFUND_CARD = "4000000000005126";
 

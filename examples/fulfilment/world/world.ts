@@ -1,5 +1,5 @@
 import { intBetween, type Random, seededRandom } from "../seeded-random.ts";
-import { type CallRecord, createCallLog } from "./call-log.ts";
+import { type Call, type CallRecord, createCallLog } from "./call-log.ts";
 import {
   type Company,
   type Conditions,
@@ -7,7 +7,7 @@ import {
   usualConditions,
   type WorldConditions,
 } from "./conditions.ts";
-import { type Answer, isAnswerLost, OPERATIONS } from "./operations.ts";
+import { ACCEPTED, type Answer, captured, isAnswerLost, OPERATIONS } from "./operations.ts";
 import { isInOutage } from "./outages.ts";
 import { SEARCH_LAG_MS } from "./special-values.ts";
 
@@ -27,13 +27,25 @@ export interface World {
   calls(order?: string): readonly CallRecord[];
 }
 
+/** Notified about the payments that need their customer's confirmation. */
+export interface PaymentListener {
+  onPending?(order: string): void;
+  onConfirmed?(order: string, key: string): void;
+}
+
 /**
  * Create the simulation. Its random faults are determined by `seed`, so that a given idempotency key always has the
  * same outcome. `nowMs` is a monotonic clock in milliseconds.
  */
-export function createWorld(seed: number, calm: boolean, nowMs: () => number): World {
+export function createWorld(
+  seed: number,
+  calm: boolean,
+  nowMs: () => number,
+  listener: PaymentListener = {},
+): World {
   const startedMs = nowMs();
   const log = createCallLog();
+  const unconfirmed = new Map<string, Call>();
   let conditions = usualConditions(calm);
 
   function isDown(company: Company): boolean {
@@ -49,9 +61,21 @@ export function createWorld(seed: number, calm: boolean, nowMs: () => number): W
     return isListed ? { ...answer, afterMs: 0 } : refused(404, "no capture has this key");
   }
 
+  /** The customer passes 3-D Secure, which finishes the order's capture. */
+  function confirmCapture(order: string): TimedAnswer {
+    const call = unconfirmed.get(order);
+    if (call === undefined)
+      return refused(404, "no payment of this order waits for a confirmation");
+    unconfirmed.delete(order);
+    call.answer = captured(seededRandom(seed, "confirmation", call.key));
+    listener.onConfirmed?.(order, call.key);
+    return { ...call.answer, afterMs: 0 };
+  }
+
   return {
     call(path, key, body) {
       if (path === "card/capture-searches") return searchCapture(key);
+      if (path === "card/confirmations") return confirmCapture(String(body.order));
       const operation = OPERATIONS.get(path);
       if (operation === undefined) return refused(404, `'${path}' is nothing the world can do`);
       if (key === "") return refused(400, "the Idempotency-Key header is missing");
@@ -67,6 +91,10 @@ export function createWorld(seed: number, calm: boolean, nowMs: () => number): W
           ? unavailable(company)
           : (call.answer ?? operation.carryOut({ body, conditions: now, random, sinceFirstMs }));
       if (answer.status < 500) call.answer = answer;
+      if (answer.status === ACCEPTED && !unconfirmed.has(call.order)) {
+        unconfirmed.set(call.order, call);
+        listener.onPending?.(call.order);
+      }
       call.isAnswerLost = isAnswerLost(path, body);
       const sent = call.isAnswerLost ? refused(504, "gateway timeout") : answer;
       call.lastStatus = sent.status;
