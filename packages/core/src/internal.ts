@@ -325,6 +325,11 @@ export {
   listInstances,
   listInstancesOfSubject,
 } from "./stores/postgres/instances/list-instances.ts";
+export {
+  HAS_PENDING_CALL,
+  PENDING_COUNTS,
+  PENDING_KEYS,
+} from "./stores/postgres/instances/pending-sql.ts";
 export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";
 export { readLedger } from "./stores/postgres/instances/read-ledger.ts";
 export { listEffectRemains } from "./stores/postgres/instances/read-remains.ts";

@@ -3,6 +3,7 @@ export const REPLAY_OUTCOMES = {
   processed: { dry: "would be processed", real: "processed" },
   retrying: { dry: "would call a service again", real: "service called" },
   requested: { dry: "would request a compensation", real: "compensation requested" },
+  pending: { dry: "would be pending", real: "pending at its provider" },
   duplicate: { dry: "would change nothing", real: "changed nothing" },
   ignored: { dry: "would be ignored", real: "ignored" },
   dead_lettered: { dry: "would fail again", real: "failed again" },

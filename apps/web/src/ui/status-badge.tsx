@@ -18,6 +18,7 @@ export const STATUS_STYLES = {
   failed: { tone: "red", glyph: "st-failed" },
   overdue: { tone: "amber", glyph: "st-overdue" },
   retrying: { tone: "amber", glyph: "replay" },
+  pending: { tone: "teal", glyph: "st-waiting" },
   compensating: { tone: "violet", glyph: "st-compensating" },
   active: { tone: "blue", glyph: "st-active" },
   terminated: { tone: "faint", glyph: "st-unreachable" },

@@ -157,6 +157,7 @@ const SUCCESS_OUTCOMES: ReadonlySet<string> = new Set([
   "processed",
   "duplicate",
   "requested",
+  "pending",
   "found_applied",
   "found_refused",
 ]);

@@ -79,7 +79,7 @@ export async function awaitJobItems(wait: Wait, job: ReplayJobView): Promise<voi
         await poll(wait, `the compensation of dead letter ${letterId}`, () =>
           judgeLetter(wait, letterId, ({ lastSeenAt }) => lastSeenAt > createdAt),
         );
-      else if (isAwaited && outcome !== "old_key")
+      else if (isAwaited && outcome !== "old_key" && outcome !== "pending")
         await poll(wait, nameOf(kind, target), () =>
           judgeInstance(wait, { kind, hasStepped: true }, target, state === "skipped"),
         );

@@ -1,5 +1,5 @@
 import type { Answer, LedgerEntry } from "@sagascope/core";
-import { tableText } from "./table-text.ts";
+import { tableText, timeText } from "./table-text.ts";
 
 const ROWS_MAX = 100;
 const DECLARATIONS = {
@@ -53,7 +53,8 @@ function mostImportant(ledger: readonly LedgerEntry[]): readonly LedgerEntry[] {
 }
 
 function rowOf({ entry, depth }: Row): string[] {
-  const { step, item, state, declared, attempts, key = "-", error, compensation } = entry;
+  const { step, item, state, declared, attempts, key = "-", error, compensation, pending } = entry;
+  const effect = pending ? "pending" : state;
   // The error of a step that ran a child quotes the child's, which has its own row.
   const isExplained = entry.child?.ledger.some((one) => one.error ?? one.compensation?.error);
   const notes = [
@@ -62,13 +63,15 @@ function rowOf({ entry, depth }: Row): string[] {
     entry.source === "lookup" &&
       (state === "refused" ? "found by lookup" : "success found by lookup"),
     compensation?.source === "lookup" && "compensation found by lookup",
-    entry.isPending && "pending",
+    pending
+      ? `${compensation ? "compensation " : ""}at its provider until ${timeText(new Date(pending.until))}`
+      : entry.isPending && "pending",
     entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",
   ].filter(Boolean);
   return [
     "  ".repeat(depth) + (item === undefined ? step : `${step}[${item}]`),
-    notes.length === 0 ? state : `${state} (${notes.join(", ")})`,
+    notes.length === 0 ? effect : `${effect} (${notes.join(", ")})`,
     String(attempts),
     key,
     isExplained

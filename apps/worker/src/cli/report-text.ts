@@ -29,8 +29,14 @@ export function reportText(kind: string, report: ReplayReport, names = STORED_NA
 function outcomeText({ outcome, delivery, dryRun }: ReplayReport): string {
   if (isLookupOutcome(outcome)) return LOOKUP_TEXTS[outcome];
   if (outcome === "requested") return "publishes the step's compensating command";
-  if (outcome !== "processed" || delivery === undefined) return outcome;
+  if (outcome !== "processed" || delivery === undefined) return plainOutcomeText(outcome);
   return `${dryRun ? "would be " : ""}${delivery.kind === "replay" ? "sent" : "put back"}`;
+}
+
+function plainOutcomeText(outcome: string): string {
+  return outcome === "pending"
+    ? "pending: the provider has accepted the call, and will finish it later"
+    : outcome;
 }
 
 /** The CLI's name for an action. A termination is stored as `cancel`. */
@@ -67,7 +73,7 @@ function deliveryFields({ delivery, dryRun, outcome, letterId }: ReplayReport): 
 export function instanceReportText(report: InstanceReport, names: StepNames): string {
   const { fromRevision, versions, moved, ended, kept, resolves, timers, contextChanges } = report;
   return fieldsText([
-    ...commonFields(actionName(report.kind), report, report.outcome, names),
+    ...commonFields(actionName(report.kind), report, plainOutcomeText(report.outcome), names),
     ...(fromRevision === undefined ? [] : [["back to", `revision ${fromRevision}`] as const]),
     ...(versions === undefined ? [] : [["version", `${versions.from} → ${versions.to}`] as const]),
     ...moved

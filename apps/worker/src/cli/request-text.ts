@@ -8,6 +8,8 @@ const CONDITIONS = {
 
 const KEY_EXPIRED = "only if the provider has no record of the expired key that this sends again";
 
+const ASK_NOW = "optional: asks the provider now, and sends nothing again";
+
 /** The command that performs a suggested action, as a dry run. */
 export function suggestionText(suggested: SuggestedAction): string {
   const { request, answers, onlyIf, needsResult, isKeyExpired } = suggested;
@@ -26,7 +28,8 @@ export function suggestionText(suggested: SuggestedAction): string {
     "action" in request && "repeat" in request.action && request.action.repeat?.length;
   const condition = isKeyExpired ? KEY_EXPIRED : onlyIf && CONDITIONS[onlyIf];
   const note = repeats ? "if those steps are safe to run twice" : condition;
-  const comment = note ? [` # ${note}`] : [];
+  const remark = suggested.kind === "ask-now" ? ASK_NOW : note;
+  const comment = remark ? [` # ${remark}`] : [];
   return ["sagascope", ...words, ...answer, ...guardWords(request), ...comment].join(" ");
 }
 

@@ -28,7 +28,7 @@ export const STATUS_TEXTS = {
   stuck: {
     label: "Stuck",
     meaning:
-      "It has no pending call or timer, and its work was dead-lettered or no event can move it.",
+      "It has no open call or timer, and its work was dead-lettered or no event can move it.",
   },
   outcome_unknown: {
     label: "Outcome unknown",
@@ -97,6 +97,7 @@ export type Remains = "in-doubt" | "in-effect";
 export const FILTER_STATUSES = [
   ...DISPLAY_STATUSES,
   "retrying",
+  "pending",
   "in_doubt",
   "effect_remains",
 ] as const;
@@ -111,6 +112,10 @@ export type ShownStatus = FilterStatus;
 export const SHOWN_STATUS_TEXTS = {
   ...STATUS_TEXTS,
   retrying: { label: "Retrying", meaning: "A call has failed, and its retries have not ended." },
+  pending: {
+    label: "Pending",
+    meaning: "A provider has accepted a call, and has not finished it.",
+  },
   in_doubt: {
     label: "In doubt",
     meaning: "It completed, but a call without a result may have taken effect.",

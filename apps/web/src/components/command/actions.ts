@@ -98,6 +98,14 @@ export const SKIP_COMPENSATION: ActionDisplay = {
   description: "Passes over the failed compensation, and runs the remaining ones.",
 };
 
+/** How `retry` is shown for an instance whose calls are only pending. */
+export const ASK_NOW: ActionDisplay = {
+  label: "Ask now",
+  glyph: "search",
+  verb: "Ask now",
+  description: "Runs the lookup of each pending call now. The call is not sent again.",
+};
+
 /** All action kinds, in display order. */
 export const ACTION_KINDS = Object.keys(ACTIONS) as readonly ActionKind[];
 

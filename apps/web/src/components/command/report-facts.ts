@@ -1,3 +1,4 @@
+import { asksOnly } from "@/lib/asks-only.ts";
 import { delayWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -44,7 +45,7 @@ export function factLines(report: Report): readonly FactLine[] {
       moved.map(({ from, to }) => `${from} to ${to}`),
     ),
     ...list(
-      would("call", "Calls"),
+      asksOnly(report.checks) ? would("ask about", "Asks about") : would("call", "Calls"),
       effects.map(({ src }) => src),
     ).map((line) => ({ ...line, note: callNote(report) })),
     ...list(would("end", "Ended"), [

@@ -1,4 +1,5 @@
 import { checkCodeOf, isLookupOutcome, LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
+import { asksOnly } from "@/lib/asks-only.ts";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
@@ -78,6 +79,14 @@ export function letterVerdict(report: Report): Verdict {
         detail: `${report.publications[0]?.type} ${pick("would be", "was")} published to undo the step. If it has a success reply, the dead letter stays open until that arrives.`,
         tone: "teal",
         glyph: "call",
+      };
+    case "pending":
+      return {
+        title: "Pending at its provider",
+        detail:
+          "The provider has accepted the call, and will finish it later. Its lookup is asked until it decides.",
+        tone: "teal",
+        glyph: "st-waiting",
       };
     case "duplicate":
       return {
@@ -190,6 +199,13 @@ export function instanceVerdict(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const say = (dry: string, real: string) => (dryRun ? dry : real);
   const unchanged = say("Nothing would be changed.", "Nothing was changed.");
+  if (outcome === "processed" && asksOnly(report.checks))
+    return {
+      title: say("Would ask the provider", "Asked the provider"),
+      detail: "The call stays pending unless the provider has finished it.",
+      tone: "green",
+      glyph: "search",
+    };
   if (report.kind === "retry" && report.outcome === "processed")
     return {
       title: say("Would retry", "Retrying"),

@@ -132,6 +132,8 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
     case "items":
       if (problem.step === undefined || ("limits" in problem && problem.limits)) return undefined;
       return `${name} is ${problem.error ? "retrying" : "running"} ${what}${error}${progressText(problem)}`;
+    case "pending":
+      return `${name} is waiting for the provider to finish ${what}${progressText(problem)}`;
     case "sleeping":
       return `${name} is sleeping at step ${at.steps?.[0]}`;
     case "awaits-timer":

@@ -10,6 +10,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+import { PendingTimes } from "../saga/pending-times.tsx";
 import { AttemptsList } from "./attempts-list.tsx";
 import {
   backgroundOf,
@@ -117,6 +118,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
                 key={cause.root}
                 {...props}
                 cause={cause}
+                mayOperate={permissions?.includes("operate") === true}
                 hasForm={repairable.includes(cause)}
                 isChosen={repairable.length > 1 && cause === chosen}
               >
@@ -201,6 +203,7 @@ function CauseRow(
     readonly cause: DiagnosedCause;
     /** Whether the page has a form that repairs it. */
     readonly hasForm: boolean;
+    readonly mayOperate: boolean;
     readonly isChosen: boolean;
     readonly children: ReactNode;
   },
@@ -217,6 +220,7 @@ function CauseRow(
         </p>
         <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">
           {path.length > 1 && <span>{pathText(path)}</span>}
+          {cause.problem.kind === "pending" && <PendingTimes {...cause.problem} />}
           <ItemData path={path} stepKey={cause.problem.key} />
           {!offersDryRun && letterId !== undefined && (
             <Link href={paths.deadLetter(letterId)} className="link">
@@ -244,6 +248,14 @@ function CauseRow(
           href={paths.instance(machineId, subject, { act: "retry" })}
         >
           Retry now
+        </ButtonLink>
+      )}
+      {props.mayOperate && actions.some(({ kind }) => kind === "ask-now") && (
+        <ButtonLink
+          glyph="search"
+          href={paths.instance(cause.at.machineId, cause.at.subject, { act: "retry" })}
+        >
+          Ask now
         </ButtonLink>
       )}
       {actions.map(

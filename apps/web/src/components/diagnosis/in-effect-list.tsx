@@ -1,4 +1,4 @@
-import type { Diagnosis, RemainingEffect } from "@sagascope/core/internal";
+import type { DiagnosedCause, Diagnosis, RemainingEffect } from "@sagascope/core/internal";
 import { useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
 import { Chip } from "@/ui/chip.tsx";
@@ -14,10 +14,10 @@ const SHOWN_AT_FIRST = 12;
 const WHOLE_KEYS_MAX = 4;
 const KEY_LENGTH_MAX = 36;
 
+type EffectsProps = Pick<Diagnosis, "inEffect" | "inEffectCount" | "causes">;
+
 /** The steps of a family that are or may be in effect: those in doubt, and then the latest first. */
-export function InEffectList(
-  props: Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines">,
-) {
+export function InEffectList(props: EffectsProps & Pick<Diagnosis, "hiddenMachines">) {
   const { inEffect, hiddenMachines } = props;
   if (hiddenMachines === undefined) return <Effects {...props} />;
   return (
@@ -28,7 +28,7 @@ export function InEffectList(
   );
 }
 
-function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEffectCount">) {
+function Effects({ inEffect, inEffectCount, causes }: EffectsProps) {
   const [showsAll, setShowsAll] = useState(false);
   if (inEffect.length === 0) return <div className="text-ink-2">Nothing.</div>;
   const ordered = [
@@ -43,6 +43,7 @@ function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEf
           <Row
             key={`${one.subject} ${one.key ?? stepName(one)}`}
             effect={one}
+            isPending={causes.some((cause) => isPendingAt(cause, one))}
             isBrief={shown.length > WHOLE_KEYS_MAX && one.disposition === "applied"}
           />
         ))}
@@ -65,10 +66,25 @@ function Effects({ inEffect, inEffectCount }: Pick<Diagnosis, "inEffect" | "inEf
   );
 }
 
-function Row({ effect, isBrief }: { readonly effect: RemainingEffect; readonly isBrief: boolean }) {
+function isPendingAt({ at, problem }: DiagnosedCause, effect: RemainingEffect): boolean {
+  return (
+    problem.kind === "pending" &&
+    !effect.isSuperseded &&
+    at.machineId === effect.machineId &&
+    at.subject === effect.subject &&
+    stepName(problem) === stepName(effect)
+  );
+}
+
+function Row(props: {
+  readonly effect: RemainingEffect;
+  readonly isBrief: boolean;
+  readonly isPending: boolean;
+}) {
+  const { effect, isBrief, isPending } = props;
   const { path, key, result, isIrreversible, disposition } = effect;
   const { label, tone, meaning } = effectStyle(
-    effect.isConfirmed ? "confirmed" : disposition,
+    isPending ? "accepted" : effect.isConfirmed ? "confirmed" : disposition,
     false,
   );
   return (

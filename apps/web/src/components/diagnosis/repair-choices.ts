@@ -298,7 +298,7 @@ function wordsOf(
       };
     }
     default:
-      kind satisfies "restart" | "retry" | "send" | "pass-over";
+      kind satisfies "restart" | "retry" | "ask-now" | "send" | "pass-over";
       return undefined;
   }
 }

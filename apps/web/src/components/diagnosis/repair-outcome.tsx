@@ -51,7 +51,7 @@ function isSameStep(place: PathLevel): (other: PathLevel) => boolean {
 
 function outcomeVerdict(report: Report): Verdict {
   const verdict = instanceVerdict(report);
-  if (isLookupOutcome(report.outcome)) return verdict;
+  if (isLookupOutcome(report.outcome) || report.outcome === "pending") return verdict;
   if (report.outcome === "dead_lettered") return { ...verdict, title: "Did not succeed" };
   if (verdict.tone === "green") return { ...verdict, title: "Succeeded", detail: "" };
   return verdict.tone === "teal"

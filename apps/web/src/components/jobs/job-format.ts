@@ -244,7 +244,11 @@ export function jobItemBadge(
     ["processed", "retrying"].includes(outcome)
   )
     return { ...appearance, label: doneLabel(job) };
-  if (reason === "unknown_outcome" && state === "succeeded" && outcome !== "requested")
+  if (
+    reason === "unknown_outcome" &&
+    state === "succeeded" &&
+    !["requested", "pending"].includes(outcome)
+  )
     return { ...appearance, label: dryRun ? "would be undone" : "undone" };
   const words = OUTCOMES[outcome];
   return { ...appearance, label: words ? words[dryRun ? "dry" : "real"] : outcome };

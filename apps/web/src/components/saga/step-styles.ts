@@ -19,6 +19,7 @@ const STATUSES: Record<StepStatus, Style> = {
   queued: { label: "Queued", tone: "teal", glyph: "st-stuck" },
   running: { label: "Running", tone: "blue", glyph: "st-active" },
   waiting: { label: "Waiting", tone: "teal", glyph: "st-waiting" },
+  accepted: { label: "Pending", tone: "teal", glyph: "st-waiting" },
   retrying: { label: "Retrying", tone: "amber", glyph: "replay" },
   paused: { label: "Paused", tone: "amber", glyph: "st-stuck" },
   done: { label: "Done", tone: "green", glyph: "st-done" },
@@ -62,6 +63,11 @@ const EFFECTS: Record<Effect, EffectStyle> = {
     label: "Not yet known",
     tone: "plain",
     meaning: "It may be in effect. The step or its compensation has not ended.",
+  },
+  accepted: {
+    label: "At its provider",
+    tone: "teal",
+    meaning: "Its provider has accepted the step or its compensation, and has not finished it.",
   },
   "step-skipped": {
     label: "Declared done",

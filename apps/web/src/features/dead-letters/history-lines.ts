@@ -162,6 +162,7 @@ const REAL_ENDS: Readonly<Record<string, string>> = {
   processed: "processed",
   retrying: "retrying",
   requested: "compensation requested",
+  pending: "pending at its provider",
   duplicate: "changed nothing",
   ignored: "ignored",
   dead_lettered: "failed again",

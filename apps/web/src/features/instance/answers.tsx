@@ -1,5 +1,6 @@
 import { labelsOf } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
+import { PendingTimes } from "@/components/saga/pending-times.tsx";
 import { eventWords, joinOr, triggerWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -212,6 +213,11 @@ function blockingCall(call: Call, now: Date): Omit<Answer, "question"> {
       detail: call.child?.subject,
     };
   if (call.items) return { answer: `the items of ${call.ref}`, detail: itemsText(call.items) };
+  if (call.pending)
+    return {
+      answer: `the provider to finish ${callNameOf(call)}`,
+      detail: <PendingTimes {...call.pending} />,
+    };
   if (waitsForLimit(call, now)) {
     return {
       answer: `capacity under the limits of ${call.src}`,

@@ -61,7 +61,7 @@ export function buildTimeline(
 /** Tie-breaker for equal timestamps: a call's result causes the step, and the step starts the next call. */
 function rank(entry: TimelineEntry): number {
   if (entry.kind === "step") return 1;
-  return entry.state === "running" || entry.state === "waiting" ? 2 : 0;
+  return ["running", "waiting", "accepted"].includes(entry.state) ? 2 : 0;
 }
 
 function stepEntry(step: Step, before: Step | undefined): TimelineEntry {

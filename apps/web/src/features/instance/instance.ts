@@ -38,14 +38,22 @@ export function stateOfCall(graph: ChartGraph, call: Pick<Call, "ref">): string 
   return graph.states.find(({ invokes }) => invokes.some(({ id }) => id === call.ref))?.path;
 }
 
-export type CallState = "running" | "waiting" | "done" | "failed" | "cancelled" | "dead";
+export type CallState =
+  | "running"
+  | "waiting"
+  | "accepted"
+  | "done"
+  | "failed"
+  | "cancelled"
+  | "dead";
 
 /**
- * A call's display state. A pending call is running while a worker holds its lease; otherwise it is waiting for its
- * next attempt.
+ * A call's display state. An open call is `accepted` while it is pending at its provider, and running while a worker
+ * holds its lease. Otherwise it is waiting for its next attempt.
  */
 export function callStateOf(call: Call, now: Date): CallState {
   if (call.status !== "pending") return call.status as CallState;
+  if (call.pending) return "accepted";
   if (call.items !== undefined || call.child !== undefined) return "running";
   return call.leasedUntil !== null && call.leasedUntil > now ? "running" : "waiting";
 }

@@ -116,6 +116,14 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       values: leasedCalls.map(({ project, calls }) => [{ project }, calls]),
     },
     {
+      name: "sagascope_calls_pending",
+      help: "Calls that their provider has accepted and not finished",
+      labels: ["project", "machine"],
+      values: [...facts.totals.map((total) => ({ ...total, calls: 0 })), ...facts.pendingCalls].map(
+        ({ project, machineId, calls }) => [{ project, machine: machineId }, calls],
+      ),
+    },
+    {
       name: "sagascope_limit_calls_running",
       help: "Calls of a limited service that are in flight",
       labels: ["machine", "service"],
@@ -162,7 +170,7 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     },
     {
       name: "sagascope_compensations_stuck",
-      help: "Compensating instances with no pending call or timer",
+      help: "Compensating instances with no open call or timer",
       labels: ["machine"],
       values: signal("stuck-compensation"),
     },

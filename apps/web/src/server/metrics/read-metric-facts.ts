@@ -15,6 +15,7 @@ import {
   listStalledWork,
   listWorkers,
   measureBacklog,
+  PENDING_COUNTS,
   postgresAlertStore,
   readTotals,
   SKIP_REASONS,
@@ -57,6 +58,11 @@ export interface MetricFacts {
   }[];
   readonly openAlerts: readonly { readonly signal: string; readonly alerts: number }[];
   readonly leasedCalls: readonly { readonly project: string; readonly calls: number }[];
+  readonly pendingCalls: readonly {
+    readonly project: string;
+    readonly machineId: string;
+    readonly calls: number;
+  }[];
 }
 
 const OPEN_ALERTS =
@@ -99,6 +105,7 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
     skippedRuns: await sql.query("count skipped runs", SKIPPED_RUNS, [SKIP_REASONS]),
     statuses: await readRecentStatusCounts(sql.notifier ?? sql, sql),
     vacuumHolder: await findVacuumHolder(sql),
+    pendingCalls: await sql.query("count pending calls", PENDING_COUNTS),
     limits: await listLimits(sql),
     inputs,
     stalled,

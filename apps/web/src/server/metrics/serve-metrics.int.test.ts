@@ -61,6 +61,7 @@ describe("metrics", () => {
     expect(valuesOf("sagascope_oldest_delivery_seconds")).toHaveLength(1);
     expect(valuesOf("sagascope_shards_leased")).toEqual([0]);
     expect(valuesOf("sagascope_calls_leased")).toEqual([1]);
+    expect(valuesOf("sagascope_calls_pending")).toEqual([0]);
     expect(valuesOf("sagascope_deliveries_retried_total")).toEqual([4]);
   });
 

@@ -143,7 +143,8 @@ async function act(
     const names = await readStepNamesOf(client, report.cause ?? report);
     output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report, names));
     throwUnlessDone(kind, report);
-    if (report.dryRun || (report.outcome !== "requested" && report.cause === undefined)) return;
+    if (report.dryRun || report.outcome === "pending") return;
+    if (report.outcome !== "requested" && report.cause === undefined) return;
     // A forced replay reopens a resolved dead letter, which counts as an occurrence.
     const known = before.occurrences + (before.resolvedAt === null ? 0 : 1);
     await awaitReplay(

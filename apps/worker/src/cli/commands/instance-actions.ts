@@ -81,7 +81,8 @@ export const instancesResume = defineCommand({
 });
 
 export const instancesRetry = defineCommand({
-  summary: "Make a retrying instance's next attempt now, instead of after its backoff.",
+  summary:
+    "Make a retrying instance's next attempt now, instead of after its backoff. For a pending call, run its lookup now.",
   usage: `KEY ${CONSENT}`,
   arguments: ["KEY"],
   options: OPTIONS,

@@ -4,6 +4,7 @@ import {
   ACTION_KINDS,
   ACTIONS,
   type ActionKind,
+  ASK_NOW,
   SKIP_COMPENSATION,
 } from "@/components/command/actions.ts";
 import { CommandPanel } from "@/components/command/command-panel.tsx";
@@ -17,7 +18,7 @@ import { Segmented } from "@/ui/segmented.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import { type Moment, pivotOf } from "../instance.ts";
 import { ActionFields } from "./action-fields.tsx";
-import { hasFailedCompensation } from "./action-kinds.ts";
+import { hasFailedCompensation, hasPendingCall, isRetrying } from "./action-kinds.ts";
 import { eventChoices } from "./event-choices.ts";
 import { usePreview } from "./use-preview.ts";
 
@@ -88,8 +89,13 @@ function ActionBody({
   useAutoDryRun(kind, { ...form, event: listedEvent(moment, form) }, command.dryRun);
   const report = isFresh ? dry.answer?.report : undefined;
   const preview = usePreview(moment, report);
-  const displayOf = (one: ActionKind) =>
-    one === "skip" && hasFailedCompensation(moment) ? SKIP_COMPENSATION : ACTIONS[one];
+  // The dialog keeps its words when the answer ends the call.
+  const [wasPending] = useState(hasPendingCall(moment.instance));
+  const isAsking = (wasPending || hasPendingCall(moment.instance)) && !isRetrying(moment.instance);
+  const displayOf = (one: ActionKind) => {
+    if (one === "retry" && isAsking) return ASK_NOW;
+    return one === "skip" && hasFailedCompensation(moment) ? SKIP_COMPENSATION : ACTIONS[one];
+  };
   const runByButton = () => {
     command.focusOutcome();
     command.dryRun();

@@ -202,6 +202,7 @@ function callStatusText(call: Call, now: Date): string {
   if (hasUnstorableResult(call)) return "succeeded";
   if (call.status === "dead") return "failed";
   if (call.child !== undefined) return "waiting for its child saga";
+  if (call.pending) return "pending at its provider";
   if (waitsForLimit(call, now)) return "waiting for a limit";
   return callStateOf(call, now) === "running" ? "in flight" : "waiting for its next attempt";
 }

@@ -70,5 +70,13 @@ export function defaultActionKind({
     )
   )
     return "resume";
-  return instance.retries?.some(({ isExhausted }) => !isExhausted) ? "retry" : "send";
+  return isRetrying(instance) || hasPendingCall(instance) ? "retry" : "send";
+}
+
+export function isRetrying({ retries }: Pick<Instance, "retries">): boolean {
+  return retries?.some(({ isExhausted }) => !isExhausted) === true;
+}
+
+export function hasPendingCall({ calls }: Pick<Instance, "calls">): boolean {
+  return calls.some(({ pending }) => pending !== undefined);
 }

@@ -15,6 +15,7 @@ type CallOf = Extract<TimelineEntry, { kind: "call" }>;
 const TONES = {
   running: "text-blue",
   waiting: "text-amber",
+  accepted: "text-teal",
   done: "text-ink-2",
   failed: "text-red",
   cancelled: "text-ink-3",
@@ -44,7 +45,9 @@ export function CallEntry({ entry }: { readonly entry: CallOf }) {
             <CallStatusText entry={entry} isQueued={isQueued} />
           </span>
           <span className="flex-none text-12 text-ink-3">
-            {state === "running" && <Elapsed since={call.startedAt ?? call.createdAt} />}
+            {(state === "running" || state === "accepted") && (
+              <Elapsed since={call.startedAt ?? call.createdAt} />
+            )}
             {isQueued && <Elapsed since={call.dueAt} />}
             {state === "waiting" && !isQueued && <Countdown dueAt={call.dueAt} />}
             {state === "failed" && `attempt ${attempt}`}
@@ -87,6 +90,12 @@ function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }
             {call.idempotencyKey}
           </span>,
         ],
+        ...(call.pending
+          ? [
+              ["next lookup", <Time key="lookup" at={call.dueAt} show="clock" />] as const,
+              ["deadline", <Time key="deadline" at={call.pending.until} show="clock" />] as const,
+            ]
+          : []),
         ...(call.found ? [["its lookup found", call.found] as const] : []),
         ...(call.progress
           ? [["last progress", whole(<JsonInline value={call.progress.value} />)] as const]
@@ -125,6 +134,7 @@ function CallStatusText({
   const late = call.late && call.found !== "applied" ? ", a late result was ignored" : "";
   if (error) return <span className={TONES[state]}>{error}</span>;
   if (call.items && state !== "cancelled") return <>{itemsText(call.items)}</>;
+  if (state === "accepted") return <>pending at its provider</>;
   if (state === "running" && call.child !== undefined) return <>waiting for its child saga</>;
   if (state === "running") {
     return (

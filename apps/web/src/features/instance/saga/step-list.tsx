@@ -1,5 +1,6 @@
 import type { ModelStep } from "@sagascope/core/internal/sagas";
 import { useState } from "react";
+import { PendingTimes } from "@/components/saga/pending-times.tsx";
 import { isProminent } from "@/components/saga/step-marks.ts";
 import { kindStyle, statusStyle } from "@/components/saga/step-styles.ts";
 import { useSagaRun } from "@/components/saga/use-saga-run.ts";
@@ -301,7 +302,13 @@ function ActivityNote(props: {
   readonly lead?: string | undefined;
   readonly timerText?: string | undefined;
 }) {
-  const { status, attempts, error, dueAt } = props.activity;
+  const { status, attempts, error, dueAt, pending } = props.activity;
+  if (pending)
+    return (
+      <p className={cx(NOTE, "text-ink-2")}>
+        <PendingTimes {...pending} />
+      </p>
+    );
   const isNew = error !== undefined && !props.isStated(error);
   if (!isNew && dueAt === undefined) return null;
   const next = { retrying: `Attempt ${attempts + 1} is due`, failed: "No attempts left; moves on" }[

@@ -8,6 +8,7 @@ const SPANS: Record<Span["kind"], { readonly label: string; readonly style: stri
   failed: { label: "failed attempt", style: "h-3 bg-red" },
   waiting: { label: "waiting", style: "h-1.5 bg-line-strong" },
   retrying: { label: "retrying", style: "h-1.5 bg-amber-line" },
+  pending: { label: "pending", style: "h-1.5 bg-teal" },
   compensating: { label: "undoing", style: "h-3 bg-violet-line inset-ring inset-ring-violet" },
 };
 

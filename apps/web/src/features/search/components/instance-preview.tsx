@@ -92,6 +92,7 @@ function awaitedBy(instance: Instance, labels: Labels): string {
   const call = instance.calls.findLast(({ status }) => status === "pending" || status === "dead");
   if (instance.heldBecause !== undefined) return "a worker with its code";
   if (call?.status === "dead") return `an operator (${labels.call(call.src)})`;
+  if (call?.pending) return `the provider of ${labels.call(call.src)}`;
   if (call) return `${labels.call(call.src)}, attempt ${call.attempts}`;
   if (instance.attention?.kind === "stuck") return "an operator";
   if (instance.status !== "active") return "nothing";

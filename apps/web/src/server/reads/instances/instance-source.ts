@@ -1,6 +1,8 @@
 import {
   findRetryGroup,
+  HAS_PENDING_CALL,
   MISSING_CHARTS,
+  PENDING_KEYS,
   RETRYING_KEYS,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
@@ -33,6 +35,13 @@ import { type ListStatuses, readListStatuses } from "./status-sql.ts";
  */
 export const RARE_MAX = 20_000;
 
+/** The statuses that describe an instance's calls. An instance with one of them has a display status too. */
+export const CALL_STATUSES = ["retrying", "pending"] as const;
+
+export function isCallStatus(is: InstanceFilter["is"]): boolean {
+  return CALL_STATUSES.some((status) => status === is);
+}
+
 /** A chart version and the maximum duration of its instances. */
 export interface NamedChart extends ChartName {
   readonly timeBudgetMs: number | null;
@@ -60,7 +69,7 @@ export async function chooseSource(
 ): Promise<InstanceSource> {
   const { machine = filter.machine } = known;
   const statuses =
-    filter.is && filter.is !== "retrying"
+    filter.is && !isCallStatus(filter.is)
       ? (known.statuses ?? (await readListStatuses(prisma)))
       : undefined;
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
@@ -71,8 +80,13 @@ export async function chooseSource(
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const retrying = await retryingKeys(prisma, filter);
   const isRoot = await readRootCondition(prisma, filter, charts);
+  const pending = filter.is === "pending" ? Prisma.raw(PENDING_KEYS) : undefined;
   const plain = Prisma.join(
-    [conditionOf(filter, patterns, states), ...(isRoot ? [isRoot] : [])],
+    [
+      conditionOf(filter, patterns, states),
+      ...(isRoot ? [isRoot] : []),
+      ...(pending ? [Prisma.raw(HAS_PENDING_CALL)] : []),
+    ],
     " AND ",
   );
   const hasOtherKeys = filter.attention || filter.preview;
@@ -92,6 +106,7 @@ export async function chooseSource(
   for (const keys of [
     filter.failure && failureKeys(filter.failure, filter.ended),
     filter.value && fieldKeys(filter.field, filter.value),
+    pending,
   ]) {
     if (!keys) continue;
     const count = await countUpTo(prisma, Prisma.sql`${keys} LIMIT ${RARE_MAX + 1}`);
@@ -104,6 +119,7 @@ export async function chooseSource(
   if (filter.failure) {
     return { ...source, by: "group", fieldKeys: failureKeys(filter.failure, filter.ended) };
   }
+  if (pending) return { ...source, by: "group", fieldKeys: pending };
   if (filter.ended && (await countUpTo(prisma, endedSince(filter.ended))) <= RARE_MAX) {
     return { ...source, by: "ended" };
   }

@@ -3,7 +3,7 @@ import { awaitedChildOf } from "@sagascope/core/internal";
 import { LOOKUP_PREFIX } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
-import type { ItemCounts } from "../sagas/saga-run.ts";
+import type { ItemCounts, PendingSpan } from "../sagas/saga-run.ts";
 import { type RelatedInstance, readRelated } from "./related-instances.ts";
 
 /** A service call or side-effect action of an instance. */
@@ -20,7 +20,10 @@ export interface CallView {
    */
   readonly attempts: number;
   readonly createdAt: Date;
+  /** The start of the latest attempt; for a call that is or was pending, its acceptance. */
   readonly startedAt: Date | null;
+  /** Set while its provider has accepted it, and has not finished it. */
+  readonly pending?: PendingSpan | undefined;
   readonly finishedAt: Date | null;
   /** When the next attempt is due, if one is pending. */
   readonly dueAt: Date;
@@ -111,12 +114,19 @@ export async function listCalls(
       kind: row.kind,
       src: row.src,
       status: row.status,
-      attempts: row.attempts + earlierAttemptsOf(row.call),
+      // The counter leaves out the attempt that was accepted, except during a lookup.
+      attempts:
+        row.attempts +
+        Number(pendingOf(row) !== undefined && row.leasedBy === null) +
+        earlierAttemptsOf(row.call),
       createdAt: row.createdAt,
       // For a forEach, use the creation time as the start, because its call is leased once to start the items and again
       // to collect their results. The same holds for a child saga.
       startedAt:
-        itemCountsOf(row.items) || awaitedChildOf(row.progress) ? row.createdAt : row.startedAt,
+        itemCountsOf(row.items) || awaitedChildOf(row.progress)
+          ? row.createdAt
+          : (row.acceptedAt ?? row.startedAt),
+      pending: pendingOf(row),
       items: itemCountsOf(row.items),
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
@@ -143,6 +153,15 @@ export function numberAttempts(errors: readonly ShownError[], call: unknown): Sh
     ...error,
     attempt: (error.attempt || at + 1) + earlierAttemptsOf(call),
   }));
+}
+
+export function pendingOf(row: {
+  readonly status: string;
+  readonly acceptedAt: Date | null;
+  readonly pendingUntil: Date | null;
+}): PendingSpan | undefined {
+  const { status, acceptedAt: since, pendingUntil: until } = row;
+  return status === "pending" && since && until ? { since, until } : undefined;
 }
 
 export function itemCountsOf(items: unknown): ItemCounts | undefined {

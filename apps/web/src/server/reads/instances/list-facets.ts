@@ -11,7 +11,7 @@ import {
   sumOfFilter,
 } from "./build-facets.ts";
 import { type ChartName, type InstanceFilter, PHASES, STATUSES } from "./instance-filter.ts";
-import { chooseSource, listChartNames } from "./instance-source.ts";
+import { CALL_STATUSES, chooseSource, isCallStatus, listChartNames } from "./instance-source.ts";
 import type { InstanceSource } from "./matching-instances.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
 import { readRootCondition } from "./root-condition.ts";
@@ -61,31 +61,35 @@ interface Scope {
 
 async function countFacets(scope: Scope, filter: InstanceFilter): Promise<InstanceFacets> {
   const { prisma, charts } = scope;
-  const [statusGroups, attention, states, retrying, stateLabels] = await Promise.all([
+  const [statusGroups, attention, states, ofCalls, stateLabels] = await Promise.all([
     countStatusGroups(scope, filter),
     Promise.all(ATTENTIONS.map((kind) => countAttention(scope, kind, filter))),
     filter.machine ? countStates(scope, filter) : [],
-    countRetrying(scope, filter),
+    Promise.all(CALL_STATUSES.map((is) => countCallStatus(scope, filter, is))),
     labelStates(prisma, selectedCharts(filter, charts)),
   ]);
   const all = statusGroupFacets(statusGroups, charts, filter);
-  const ofRetrying = statusGroupFacets(retrying, charts, filter);
+  const byCalls = statusGroupFacets(ofCalls.flat(), charts, filter);
   return {
-    ...(filter.is === "retrying" ? ofRetrying : all),
-    displayStatuses: [...all.displayStatuses, ...ofRetrying.displayStatuses],
+    ...(isCallStatus(filter.is) ? byCalls : all),
+    displayStatuses: [...all.displayStatuses, ...byCalls.displayStatuses],
     attention,
     states,
     stateLabels,
   };
 }
 
-/** Retrying instances are counted separately, because each also counts under its display status. */
-async function countRetrying(scope: Scope, filter: InstanceFilter): Promise<StatusGroupCount[]> {
+/** Retrying and pending instances are counted separately, because each also counts under its display status. */
+async function countCallStatus(
+  scope: Scope,
+  filter: InstanceFilter,
+  is: (typeof CALL_STATUSES)[number],
+): Promise<StatusGroupCount[]> {
   const { prisma, charts } = scope;
-  const source = await chooseSource(prisma, { ...withoutPlace(filter), is: "retrying" }, charts, {
+  const source = await chooseSource(prisma, { ...withoutPlace(filter), is }, charts, {
     machine: filter.machine,
   });
-  return (await groupRows(scope, source)).map((row) => ({ ...row, displayStatus: "retrying" }));
+  return (await groupRows(scope, source)).map((row) => ({ ...row, displayStatus: is }));
 }
 
 /**
@@ -184,15 +188,15 @@ async function countAttention(
   filter: InstanceFilter,
 ): Promise<Facet> {
   const { prisma, charts } = scope;
-  const isRetrying = filter.is === "retrying";
+  const isOfCalls = isCallStatus(filter.is);
   const source = await chooseSource(
     prisma,
-    { ...withoutPlace(filter), attention: kind, is: isRetrying ? filter.is : undefined },
+    { ...withoutPlace(filter), attention: kind, is: isOfCalls ? filter.is : undefined },
     charts,
     { machine: filter.machine },
   );
   const counts = source.keys ? await groupKeys(scope, source, source.keys) : [];
-  return sumOfFilter(kind, counts, charts, isRetrying ? { ...filter, is: undefined } : filter);
+  return sumOfFilter(kind, counts, charts, isOfCalls ? { ...filter, is: undefined } : filter);
 }
 
 /**

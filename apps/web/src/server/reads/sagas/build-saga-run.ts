@@ -201,7 +201,11 @@ function openActivity(
   if (!calls) return { status: "waiting", attempts, dueAt: timerIn(state, records) };
   const dead = calls.find(({ status }) => status === "dead");
   if (dead) return { status: "paused", attempts, error: dead.errors.at(-1)?.message };
-  const open = calls.filter(({ status }) => status === "pending");
+  const open = calls.filter(({ status, pending }) => status === "pending" && !pending);
+  const [pending] = calls
+    .flatMap((call) => call.pending ?? [])
+    .sort((one, other) => one.until.getTime() - other.until.getTime());
+  if (pending && open.length === 0) return { status: "accepted", attempts, pending };
   const [retried] = open
     .filter(({ errors }) => errors.length > 0)
     .sort((one, other) => one.dueAt.getTime() - other.dueAt.getTime());

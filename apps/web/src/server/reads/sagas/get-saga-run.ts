@@ -9,7 +9,7 @@ import type { SagaModel } from "@sagascope/core/internal/sagas";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
-import { itemCountsOf } from "../instances/list-calls.ts";
+import { itemCountsOf, pendingOf } from "../instances/list-calls.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
 import { listAncestors, readChildren } from "./read-family.ts";
@@ -53,6 +53,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
       isInFlight: row.status === "pending" && row.leasedUntil !== null && row.leasedUntil > now,
       errors: row.errors as unknown as CallRecord["errors"],
       items: itemCountsOf(row.items),
+      pending: pendingOf(row),
     }),
   );
   const built = buildSagaRun(

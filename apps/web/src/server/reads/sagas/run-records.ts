@@ -1,7 +1,7 @@
 import type { ErrorRecord, LedgerEntry } from "@sagascope/core";
 import { itemIndexOf, type SagaPosition } from "@sagascope/core/internal";
 import type { ModelStep, SagaModel } from "@sagascope/core/internal/sagas";
-import type { ItemCounts } from "./saga-run.ts";
+import type { ItemCounts, PendingSpan } from "./saga-run.ts";
 
 export interface CallRecord {
   readonly step: string;
@@ -16,6 +16,9 @@ export interface CallRecord {
   readonly finishedAt: Date | null;
   readonly dueAt: Date;
   readonly isInFlight: boolean;
+  /** When its provider accepted it, to finish it later. From then on, `startedAt` is that of its latest lookup. */
+  readonly acceptedAt?: Date | null;
+  readonly pending?: PendingSpan | undefined;
   readonly errors: readonly ErrorRecord[];
   readonly items: ItemCounts | undefined;
 }

@@ -2,7 +2,10 @@ import type { Disposition } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
 import type { RelatedInstance } from "../instances/related-instances.ts";
 
-/** How far a step, or its compensation, has come. `stopped`: the saga was cancelled or terminated there. */
+/**
+ * How far a step, or its compensation, has come. `accepted`: pending at its provider. `stopped`: the saga was cancelled or
+ * terminated there.
+ */
 export type StepStatus =
   | "pending"
   | "notRun"
@@ -10,14 +13,21 @@ export type StepStatus =
   | "queued"
   | "running"
   | "waiting"
+  | "accepted"
   | "retrying"
   | "paused"
   | "done"
   | "failed"
   | "stopped";
 
-/** What became of a ledger entry. `pending`: unknown until a call or reply ends. */
-export type Effect = Disposition | "pending" | "confirmed";
+/** What became of a ledger entry. `pending`: unknown until a call or reply ends. `accepted`: until its provider has finished it. */
+export type Effect = Disposition | "pending" | "accepted" | "confirmed";
+
+/** When a provider accepted a call that it has not finished, and the call's deadline. */
+export interface PendingSpan {
+  readonly since: Date;
+  readonly until: Date;
+}
 
 /** A step or its compensation. */
 export interface Activity {
@@ -28,6 +38,8 @@ export interface Activity {
   readonly error?: string | undefined;
   /** When the backoff, sleep or timeout ends. */
   readonly dueAt?: Date | undefined;
+  /** Set while it is `accepted`. For a `forEach`, the times of the item that is due first. */
+  readonly pending?: PendingSpan | undefined;
 }
 
 /**
@@ -35,7 +47,7 @@ export interface Activity {
  * item or compensation, whose start times are not stored.
  */
 export interface Span {
-  readonly kind: "waiting" | "retrying" | "running" | "failed" | "compensating";
+  readonly kind: "waiting" | "retrying" | "pending" | "running" | "failed" | "compensating";
   readonly fromMs: number;
   readonly toMs: number;
 }

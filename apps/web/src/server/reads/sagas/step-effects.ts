@@ -10,6 +10,7 @@ const ORDER: Record<Effect, number> = {
   "child-missing": 1,
   applied: 2,
   pending: 3,
+  accepted: 3,
   "step-skipped": 4,
   "compensation-skipped": 5,
   resolved: 6,
@@ -26,6 +27,7 @@ export function effectOf(entry: LedgerEntry): Effect {
   const disposition = dispositionOf(entry);
   const isOpen = entry.isPending && entry.deadLetterId === undefined;
   if (disposition !== "unknown") return disposition;
+  if (entry.pending) return "accepted";
   if (isOpen) return "pending";
   return awaitsDecision(entry) ? "confirmed" : disposition;
 }

@@ -30,7 +30,14 @@ export function timingOf(
       isIn(states, path) ? [between(at, history[index + 1]?.at ?? until)] : [],
     );
   const lifeOf = (call: CallRecord): Interval => between(call.createdAt, call.finishedAt ?? until);
+  const retriesOf = (call: CallRecord): Interval =>
+    between(call.createdAt, call.acceptedAt ?? call.finishedAt ?? until);
+  const pendingTimeOf = (call: CallRecord): Interval[] => {
+    const end = call.pending ? until : (endOfLastAttempt(call) ?? until);
+    return call.acceptedAt ? [between(call.acceptedAt, end)] : [];
+  };
   const lastAttemptOf = (call: CallRecord): Interval[] => {
+    if (call.acceptedAt) return []; // a lookup is no attempt
     const end = call.isInFlight ? until : endOfLastAttempt(call);
     return call.startedAt && end ? [between(call.startedAt, end)] : [];
   };
@@ -48,7 +55,8 @@ export function timingOf(
     isAwaitingAttempt || attemptStarts.some((startMs) => startMs > fromMs);
   const parts: Record<Span["kind"], readonly Interval[]> = {
     waiting: [...staysIn(step.state), ...backoff, ...own.map(lifeOf)],
-    retrying: [...backoff.filter(leadsToAttempt), ...own.filter(isRetried).map(lifeOf)],
+    retrying: [...backoff.filter(leadsToAttempt), ...own.filter(isRetried).map(retriesOf)],
+    pending: own.flatMap(pendingTimeOf),
     running: own.filter(isSound).flatMap(lastAttemptOf),
     failed: own.filter((call) => !isSound(call)).flatMap(lastAttemptOf),
     compensating: [

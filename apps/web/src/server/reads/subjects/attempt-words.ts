@@ -2,7 +2,8 @@ import type { Answer } from "@sagascope/core";
 import type { DescribedLetter } from "@sagascope/core/internal";
 import { serviceOfGroup, stepOfCompensation } from "@sagascope/core/internal/sagas";
 import { FINDINGS } from "@/lib/answer-words.ts";
-import { LOOKUP_OUTCOMES } from "@/lib/replay-outcomes.ts";
+import { asksOnly } from "@/lib/asks-only.ts";
+import { LOOKUP_OUTCOMES, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import { sentence } from "@/lib/sentence.ts";
 
 /** What an operator did, why, and with which result. */
@@ -44,6 +45,7 @@ export interface StoredAttempt extends Pick<Attempt, "id" | "at" | "actor"> {
         readonly outcome: string;
         /** The descendant that it was passed on to. */
         readonly cause?: Key;
+        readonly checks?: Parameters<typeof asksOnly>[0];
         readonly refusals?: readonly string[];
         readonly error?: { readonly message: string };
         readonly effects?: readonly { readonly ref: string; readonly src: string }[];
@@ -65,7 +67,6 @@ interface Context {
 const VERBS: Readonly<Record<string, string>> = {
   compensate: "Cancel and compensate",
   cancel: "Terminate",
-  retry: "Retry now",
   "put-back": "Put back the dead letter",
 };
 
@@ -90,6 +91,7 @@ export function wordAttempt(row: StoredAttempt, context: Context): Attempt {
   const failure = failureOf(row, context);
   const isRunning = status === "waiting" || status === "running";
   const success =
+    (report?.outcome === "pending" ? REPLAY_OUTCOMES.pending.real : undefined) ??
     LOOKUP_OUTCOMES[report?.outcome ?? ""] ??
     (report?.outcome === "processed" && row.kind === "replay" ? "succeeded" : "applied");
   return {
@@ -141,6 +143,8 @@ function actionOf(
       return called || call ? `Retry ${called ?? callWords(call ?? "")}` : "Resume";
     case "skip":
       return `Skip ${call === undefined ? "the call" : callWords(call)}${finding}`;
+    case "retry":
+      return asksOnly(report?.checks ?? []) ? "Ask now" : "Retry now";
     case "send":
       return `Send ${event}`;
     default:

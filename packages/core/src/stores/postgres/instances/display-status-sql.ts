@@ -179,6 +179,7 @@ export const STORED_AS = {
   compensating: { statuses: ["active"], phases: ["compensating"] },
   active: { statuses: ["active"], phases: ["running"] },
   retrying: { statuses: ["active"], phases: ["running", "compensating", "failed"] },
+  pending: { statuses: ["active"], phases: ["running", "compensating", "failed"] },
   terminated: { statuses: ["cancelled"], phases: ["cancelled"] },
   compensated: { statuses: ["done"], phases: ["compensated"] },
   cancelled: { statuses: ["cancelled"], phases: ["cancelled"] },

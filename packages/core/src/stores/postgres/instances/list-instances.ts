@@ -15,6 +15,7 @@ import {
   STORED_AS,
   UNKNOWN_OUTCOME_KEYS,
 } from "./display-status-sql.ts";
+import { PENDING_KEYS } from "./pending-sql.ts";
 import {
   listEffectRemains,
   remainsSql,
@@ -39,6 +40,7 @@ const listText = (join: string, condition = "true"): string => `
 
 const LIST_INSTANCES = listText("");
 const LIST_RETRYING = listText(`JOIN (${RETRYING_KEYS}) k USING (machine_id, subject)`);
+const LIST_PENDING = listText(`JOIN (${PENDING_KEYS}) k USING (machine_id, subject)`);
 
 const LIST_IN_DOUBT = listText(
   `JOIN (${UNKNOWN_OUTCOME_KEYS}) k USING (machine_id, subject)`,
@@ -86,14 +88,7 @@ export async function listInstances(
     readonly limit: number;
   },
 ): Promise<readonly ListedInstance[]> {
-  const [text, is] =
-    filter.is === "retrying"
-      ? [LIST_RETRYING]
-      : filter.is === "in_doubt"
-        ? [LIST_IN_DOUBT, "completed" as const]
-        : filter.is === "effect_remains"
-          ? [LIST_OF_KEYS]
-          : [LIST_INSTANCES, filter.is];
+  const [text, is] = queryOf(filter.is);
   const keys = filter.is === "effect_remains" ? await listEffectRemains(sql) : undefined;
   const rows = await sql.query<
     Omit<ListedInstance, "retries" | "remains"> & WithStoredRetries & WithStoredRemains
@@ -107,6 +102,24 @@ export async function listInstances(
     ...(keys ? [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)] : []),
   ]);
   return withRemains(sql, await maskRetries(sql, rows));
+}
+
+/** The statement for a filter's status, and the display status that it must check. */
+function queryOf(
+  is: FilterStatus | undefined,
+): readonly [text: string, is?: DisplayStatus | undefined] {
+  switch (is) {
+    case "retrying":
+      return [LIST_RETRYING];
+    case "pending":
+      return [LIST_PENDING];
+    case "in_doubt":
+      return [LIST_IN_DOUBT, "completed"];
+    case "effect_remains":
+      return [LIST_OF_KEYS];
+    default:
+      return [LIST_INSTANCES, is];
+  }
 }
 
 /** The instances of all machines for one subject. */
