@@ -161,6 +161,7 @@ function ActionBody({
           command={command}
           confirmation={{
             ...displayOf(kind),
+            ...(kind === "retry" && isAsking && { kind: "solid" }),
             hint: "The action runs exactly as the dry run showed, or not at all.",
           }}
           buttons={

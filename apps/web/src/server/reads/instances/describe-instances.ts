@@ -4,6 +4,7 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { readLabels } from "../charts/chart-labels.ts";
+import { pendingOf } from "./list-calls.ts";
 import { type Key, keysQuery } from "./matching-instances.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 import { readFamilies } from "./root-condition.ts";
@@ -76,6 +77,8 @@ export async function describeInstances(
         dueAt: true,
         leasedUntil: true,
         queue: true,
+        acceptedAt: true,
+        pendingUntil: true,
       },
       take: rowsMax,
     }),
@@ -124,9 +127,12 @@ export async function describeInstances(
       ...(ofChildren && { childLetters: ofChildren.letters }),
       nextDueAt: earliest([
         ...ownTimers,
-        ...ownEffects.filter(
-          (call) => isWaiting(call, now) && (!call.isLimited || call.dueAt > now),
-        ),
+        ...ownEffects.flatMap((call) => {
+          // A pending call counts down to its deadline, because a lookup that finds no news does not refresh the list.
+          const dueAt = pendingOf(call)?.until;
+          if (dueAt) return { dueAt };
+          return isWaiting(call, now) && (!call.isLimited || call.dueAt > now) ? call : [];
+        }),
       ]),
     };
   });

@@ -89,7 +89,9 @@ async function countCallStatus(
   const source = await chooseSource(prisma, { ...withoutPlace(filter), is }, charts, {
     machine: filter.machine,
   });
-  return (await groupRows(scope, source)).map((row) => ({ ...row, displayStatus: is }));
+  // Counted under `is`, which spares computing each row's display status.
+  const statuses = { ...scope.statuses, sql: Prisma.sql`${is}::text` };
+  return groupRows({ ...scope, statuses }, source);
 }
 
 /**

@@ -89,6 +89,8 @@ it("the console and the CLI list the instances with a pending call, each once an
     "items-1 active",
     "undo-1 compensating",
   ]);
+  const deadline = (await payOf("items"))?.pending?.until;
+  expect(rows.find(({ subject }) => subject === "items-1")?.nextDueAt).toEqual(deadline);
   const { displayStatuses } = await api().instances.facets({ filter: {} });
   expect(displayStatuses).toContainEqual({ value: "pending", count: 2, atLeast: false });
   const { stdout } = await cli("instances", "list", "--status", "pending");
