@@ -1,6 +1,6 @@
 /**
  * Throw this from a step or compensation that its provider has accepted but not finished, such as a payment that waits for
- * 3-D Secure. The engine then asks the lookup until it decides, and never sends the call again. The step must declare `pendingMs`,
+ * 3-D Secure. The engine then asks the lookup until it decides instead of sending the call again. The step must declare `pendingMs`,
  * or `compensatePendingMs` for its compensation; otherwise this is an ordinary error with an unknown outcome.
  */
 export class PendingError extends Error {

@@ -8,6 +8,10 @@ import { TIMEOUT_MS, type Trouble } from "./troubles.ts";
 
 /** Longer than a worker postpones work, and much shorter than a timeout. */
 const PAUSE_MS = 600;
+/** These families share the rounds before and after their races. With more, each round renews too many waiting calls. */
+const FAMILIES_AT_ONCE = 40;
+/** A job has issued its one command by the end of its race, and would otherwise be polled in every later round. */
+const END_JOBS = "UPDATE sagascope.replay_job SET state = 'done', open = 0 WHERE state <> 'done'";
 
 /**
  * The bank answers no new request from the start of the first move until both have landed, so that a move is not
@@ -59,13 +63,22 @@ export async function bringIntoTrouble(
   return families;
 }
 
-/** The families share the rounds before and after their races, which is most of the work. */
 export async function playAll(
   stage: Stage,
   trouble: Trouble,
   plays: readonly Play[],
 ): Promise<readonly Played[]> {
-  if (plays.length === 0) return [];
+  const played: Played[] = [];
+  for (let at = 0; at < plays.length; at += FAMILIES_AT_ONCE)
+    played.push(...(await playTogether(stage, trouble, plays.slice(at, at + FAMILIES_AT_ONCE))));
+  return played;
+}
+
+async function playTogether(
+  stage: Stage,
+  trouble: Trouble,
+  plays: readonly Play[],
+): Promise<readonly Played[]> {
   const families = await bringIntoTrouble(stage, trouble, plays.length);
   const members = await stage.read(families);
   const prepared = [];
@@ -81,6 +94,7 @@ export async function playAll(
   for (const { family, play, starts } of prepared) {
     family.account.asked = family.account.waiting?.pop();
     results.push({ family, ...(await playOne(family, play, starts)) });
+    if (play.moves[1].kind === "job") await stage.backend.pool.query(END_JOBS);
   }
   const pause = () => stage.backend.advance(PAUSE_MS).then(stage.run);
   await pause();
