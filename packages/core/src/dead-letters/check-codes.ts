@@ -29,6 +29,7 @@ const CHECK_CODES = {
   "Original call": "original_call",
   Parent: "parent",
   Pause: "pause",
+  "Pending call": "pending_call",
   Pivot: "pivot",
   "Published events": "published_events",
   Reason: "reason",

@@ -125,11 +125,13 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
     await land(1 - first);
   };
   let crossing: Promise<void> | undefined;
+  // An answer to the held move's own calls would be a third writer, which neither sequential order has.
+  const hasOwnCalls = first === 1 && held !== undefined && Boolean(account.waiting?.length);
   if (held !== undefined) {
     crossing = other();
     await hold?.outlast(crossing);
   }
-  const hasCalls = Boolean(account.waiting?.length);
+  const hasCalls = !hasOwnCalls && Boolean(account.waiting?.length);
   if (servesBetween) {
     serve(account);
     await stage.run();

@@ -10,6 +10,8 @@ export type InstanceOutcome =
   | "ignored"
   /** A service call is being retried; the final outcome follows when it ends. */
   | "retrying"
+  /** The provider has accepted the call, and decides later. */
+  | "pending"
   | "dead_lettered"
   /** The call was aborted before its service responded. */
   | "cancelled"

@@ -35,8 +35,8 @@ export function keysOfRetry(situation: ActionContext): readonly string[] {
 }
 
 /**
- * End the backoff of an instance's steps and calls, and bring the lookups of its pending calls forward. This only moves due times: the engine makes each attempt as it
- * would have later, under the same limits, and after any event that was stored before.
+ * End the backoff of an instance's steps, calls and lookups of pending calls. This only moves due times: the engine makes
+ * each attempt as it would have later, under the same limits, and after any event that was stored before.
  */
 export function planRetry(situation: ActionContext): InstancePlan {
   const { command, action, instance, lookup } = situation;
@@ -110,9 +110,9 @@ function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): F
   if (last.length > 0)
     return finding("Retry", "warning", `this starts the last attempt of ${last.join(", ")}`);
   if (backoffs.length === 0) return finding("Retry", "refusal", whyNothingWaits(situation));
-  const detail = backoffs.every(({ isPending }) => isPending)
-    ? "this asks the provider now, and uses no attempt"
-    : "the next attempt starts early, and counts towards the limit of attempts";
+  if (backoffs.every(({ isPending }) => isPending))
+    return finding("Pending call", "fine", "this asks the provider now, and sends nothing again");
+  const detail = "the next attempt starts early, and counts towards the limit of attempts";
   return finding("Retry", "fine", detail);
 }
 
@@ -129,8 +129,8 @@ function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionCo
   const [child] = calls.flatMap(({ call }) => awaitedChildOf(call.progress) ?? []);
   if (child !== undefined)
     return `it waits for the child saga '${child.machineId}': retry that instead`;
-  const pending = calls.find(({ kind }) => kind === "invoke");
-  return pending === undefined
+  const open = calls.find(({ kind, pending }) => kind === "invoke" || pending);
+  return open === undefined
     ? "no call is waiting for a retry: diagnose the instance to see what would help"
-    : `'${callLabel(pending.ref)}' is already running or due: wait for it`;
+    : `${open.pending ? "the lookup of " : ""}'${callLabel(open.ref)}' is already running or due: wait for it`;
 }

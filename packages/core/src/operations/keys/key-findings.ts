@@ -27,12 +27,15 @@ export interface Repeat {
   readonly isChecked?: boolean | undefined;
 }
 
-/** When each call's oldest key was first sent, and what its age means. Keys that were turned away need neither. */
+/** When each call's oldest key was first sent, and what its age means. Keys that were turned away need neither, and pending ones are not sent. */
 export function keyFindings(keys: readonly RepeatedKey[], repeat: Repeat): readonly Finding[] {
   const open = keys
     .filter(({ history }) => history.mayHaveTakenEffect || history.isRefused)
     .toSorted((one, other) => other.history.ageMs - one.history.ageMs);
-  const oldest = open.filter((key) => open.find(({ name }) => name === key.name) === key);
+  const sent = open.filter(
+    ({ history, policy }) => predictKey(history, policy).decision !== "wait",
+  );
+  const oldest = sent.filter((key) => sent.find(({ name }) => name === key.name) === key);
   // The answer for a `forEach` is about the items that have reported no success.
   const isForOthers = open.some(({ history }) => !history.hasSucceeded);
   const verdicts = open.flatMap(
