@@ -1,6 +1,7 @@
 import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
 import { isJsonObject, MAX_JSON_DEPTH } from "../kernel/json.ts";
+import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
@@ -8,7 +9,6 @@ import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import { hasReturned, UnstorableResultError } from "../planner/errors.ts";
-import { uuidOfKey } from "../planner/idempotency-key.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";

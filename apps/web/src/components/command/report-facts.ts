@@ -1,8 +1,7 @@
-import { asksOnly } from "@/lib/asks-only.ts";
 import { delayWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
-import { actionsOf, type Report, runsCompensation } from "./report-format.ts";
+import { actionsOf, asksOnly, type Report, runsCompensation } from "./report-format.ts";
 
 const NOTHING: NonNullable<Report["ended"]> = { calls: [], timers: [] };
 
@@ -45,7 +44,7 @@ export function factLines(report: Report): readonly FactLine[] {
       moved.map(({ from, to }) => `${from} to ${to}`),
     ),
     ...list(
-      asksOnly(report.checks) ? would("ask about", "Asks about") : would("call", "Calls"),
+      asksOnly(report) ? would("ask about", "Asks about") : would("call", "Calls"),
       effects.map(({ src }) => src),
     ).map((line) => ({ ...line, note: callNote(report) })),
     ...list(would("end", "Ended"), [

@@ -146,3 +146,8 @@ function describeCondition(
   const isFallback = all.some((other) => other.when === when && other.transitions[0]?.guard);
   return isFallback ? `${words} and no guard passes` : words;
 }
+
+/** Whether the report of a `retry` command is about pending calls alone, so that it only runs their lookups. */
+export function asksOnly({ checks }: Report): boolean {
+  return checks.some((check) => checkCodeOf(check) === "pending_call");
+}

@@ -1,9 +1,14 @@
 import { checkCodeOf, isLookupOutcome, LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
-import { asksOnly } from "@/lib/asks-only.ts";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
-import { type CommandAnswer, changeOf, type Report, runsCompensation } from "./report-format.ts";
+import {
+  asksOnly,
+  type CommandAnswer,
+  changeOf,
+  type Report,
+  runsCompensation,
+} from "./report-format.ts";
 
 /** A real run's verdict. Its report says only what the command started, so the result of that work takes precedence. */
 export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "repair">): Verdict {
@@ -199,7 +204,7 @@ export function instanceVerdict(report: Report): Verdict {
   const { dryRun, outcome } = report;
   const say = (dry: string, real: string) => (dryRun ? dry : real);
   const unchanged = say("Nothing would be changed.", "Nothing was changed.");
-  if (outcome === "processed" && asksOnly(report.checks))
+  if (outcome === "processed" && asksOnly(report))
     return {
       title: say("Would ask the provider", "Asked the provider"),
       detail: "The call stays pending unless the provider has finished it.",

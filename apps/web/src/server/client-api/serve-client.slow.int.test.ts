@@ -87,7 +87,9 @@ const deposit = sagaBuilder("deposit")
         : { found: "pending" },
   })
   .machine();
-const stay = sagaBuilder("stay").step("pay", { invoke: deposit, input: () => ({}) }).machine();
+const stay = sagaBuilder("stay")
+  .step("pay", { invoke: deposit, input: () => ({}) })
+  .machine();
 const review = sagaBuilder<object, { type: "YES" } | { type: "NO"; password: string }>("review")
   .waitFor("verdict", { event: "YES", rejectEvent: "NO", timeoutMs: 3_600_000 })
   .machine();

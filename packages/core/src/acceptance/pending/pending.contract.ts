@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { uuidOfKey } from "../../kernel/key-uuid.ts";
 import { PendingError } from "../../kernel/pending-error.ts";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
-import { uuidOfKey } from "../../planner/idempotency-key.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";

@@ -1,12 +1,16 @@
 // The requests that the bank accepts at once and decides later, and the webhooks with which it reports on them.
 import type { Behaviour } from "./behaviours.ts";
-import type { Request } from "./providers.ts";
 import { createDice, DELAY_TICKS_MAX } from "./scenario.ts";
 
 /** By how many ticks the webhooks of a decision miss it: they are lost, on time, doubled, early or late. */
 const WEBHOOKS = [[], [0], [0], [0, 0, 1], [-1], [-7, 0], [2]];
 
-export interface PendingBank {
+interface Keyed {
+  readonly key: string;
+  behaviour: Behaviour;
+}
+
+export interface PendingBank<Request extends Keyed> {
   /**
    * How the bank treats a request of a step that `pends`.
    *
@@ -23,11 +27,11 @@ export interface PendingBank {
 }
 
 /** @param unapplied - the requests that have yet to take effect */
-export function createPendingBank(
+export function createPendingBank<Request extends Keyed>(
   seed: number,
   unapplied: Set<Request>,
   after: (ticks: number, run: () => void) => void,
-): PendingBank {
+): PendingBank<Request> {
   const accepted = new Map<string, Request>();
   const webhooks: Request[] = [];
   const refuse = (request: Request | undefined): void => {

@@ -74,7 +74,7 @@ export interface Entry {
 }
 
 /** A bank, a warehouse and a courier. Each applies an idempotency key once, but the warehouse forgets a key that it has undone. */
-export interface Providers extends Pick<PendingBank, "abort" | "takeWebhooks"> {
+export interface Providers extends Pick<PendingBank<Request>, "abort" | "takeWebhooks"> {
   /** Resolves when the provider answers, with the behaviour to pass to `readAnswer`. */
   call(
     caller: Caller,

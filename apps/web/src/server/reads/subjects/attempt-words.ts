@@ -2,7 +2,6 @@ import type { Answer } from "@sagascope/core";
 import type { DescribedLetter } from "@sagascope/core/internal";
 import { serviceOfGroup, stepOfCompensation } from "@sagascope/core/internal/sagas";
 import { FINDINGS } from "@/lib/answer-words.ts";
-import { asksOnly } from "@/lib/asks-only.ts";
 import { LOOKUP_OUTCOMES, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import { sentence } from "@/lib/sentence.ts";
 
@@ -45,7 +44,7 @@ export interface StoredAttempt extends Pick<Attempt, "id" | "at" | "actor"> {
         readonly outcome: string;
         /** The descendant that it was passed on to. */
         readonly cause?: Key;
-        readonly checks?: Parameters<typeof asksOnly>[0];
+        readonly checks?: readonly { readonly code?: string }[];
         readonly refusals?: readonly string[];
         readonly error?: { readonly message: string };
         readonly effects?: readonly { readonly ref: string; readonly src: string }[];
@@ -144,7 +143,7 @@ function actionOf(
     case "skip":
       return `Skip ${call === undefined ? "the call" : callWords(call)}${finding}`;
     case "retry":
-      return asksOnly(report?.checks ?? []) ? "Ask now" : "Retry now";
+      return report?.checks?.some(({ code }) => code === "pending_call") ? "Ask now" : "Retry now";
     case "send":
       return `Send ${event}`;
     default:
