@@ -66,6 +66,8 @@ export interface AcceptedCall {
   readonly data: JsonValue | undefined;
   /** Whether its lookup is running, or is due after a hint. */
   readonly isAsking: boolean;
+  /** Whether its saga has marked it as no longer needed. A call with a limit is not marked. */
+  readonly isWithdrawn: boolean;
 }
 
 /** The database operations that a client needs. */

@@ -61,6 +61,8 @@ export type StepOutcome<Result = unknown> =
       /** When it was accepted, and its deadline, in ISO 8601. */
       readonly since: string;
       readonly until: string;
+      /** Set if the saga is cancelled or has failed elsewhere, and waits for the call only to undo it. A pivot may still complete it. */
+      readonly isStopping?: true;
     }
   /** Its `when` was false. */
   | { readonly status: "skipped" }

@@ -2,8 +2,10 @@
 
 import type { Chart } from "../charts/chart.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { isJsonObject } from "../kernel/json.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import { leavesOf } from "../ports/ledger-standing.ts";
+import type { InstanceRecord } from "../ports/records.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
 import { SAGA_STATES } from "../sagas/saga-names.ts";
 import { isStepState, isTerminated } from "../sagas/saga-state.ts";
@@ -47,21 +49,38 @@ export function mayHaveTakenEffect(ledger: readonly LedgerEntry[], step: string)
   );
 }
 
-/** The first pending call of a step, of its items or of its children, and whether a lookup is about to report on any of them. */
+/**
+ * The first pending call of a step, of its items or of its children, and whether a lookup is about to report on any of them.
+ * A child that has failed may also wait for a pending compensation, whose data is not the step's.
+ */
 export function findPendingOutcome(
+  instance: Pick<InstanceRecord, "snapshot" | "states">,
   ledger: readonly LedgerEntry[],
   accepted: readonly AcceptedCall[],
   step: string,
 ): { readonly outcome: StepOutcome; readonly isAsking: boolean } | undefined {
   const byKey = new Map(accepted.map((call) => [call.key, call]));
-  const calls = entriesOf(ledger, step).flatMap(({ key = "", pending }) => {
+  const calls = entriesOf(ledger, step).flatMap(({ key = "", pending, compensation }) => {
     const call = byKey.get(key);
-    return call && pending ? { ...call, pending } : [];
+    return pending && (call ?? compensation) ? { call, pending } : [];
   });
   if (calls[0] === undefined) return undefined;
+  const { cancellation, failures } = Object(Object(instance.snapshot).context);
+  const hasFailedSibling = Object.keys(failures ?? {}).some((name) =>
+    instance.states.some((one) => one.endsWith(`.${name}.failed`)),
+  );
+  const isStopping =
+    isJsonObject(cancellation) ||
+    hasFailedSibling ||
+    calls.some(({ call }) => call?.isWithdrawn ?? true);
   return {
-    outcome: { status: "pending", data: calls[0].data, ...calls[0].pending },
-    isAsking: calls.some(({ isAsking }) => isAsking),
+    outcome: {
+      status: "pending",
+      data: calls[0].call?.data,
+      ...calls[0].pending,
+      ...(isStopping && { isStopping }),
+    },
+    isAsking: calls.some(({ call }) => call?.isAsking),
   };
 }
 

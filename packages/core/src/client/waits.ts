@@ -41,16 +41,18 @@ export async function waitForStep(
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal | undefined },
 ): Promise<StepOutcome> {
   let pending: StepOutcome | undefined;
-  const isPending = async (): Promise<boolean> => {
+  const isPending = async (
+    instance: NonNullable<InstanceReading["instance"]>,
+  ): Promise<boolean> => {
     const accepted = await store.findAccepted(key);
     const saga = accepted.length > 0 ? await store.readLedger(key) : undefined;
-    const found = saga && findPendingOutcome(saga.ledger, accepted, step);
+    const found = saga && findPendingOutcome(instance, saga.ledger, accepted, step);
     pending = found?.outcome;
     return found?.isAsking === false;
   };
   const isEnough = async (one: InstanceReading): Promise<boolean> =>
     outcomeInSnapshot(one, step) !== undefined ||
-    (one.instance?.status === "active" && isPending());
+    (one.instance?.status === "active" && isPending(one.instance));
   const reading = await settling.wait(key, timeoutMs, signal, isEnough);
   const ended = outcomeInSnapshot(reading, step);
   if (ended?.status === "failed") {

@@ -219,8 +219,10 @@ export function outcomeOfGroup(
       : `${countOfItems(failed.length, total)} failed: ${named.join("; ")}${failed.length > NAMED_MAX ? "; …" : ""}`;
   const errors = failed.map((item) => item.errors.at(-1));
   const isReported = errors.every((error) => error?.child?.isReported);
-  const child = errors[0]?.child && { ...errors[0].child, isReported };
-  return { kind: "failed", error: new ItemsFailedError(message, errors[0], child) };
+  // A pending item is refused as a result of another's failure, which aborts it.
+  const cause = errors.find((error) => error?.code !== "LOOKUP_REFUSED") ?? errors[0];
+  const child = cause?.child && { ...cause.child, isReported };
+  return { kind: "failed", error: new ItemsFailedError(message, cause, child) };
 }
 
 function outcomeOfItem(item: ItemRecord, isReadOnly: boolean): ItemOutcome<JsonValue> {

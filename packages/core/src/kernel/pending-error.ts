@@ -12,7 +12,7 @@ export class PendingError extends Error {
   /** @param data - JSON of up to 64 KiB, such as a redirect URL. `client.step` returns it, and lookups receive it as `progress`. */
   constructor(data?: unknown) {
     super(
-      "the provider has not finished the call; declare pendingMs or compensatePendingMs to wait for it",
+      "the provider has not finished the call; to wait for it, a step declares pendingMs or compensatePendingMs, and its lookup returns { found: 'pending' }",
     );
     this.#data = data;
   }

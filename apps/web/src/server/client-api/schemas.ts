@@ -168,6 +168,10 @@ const stepOutcome = z.union([
   pendingTimes.extend({
     status: z.literal("pending"),
     data: z.unknown().optional().describe(`The data of its PendingError or lookup. ${MASKED}`),
+    isStopping: z
+      .literal(true)
+      .optional()
+      .describe("Set if the saga is cancelled or has failed elsewhere."),
   }),
   z.object({ status: z.literal("skipped") }),
   z.object({ status: z.literal("failed"), failure: sagaFailure, mayHaveTakenEffect: z.boolean() }),

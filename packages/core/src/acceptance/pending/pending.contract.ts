@@ -221,6 +221,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
         await shop.pass(DAY_MS);
         expect([bank.aborted.length, await shop.state()]).toEqual([2, { steps: "charge" }]);
         expect(bank.asked.at(-1)?.firstSentAt).toEqual(since);
+        expect(await shop.step()).toMatchObject({ status: "pending", isStopping: true });
 
         bank.finish("applied");
         await shop.wake();
@@ -275,6 +276,36 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       expect([await shop.state(), await shop.letters()]).toEqual(["failed", []]);
     });
 
+    it("that cannot stop a call shows in client.step, once a sibling has failed", async () => {
+      const { bank, charge, refund } = createSlowBank();
+      bank.canAbort = false;
+      const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1_000, jitter: "none" });
+      const limited = { ...charge, ...refund, limit: { concurrency: 1 } };
+      const order = reserved().parallel("both", { charge: limited, pack: { invoke: lost, retry } });
+      const shop = await openShop(await openBackend(), order.machine());
+      await shop.start();
+      expect(await shop.step()).not.toHaveProperty("isStopping");
+      await shop.pass(1_000);
+      expect(await shop.step()).toMatchObject({ status: "pending", isStopping: true });
+    });
+
+    it("of an item does not hide the failure that caused it", async () => {
+      const { bank, charge, refund } = createSlowBank();
+      bank.canAbort = false;
+      const invoke = (call: Parameters<typeof charge.invoke>[0] & { item: number }) =>
+        call.item === 1 ? charge.invoke(call) : declines();
+      const each = { ...charge, ...refund, invoke, items: () => [1, 2], concurrency: 2 };
+      const shop = await openShop(
+        await openBackend(),
+        reserved().forEach("charge", each).machine(),
+      );
+      await shop.start();
+      expect(await shop.step()).toMatchObject({ status: "pending", isStopping: true });
+      bank.finish("refused");
+      await shop.wake();
+      expect(await shop.step()).toMatchObject({ failure: { type: "NonRetryableError" } });
+    });
+
     it("loses to a pivot that succeeds", async () => {
       const { bank, charge } = createSlowBank();
       const order = reserved()
@@ -311,6 +342,11 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       data: { url: `https://bank.example/${bank.sent[1]}` },
     });
     await shop.cancel();
+    expect(await shop.step()).toMatchObject({
+      status: "pending",
+      data: undefined,
+      isStopping: true,
+    });
     bank.finish("applied");
     await shop.wake();
     expect([...bank.statuses.values()]).toEqual(["applied", "refused", "applied"]);

@@ -5,9 +5,11 @@ import { timeBudgetOf } from "../../ports/time-budget-of.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { addedOptionsOf } from "../../sagas/added-options.ts";
 import { findChangedStep } from "../../sagas/changed-steps.ts";
+import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { assertVerified } from "../../testing/kit/assert-verified.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
+import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 import { openMemoryBackend } from "../simulation/memory-backend.ts";
 import { pendingContract } from "./pending.contract.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
@@ -80,3 +82,26 @@ it("the test kit waits for a step, awaits the lookup after a hint, and verifies 
   if (outcome.status === "succeeded") expectTypeOf(outcome.result.id).toEqualTypeOf<string>();
   assertVerified(project);
 });
+
+it.each(["refused", "expired", "aborted for a sibling"])(
+  "a saga whose pending call is %s replays consistently",
+  async (end) => {
+    const { bank, charge } = createSlowBank();
+    const retry = new RetryPolicy({ maxAttempts: 2 });
+    const pack = async () =>
+      end === "aborted for a sibling" ? Promise.reject(new Error("jammed")) : 1;
+    const order = sagaBuilder("order")
+      .parallel("both", {
+        charge: { ...charge, retry, pendingMs: MINUTE_MS },
+        pack: { invoke: pack },
+      })
+      .machine();
+    const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }));
+    await engine.client.start(order, "o-1", {});
+    await engine.advance(1_000);
+    if (end === "refused") bank.finish("refused");
+    await engine.advance(2 * MINUTE_MS);
+    expect((await engine.client.get(order, "o-1"))?.value).toBe("failed");
+    await assertReplayConsistent(engine, "order", "o-1");
+  },
+);

@@ -93,7 +93,7 @@ function planCallAgain(
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
   const repeat = { instance, call, letter, child, parent: situation.family?.parent };
   const repeated = lookup.kind === "found" ? predictRepeat(lookup.runtime, repeat) : undefined;
-  const detail = `'${callLabel(call.src)}' had stopped retrying and is called again`;
+  const detail = `'${callLabel(call.src)}' had stopped retrying and is resumed`;
   const base = reportOf(situation, [
     ...commonFindings(situation),
     ...(call.kind === "action" ? [] : [activeFinding(situation)]),

@@ -40,7 +40,7 @@ export function mustStop(runtime: MachineRuntime, position: Position, step: stri
  * waits for all its steps, and unlike an ordinary call, these may never end by themselves.
  */
 export function isStoppedBySibling(
-  { saga }: MachineRuntime,
+  { saga }: Pick<MachineRuntime, "saga">,
   position: Pick<Position, "states">,
   step: string,
 ): boolean {

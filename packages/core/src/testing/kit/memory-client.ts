@@ -13,7 +13,7 @@ import { createStoreClient } from "../../client/store-client.ts";
 import { START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
-import { WITHDRAWN_QUEUE } from "../../ports/call-limits.ts";
+import { isWithdrawn, WITHDRAWN_QUEUE } from "../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/names.ts";
@@ -125,10 +125,11 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     findAccepted: async (key) =>
       openCallsOfFamily(key)
         .filter(({ accepted }) => accepted !== undefined)
-        .map(({ idempotencyKey, progress, leasedBy, isWoken = false }) => ({
+        .map(({ idempotencyKey, progress, leasedBy, queue, isWoken = false }) => ({
           key: idempotencyKey,
           data: progress === undefined ? undefined : JSON.parse(progress),
           isAsking: isWoken || leasedBy !== undefined,
+          isWithdrawn: isWithdrawn({ queue }),
         })),
     hint: async (key, isMeant) =>
       db.transaction(() => {

@@ -18,6 +18,7 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { ABANDON_EVENT, abandonStep } from "../../operations/instances/plan-abandon-pivot.ts";
 import { acceptedEventOf, isCallFailure, timerEventOf } from "../../planner/recorded-cause.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
+import { isStoppedBySibling } from "../../planner/saga/stop-steps.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import type { EffectState } from "../../ports/engine-inspection.ts";
 import type { HistoryWrite } from "../../ports/step-commit.ts";
@@ -28,6 +29,16 @@ import { requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import type { MemoryEngine } from "./memory-engine.ts";
 import { ReplayDiffersError } from "./replay-errors.ts";
+
+/** The names of the errors that end a step's attempts, which a call's record does not say. */
+const FINAL_ERRORS: readonly string[] = [
+  "NonRetryableError",
+  "LookupRefusedError",
+  "KeyExpiredError",
+  "PendingExpiredError",
+  "ChildSagaError",
+  "ChildStartError",
+];
 
 /** One recorded step, replayed. */
 export interface ReplayedStep {
@@ -68,7 +79,7 @@ export async function replayInstance(
     const step = atEngineTime(recorded.timeMs ?? engine.clock, (): StepResult | undefined => {
       if (recorded.causeKind === "command")
         return before && repeatCommand(engine, machine, recorded, before);
-      const event = eventOf(engine, machine, recorded, effects);
+      const event = eventOf(engine, machine, recorded, effects, before);
       const sent = sentWith(engine, machine, recorded, before?.snapshot);
       return (
         event &&
@@ -158,6 +169,7 @@ function eventOf(
   machine: CompiledMachine,
   { causeKind, causeId, causeSeq, event }: HistoryWrite,
   effects: readonly EffectState[],
+  before: StepResult | undefined,
 ): EngineEvent | undefined {
   if (causeKind === "timer") return timerFired({ event: timerEventOf(machine, causeId, event) });
   if (causeKind === "event") return storedEventOf(engine, machine, causeId, event, causeSeq);
@@ -165,9 +177,11 @@ function eventOf(
   if (causeKind !== "effect" || effect === undefined) return undefined;
   if (!isCallFailure(event)) return serviceDone(effect.ref, effect.output);
   const error = effect.errors.at(-1) ?? { name: "Error", message: "" };
+  const saga = sagaModelOf(machine.chart);
   return serviceFailed(effect.ref, {
     ...error,
-    ...(error.name === "NonRetryableError" && { nonRetryable: true }),
+    ...(FINAL_ERRORS.includes(error.name) && { nonRetryable: true }),
+    isStopped: before !== undefined && isStoppedBySibling({ saga }, before, effect.ref),
   });
 }
 

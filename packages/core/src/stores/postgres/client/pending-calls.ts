@@ -1,4 +1,5 @@
-import type { ClientStore } from "../../../client/client-store.ts";
+import type { AcceptedCall, ClientStore } from "../../../client/client-store.ts";
+import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import { HINT_GAP_MS } from "../../../ports/pending-calls.ts";
 import { IS_PENDING } from "../effects/effect-row.ts";
 import { descendantsOf } from "../instances/family-sql.ts";
@@ -13,7 +14,8 @@ const CALLS_OF_FAMILY = `
     SELECT * FROM sagascope.effect WHERE machine_id = member.machine_id AND subject = member.subject OFFSET 0) e`;
 
 const FIND_ACCEPTED = `
-  SELECT e.idempotency_key AS key, e.progress::text AS data, (e.leased_by IS NOT NULL OR e.woken_at >= e.started_at) IS TRUE AS "isAsking"
+  SELECT e.idempotency_key AS key, e.progress::text AS data, (e.leased_by IS NOT NULL OR e.woken_at >= e.started_at) IS TRUE AS "isAsking",
+         (e.queue = '${WITHDRAWN_QUEUE}') IS TRUE AS "isWithdrawn"
   FROM ${CALLS_OF_FAMILY} WHERE ${IS_PENDING}`;
 
 /** A call that has not been claimed since its last hint needs no further one. */
@@ -36,7 +38,7 @@ const HINT = `
 export function postgresPendingCalls(sql: Sql): Pick<ClientStore, "findAccepted" | "hint"> {
   return {
     async findAccepted({ machineId, subject }) {
-      type Row = { readonly key: string; readonly data: string | null; readonly isAsking: boolean };
+      type Row = Omit<AcceptedCall, "data"> & { readonly data: string | null };
       const rows = await sql.query<Row>("find pending calls", FIND_ACCEPTED, [machineId, subject]);
       return rows.map((row) => ({
         ...row,

@@ -26,14 +26,11 @@ const PARK_CALL = checked(
 
 /** The statements that park pending calls until their next lookup. They fail if a call's lease was lost. */
 export function parkPendingCalls(parked: readonly PendingSettlement[]): readonly Statement[] {
-  const operation = "park a pending call";
   return parked.flatMap(({ effectId, token, delayMs, limitMs, groupId = null, ...call }) => {
     const data = call.data === undefined ? null : JSON.stringify(call.data);
     const note = JSON.stringify(call.acceptance);
     const values = [effectId, token, delayMs, limitMs, data, note, call.isStopping, groupId, 1];
-    return [
-      ...(groupId === null ? [] : [{ operation, text: LOCK_GROUP, values: [groupId] }]),
-      { operation, text: PARK_CALL, values },
-    ];
+    const park = { operation: "park a pending call", text: PARK_CALL, values };
+    return groupId === null ? [park] : [{ ...park, text: LOCK_GROUP, values: [groupId] }, park];
   });
 }
