@@ -109,14 +109,16 @@ export async function judgeCells(
   await playNew(cells.flatMap(ordersOf));
   await playNew([...cells.flatMap(ordersOf).flatMap(withServed), ...cells.flatMap(racesOf)]);
   await playNew(cells.flatMap(racesOf).flatMap(withServed));
-  /** A held command keeps its saga from reacting to the other move. So does one that has yet to read its facts. */
+  /** A held command keeps its saga from reacting to the other move. So does one that has yet to read its facts.
+   * A service whose reply is held has decided already, which it also has while its reply is under way. */
   const referencesOf = (cell: Cell, race: Play): readonly Play[] => {
     const orders = ordersOf(cell).flatMap(withServed);
     const isMatched = orders.some(
       (one) => compare(resultOf(one).outcome, resultOf(race).outcome) === "",
     );
-    const isOfLane = isCommand(race.moves[race.first]) && !race.isInside;
-    return isMatched || !isOfLane ? orders : [...orders, { ...race, heldAt: 0 }];
+    const move = race.moves[race.first];
+    const canWait = move.isAnswer ?? (isCommand(move) && !race.isInside);
+    return isMatched || !canWait ? orders : [...orders, { ...race, heldAt: 0 }];
   };
   await playNew(
     cells.flatMap((cell) =>
@@ -168,7 +170,7 @@ function describePlay({ moves, first, heldAt, isInside, handsOver, servesBetween
   const served = servesBetween ? " and its calls" : "";
   if (heldAt === undefined) return `${first + 1}. ${one}${served}, then ${other}`;
   if (heldAt === 0)
-    return `${first + 1}. ${one} waits in its lane for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
+    return `${first + 1}. ${one} waits for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
   const where = isInside ? "before COMMIT" : "at the port";
   return `write ${heldAt} of ${first + 1}. ${one} held ${where} for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
 }

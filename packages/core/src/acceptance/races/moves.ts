@@ -23,6 +23,8 @@ export interface Move {
   readonly kind: string;
   /** For a command or a job: the command whose dry run must allow it. */
   readonly needs?: Command;
+  /** Set if a service answers, so that its reply to a request may still be under way when another move lands. */
+  readonly isAnswer?: true;
   /** Whether a family in this trouble can meet the move. */
   readonly appliesTo?: (family: Family) => Promise<boolean>;
   /** Do what precedes the race, given the family as an operator sees it then. The workers run afterwards. */
@@ -107,6 +109,7 @@ function lateAnswer(kind: string, isRefund: boolean, behaviour: "succeeds" | "de
   return {
     name: kind,
     kind,
+    isAnswer: true,
     // A provider decides once per key.
     appliesTo: async ({ account: { queued } }) =>
       queued?.isCompensation === isRefund &&

@@ -22,7 +22,7 @@ export interface Play {
   /** The move that starts first. */
   readonly first: 0 | 1;
   /** Which write of that move is held while the other lands, counting from 1. With 0, the move is a command that
-   * waits in its lane before it reads anything, so the order is still sequential. */
+   * waits in its lane before it reads anything, or a reply that is under way, so the order is still sequential. */
   readonly heldAt?: number;
   readonly isInside?: boolean;
   readonly handsOver?: boolean;
@@ -113,6 +113,19 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
     ids[at] = await starts[at]?.();
     await stage.run();
   };
+  const serveOnce = async (): Promise<void> => {
+    serve(account);
+    await stage.run();
+    account.waiting = [];
+  };
+  if (heldAt === 0 && play.moves[first].isAnswer) {
+    await starts[first]?.();
+    const deliver = await stage.delayReplies();
+    await land(1 - first);
+    if (servesBetween) await serveOnce();
+    await deliver().then(stage.run);
+    return { ids, writeCount: 0, hasCalls: false };
+  }
   const writesBefore = gate.writeCount();
   const hold = heldAt === undefined ? undefined : gate.hold(heldAt, isInside);
   const landing = land(first);
@@ -132,11 +145,7 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
     await hold?.outlast(crossing);
   }
   const hasCalls = !hasOwnCalls && Boolean(account.waiting?.length);
-  if (servesBetween) {
-    serve(account);
-    await stage.run();
-    account.waiting = [];
-  }
+  if (servesBetween) await serveOnce();
   // As in a sequential order, the calls that a commit starts reach the bank before the next commit can end them.
   await hold?.release(stage.run);
   await Promise.all([landing, crossing ?? other()]);
