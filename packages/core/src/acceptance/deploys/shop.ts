@@ -59,7 +59,14 @@ export async function openShop(before: Source): Promise<Shop> {
       const step = stepsOf(before).find(({ name }) => name === called.name) ?? called;
       const isParked = parks(order, step.name, isCompensation);
       if (isParked && order.isRetry) return readAnswer("shedsLoad", call.idempotencyKey);
-      const behaviour = await providers.call({}, order, step, isCompensation, call);
+      // An order whose call became pending would not reach the place where it is parked.
+      const behaviour = await providers.call(
+        { neverPends: true },
+        order,
+        step,
+        isCompensation,
+        call,
+      );
       if (isParked) await worker.engine.clock.sleep(TIMEOUT_MS);
       return readAnswer(behaviour, call.idempotencyKey);
     },

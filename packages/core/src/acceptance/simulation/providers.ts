@@ -26,6 +26,8 @@ const QUEUED = { ...LATE_SUCCESS, timing: "queued", delayTicks: 0 } as const;
 
 /** A worker, as seen by the providers. */
 export interface Caller {
+  /** Set if the bank decides all of its calls at once. */
+  readonly neverPends?: boolean;
   /** The tick in which the worker crashed or stopped. */
   endTick?: number;
   /** Whether it is another process, so that the providers cannot tell which answers it recorded. */
@@ -232,7 +234,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         const usual = isDecided && drawn.behaviour === "declines" ? "succeeds" : drawn.behaviour;
         const isRefund = isCompensation && step.keys === "lookup" && !caller.isRemote;
         const sameKey = step.pends ? requests.filter((one) => one.key === key) : [];
-        const mayPend = step.pends && timing === "prompt" && !hasRecovered;
+        const mayPend = step.pends && timing === "prompt" && !hasRecovered && !caller.neverPends;
         const later = step.pends
           ? pending.treat(key, mayPend ? usual : "fails", sameKey)
           : undefined;
