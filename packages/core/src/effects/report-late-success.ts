@@ -146,9 +146,11 @@ async function outcomeOfCompensation(
   const hasEnded = stored?.status !== "pending" && stored?.status !== "done";
   const isUndone = hasEnded && (await isUndoneAbove(lanes, instance));
   if (step === undefined || !(isUndone || (replays ? hasEnded : isSkipped))) return undefined;
+  const letter = entry.deadLetterId ? await lanes.findLetter?.(entry.deadLetterId) : undefined;
   const judged = judgeLateCompensation(instance, entry, {
     wasSentAfterSuccess: replays?.isAfterSuccess === true,
     isUndoneAbove: isUndone,
+    isLetterResolved: letter?.resolvedAt !== undefined,
   });
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
   const { revision } = (replays && abandonedCallOf(replays)) ?? effect;

@@ -54,19 +54,21 @@ interface Circumstances {
   readonly wasSentAfterSuccess: boolean;
   /** Whether an operator has answered in an ancestor that the whole saga was undone by hand. */
   readonly isUndoneAbove: boolean;
+  /** Whether the entry's dead letter is resolved. The entry can still be `unknown`, while another compensation is in doubt. */
+  readonly isLetterResolved: boolean;
 }
 
 /** A compensation's success that nothing waited for any more. Undefined if the ledger already shows all that is known. */
 export function judgeLateCompensation(
   instance: InstanceRecord,
   entry: LedgerEntry,
-  { wasSentAfterSuccess, isUndoneAbove }: Circumstances,
+  { wasSentAfterSuccess, isUndoneAbove, isLetterResolved }: Circumstances,
 ): Judgement | undefined {
   const { state, key = "", deadLetterId, compensation } = entry;
   // The provider accepted the compensation, and a lookup has found that it then refused it.
   if (compensation?.source === "lookup" && compensation.error !== undefined) return undefined;
   if (entry.error?.name === LATE_COMPENSATION) {
-    if (awaitsOperator(entry)) return undefined;
+    if (awaitsOperator(entry) && !isLetterResolved) return undefined;
     if (state === "undone" || !wasSentAfterSuccess) return { evidence: { kind: "undone-twice" } };
   }
   if (state === "undone" && deadLetterId !== undefined) return undefined;

@@ -243,6 +243,9 @@ function planLateCompensation(reply: Reply): Plan {
     judgeLateCompensation(instance, entry, {
       wasSentAfterSuccess: id.undo === "undo-late",
       isUndoneAbove: handling.work.isUndoneAbove === true,
+      isLetterResolved: lettersOf(handling, id).some(
+        (one) => one.id === entry.deadLetterId && one.resolution !== null,
+      ),
     });
   if (!entry || !judged) return settled(handling, "ignored");
   const undo = isConfirmed(entry) ? "undo-late" : "undo-unconfirmed";
