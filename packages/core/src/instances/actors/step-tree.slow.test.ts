@@ -183,7 +183,7 @@ it("stepping a random machine gives the same results as XState's createActor", a
       await settle();
       if (theirs.actor.getSnapshot().status === "error") {
         if (String(theirs.actor.getSnapshot().error).includes("Infinite loop"))
-          return expect(ours.step(event)).rejects.toThrow(/loop/);
+          return void (await expect(ours.step(event)).rejects.toThrow(/loop/));
         seen.failed++;
         await expect(ours.step(event)).rejects.toMatchObject({
           reason: "unhandled_service_error",

@@ -88,11 +88,14 @@ const oddValue = fc.oneof(
   fc.constantFrom(1e308, 5e-324, 2 ** 53 + 2, 1e21, 0.1 + 0.2),
   fc.nat(3_000).map((length) => noise(length, length)),
 );
+/** The rare values end a chain of patches, and most runs need a long one. */
+const mostly = (usual: string, ...rare: string[]) =>
+  fc.oneof({ arbitrary: fc.constant(usual), weight: 4 }, fc.constantFrom(...rare));
 const edit = fc.record({
-  kind: fc.constantFrom("set", "set", "set", "set", "remove", "reverse", "clear"),
+  kind: mostly("set", "remove", "reverse", "clear"),
   key: oddText,
   value: oddValue,
-  writer: fc.constantFrom("new", "new", "new", "new", "released", "wrong base"),
+  writer: mostly("new", "released", "wrong base"),
 });
 type Edit = typeof edit extends fc.Arbitrary<infer Value> ? Value : never;
 
