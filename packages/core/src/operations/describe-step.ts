@@ -1,6 +1,6 @@
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { endsCancelled } from "../instances/cancel-saga.ts";
-import { type ContextChange, diffContext, snapshotContext } from "../instances/context-diff.ts";
+import { diffContext, snapshotContext } from "../instances/context-diff.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { Plan } from "../planner/plan.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -50,7 +50,7 @@ export function describeStep(
     contextChanges:
       step === undefined
         ? []
-        : changesOf(
+        : diffContext(
             show(snapshotContext(maskKeptErrors(instance?.snapshot))),
             show(maskKeptErrors(step.context, step.snapshot)),
           ),
@@ -65,8 +65,4 @@ export function describeStep(
       ? {}
       : { error: { name: plan.error.name, message: plan.error.message } }),
   };
-}
-
-function changesOf(before: JsonValue, after: JsonValue): readonly ContextChange[] {
-  return diffContext(before, after);
 }

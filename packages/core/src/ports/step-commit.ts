@@ -383,6 +383,15 @@ export function isNextStep(commit: StepCommit | undefined, next: StepCommit | un
   );
 }
 
+/** The settlement that ends an operator's command with its report. */
+export function commandFinished(
+  { id: commandId }: { readonly id: string },
+  status: "done" | "refused" | "failed",
+  result: object,
+): Settlement {
+  return { kind: "command-finished", commandId, status, result };
+}
+
 /** Build a commit that only settles the work that caused it, without stepping an instance. */
 export function settleOnly(
   lane: { readonly machineId: string; readonly subject: string },

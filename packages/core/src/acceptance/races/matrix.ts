@@ -110,7 +110,7 @@ export async function judgeCells(
   await playNew([...cells.flatMap(ordersOf).flatMap(withServed), ...cells.flatMap(racesOf)]);
   await playNew(cells.flatMap(racesOf).flatMap(withServed));
   /** A held command keeps its saga from reacting to the other move. So does one that has yet to read its facts.
-   * A service whose reply is held has decided already, which it also has while its reply is under way. */
+   * A service whose reply is held has decided already, which it also has while its reply is in flight. */
   const referencesOf = (cell: Cell, race: Play): readonly Play[] => {
     const orders = ordersOf(cell).flatMap(withServed);
     const isMatched = orders.some(

@@ -23,7 +23,7 @@ export interface Move {
   readonly kind: string;
   /** For a command or a job: the command whose dry run must allow it. */
   readonly needs?: Command;
-  /** Set if a service answers, so that its reply to a request may still be under way when another move lands. */
+  /** Set if a service answers, so that its reply to a request may still be in flight when another move lands. */
   readonly isAnswer?: true;
   /** Whether a family in this trouble can meet the move. */
   readonly appliesTo?: (family: Family) => Promise<boolean>;

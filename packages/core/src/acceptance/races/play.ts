@@ -22,7 +22,7 @@ export interface Play {
   /** The move that starts first. */
   readonly first: 0 | 1;
   /** Which write of that move is held while the other lands, counting from 1. With 0, the move is a command that
-   * waits in its lane before it reads anything, or a reply that is under way, so the order is still sequential. */
+   * waits in its lane before it reads anything, or a reply that is in flight, so the order is still sequential. */
   readonly heldAt?: number;
   readonly isInside?: boolean;
   readonly handsOver?: boolean;

@@ -1,5 +1,4 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { redactErrorText } from "../../kernel/redaction/redactor.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
 import type { TargetConditions } from "../../ports/records.ts";
 import type { AuditEntry } from "../../ports/step-commit.ts";
@@ -11,15 +10,13 @@ import {
   readAnswer,
   readName,
 } from "../instances/instance-action.ts";
-
+import { checkedReason } from "../jobs/job-request.ts";
 import {
   type EditStep,
   ENVELOPE_ROOTS,
   MESSAGE_ROOTS,
   parseLetterEdit,
 } from "../letters/letter-edit.ts";
-
-const REASON_CHARACTERS_MAX = 1_000;
 
 interface Request {
   readonly project: string;
@@ -78,17 +75,20 @@ export interface CheckedRequest {
  */
 export function checkedRequest(request: CommandRequest): CheckedRequest {
   const { project, dryRun, actor } = request;
-  const reason = checkedReason(request);
+  const { reason } =
+    request.kind === "instance"
+      ? checkedReason(request.action.kind, request.reason, !dryRun, OperationRefusedError)
+      : checkedReason(request.kind, request.reason, !dryRun);
   const { seen } = request.target;
   if (seen !== undefined) readName("seen", "state", seen.state);
   if (request.kind !== "instance") {
     const { kind, target, force = false, edit, answer } = request;
     if (answer !== undefined && kind !== "resolve" && (kind !== "replay" || answer !== "no-effect"))
-      throw refused(
-        request,
-        "only a resolution takes an answer, apart from no-effect for the replay of a call",
+      throw new ReplayRefusedError(
+        `${kind}: only a resolution takes an answer, apart from no-effect for the replay of a call`,
       );
-    if (edit !== undefined && kind !== "replay") throw refused(request, "there is nothing to edit");
+    if (edit !== undefined && kind !== "replay")
+      throw new ReplayRefusedError(`${kind}: there is nothing to edit`);
     // Accept the paths of both envelopes and imported messages. The worker knows the dead letter's kind, and restricts
     // the paths further.
     const roots = [...ENVELOPE_ROOTS, ...MESSAGE_ROOTS];
@@ -108,23 +108,6 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
 
 function jsonOf(steps: readonly EditStep[]): JsonValue {
   return steps.map((step) => ({ ...step }));
-}
-
-function checkedReason(request: CommandRequest): string | undefined {
-  // An operator may paste a secret by accident, so the reason is masked before it is stored.
-  const reason = redactErrorText(request.reason?.trim() ?? "");
-  if (!request.dryRun && reason === "") throw refused(request, "a reason is required");
-  if (reason.length > REASON_CHARACTERS_MAX) {
-    const problem = `the reason must be at most ${REASON_CHARACTERS_MAX} characters, got ${reason.length}`;
-    throw refused(request, problem);
-  }
-  return reason === "" ? undefined : reason;
-}
-
-function refused(request: CommandRequest, problem: string): Error {
-  return request.kind === "instance"
-    ? new OperationRefusedError(`${request.action.kind}: ${problem}`)
-    : new ReplayRefusedError(`${request.kind}: ${problem}`);
 }
 
 /** The audit entries for a real request. Dry runs are not audited. */

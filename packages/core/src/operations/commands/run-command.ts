@@ -1,7 +1,7 @@
 import { CommitConflictError, SHARD_LEASE } from "../../ports/errors.ts";
 import { ifUnchanged } from "../../ports/family-members.ts";
 import type { CommandRecord, EffectRecord } from "../../ports/records.ts";
-import { type StepCommit, settleOnly } from "../../ports/step-commit.ts";
+import { commandFinished, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { answerVerify, VERIFY_COMMAND } from "../deploy/answer-verify.ts";
 import { INSTANCE_ACTIONS } from "../instances/instance-action.ts";
 import { type CommandPlan, emptyInstanceReport } from "../instances/instance-report.ts";
@@ -120,14 +120,8 @@ async function failAfterConflicts(
   const empty = kind
     ? emptyInstanceReport(command, kind, now)
     : emptyReport(letter, command.dryRun, now);
-  const result = { ...empty, refusals };
   const entry = auditEntry(command, letter, "failed", { refusals });
   const audit = [kind ? { ...entry, target: instanceTarget({ machineId, subject }) } : entry];
-  const failed = {
-    kind: "command-finished",
-    commandId: command.id,
-    status: "failed",
-    result,
-  } as const;
+  const failed = commandFinished(command, "failed", { ...empty, refusals });
   await tryCommit(deps, command, settleOnly({ machineId, subject }, [failed], { audit }));
 }

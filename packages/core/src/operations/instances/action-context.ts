@@ -13,7 +13,12 @@ import type {
   SagaPast,
   Seen,
 } from "../../ports/records.ts";
-import { type AuditEntry, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
+import {
+  type AuditEntry,
+  commandFinished,
+  type StepCommit,
+  settleOnly,
+} from "../../ports/step-commit.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { describeStep } from "../describe-step.ts";
@@ -156,9 +161,7 @@ export function refusedPlan(
   const reported = { ...report, outcome };
   if (command.dryRun) return { report: reported, commit: undefined };
   const detail: JsonObject = reported.error === undefined ? {} : { error: reported.error.message };
-  const commit = settleOnly(report, [
-    { kind: "command-finished", commandId: command.id, status: outcome, result: reported },
-  ]);
+  const commit = settleOnly(report, [commandFinished(command, outcome, reported)]);
   const audit = auditOf(command, reported, { refusals: reported.refusals, ...detail });
   return { report: reported, commit: { ...commit, audit: [audit] } };
 }
@@ -199,17 +202,11 @@ export function donePlan(
   detail: JsonObject = {},
 ): InstancePlan {
   if (command.dryRun) return { report, commit: undefined };
-  const finished = {
-    kind: "command-finished" as const,
-    commandId: command.id,
-    status: "done" as const,
-    result: report,
-  };
   return {
     report,
     commit: {
       ...commit,
-      settlements: [...commit.settlements, finished],
+      settlements: [...commit.settlements, commandFinished(command, "done", report)],
       audit: [...auditsOf(command, report, detail), ...lettersAudit(command, report)],
     },
   };

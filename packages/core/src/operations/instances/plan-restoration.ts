@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Chart } from "../../charts/chart.ts";
 import type { ActiveWork } from "../../instances/active-work.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
-import { diffContext } from "../../instances/context-diff.ts";
+import { diffContext, snapshotContext } from "../../instances/context-diff.ts";
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
@@ -96,8 +96,7 @@ export function planRestoration(
   ];
   const commit = commitOf(situation, restoration, settlements);
   const show = (value: JsonValue) => env.capture.redact(value, instance.machineId).value;
-  const contextBefore = ((maskKeptErrors(instance.snapshot) as JsonObject).context ??
-    {}) as JsonValue;
+  const contextBefore = snapshotContext(maskKeptErrors(instance.snapshot));
   const report: InstanceReport = {
     ...base,
     outcome: "processed",

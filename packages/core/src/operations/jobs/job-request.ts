@@ -123,15 +123,14 @@ export function checkedReason(
   what: string,
   given: string | undefined,
   isRequired = true,
+  Refusal: new (message: string) => Error = ReplayRefusedError,
 ): { readonly reason?: string } {
   // An operator may paste a secret by accident, so the reason is masked before it is stored.
   const reason = redactErrorText(given?.trim() ?? "");
-  if (isRequired && reason === "") {
-    throw new ReplayRefusedError(`${what}: a reason is required`);
-  }
+  if (isRequired && reason === "") throw new Refusal(`${what}: a reason is required`);
   if (reason.length > REASON_CHARACTERS_MAX) {
     const problem = `the reason must be at most ${REASON_CHARACTERS_MAX} characters`;
-    throw new ReplayRefusedError(`${what}: ${problem}, got ${reason.length}`);
+    throw new Refusal(`${what}: ${problem}, got ${reason.length}`);
   }
   return reason === "" ? {} : { reason };
 }

@@ -1,7 +1,12 @@
 import type { JsonObject } from "../../kernel/json.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
-import { type Settlement, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
+import {
+  commandFinished,
+  type Settlement,
+  type StepCommit,
+  settleOnly,
+} from "../../ports/step-commit.ts";
 import { type Finding, finding, summarizeFindings } from "../findings.ts";
 import type { CommandPlan } from "../instances/instance-report.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
@@ -80,7 +85,7 @@ function commitOf(
 ): StepCommit {
   const status = report.outcome === "refused" ? "refused" : "done";
   const settlements: readonly Settlement[] = [
-    waits ?? { kind: "command-finished", commandId: command.id, status, result: report },
+    waits ?? commandFinished(command, status, report),
     ...(resolves ? [{ kind: "letter-resolved" as const, letterId: letter.id, ...resolves }] : []),
     ...(writes?.settlements ?? []),
   ];

@@ -3,7 +3,7 @@ import { serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
-import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
+import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { ItemsFailedError } from "../../planner/errors.ts";
 import { isCallFailure } from "../../planner/recorded-cause.ts";
@@ -12,6 +12,7 @@ import { matchesDeclaredPause } from "../../planner/saga/pause-saga.ts";
 import { publicationsOfStep } from "../../planner/saga/saga-events.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { withoutAttemptFields } from "../../sagas/saga-step.ts";
+import { contextOf } from "../ledger/saga-progress.ts";
 import { type ChangedCalls, changedCallOf } from "./changed-call.ts";
 import { DIFFERENCE_KINDS, type Difference, describeDifference } from "./describe-difference.ts";
 import type { NotEvaluated } from "./history-report.ts";
@@ -151,11 +152,6 @@ function carry(carried: Carried, recorded: RecordedStep, step: StepResult): void
   for (const ref of step.stoppedTimers) carried.timers.delete(ref);
   for (const { ref, delayMs } of step.timers)
     carried.timers.set(ref, { setAtMs: recorded.atMs, delayMs });
-}
-
-function contextOf(snapshot: JsonValue): JsonObject {
-  const { context } = snapshot as JsonObject;
-  return isJsonObject(context) ? context : {};
 }
 
 /** The fields of `other` that `context` lacks. */
