@@ -62,6 +62,8 @@ export interface PendingCall {
 
 /** A call that its provider has accepted, and has not finished. */
 export interface AcceptedCall {
+  /** The saga that made the call. */
+  readonly owner: InstanceKey;
   readonly key: string;
   readonly data: JsonValue | undefined;
   /** Whether its lookup is running, or is due after a hint. */

@@ -8,7 +8,7 @@ import { leavesOf } from "../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
 import { SAGA_STATES } from "../sagas/saga-names.ts";
-import { isStepState, isTerminated } from "../sagas/saga-state.ts";
+import { hasFailedInGroup, isStepState, isTerminated } from "../sagas/saga-state.ts";
 import type { SagaContext, SagaFailure } from "../sagas/saga-types.ts";
 import type { StepOutcome } from "./client.ts";
 import type { AcceptedCall, InstanceReading } from "./client-store.ts";
@@ -17,6 +17,8 @@ import { isSaga, stateOf } from "./instance-outcome.ts";
 type Context = SagaContext<unknown, Readonly<Record<string, unknown>>> & {
   readonly failures?: Readonly<Record<string, SagaFailure>>;
 };
+
+type Position = Pick<InstanceRecord, "snapshot" | "states">;
 
 /** An outcome that a snapshot shows. Only the ledger tells whether a failed step may have taken effect. */
 export type SnapshotOutcome =
@@ -49,30 +51,37 @@ export function mayHaveTakenEffect(ledger: readonly LedgerEntry[], step: string)
   );
 }
 
-/**
- * The first pending call of a step, of its items or of its children, and whether a lookup is about to report on any of them.
- * A child that has failed may also wait for a pending compensation, whose data is not the step's.
- */
-export function findPendingOutcome(
-  instance: Pick<InstanceRecord, "snapshot" | "states">,
+export interface PendingCall {
+  /** Undefined for a failed child's pending compensation, whose data is not the step's. */
+  readonly call: AcceptedCall | undefined;
+  readonly pending: NonNullable<LedgerEntry["pending"]>;
+}
+
+/** The pending calls of a step, of its items and of its children. */
+export function pendingCallsOf(
   ledger: readonly LedgerEntry[],
   accepted: readonly AcceptedCall[],
   step: string,
-): { readonly outcome: StepOutcome; readonly isAsking: boolean } | undefined {
+): readonly PendingCall[] {
   const byKey = new Map(accepted.map((call) => [call.key, call]));
-  const calls = entriesOf(ledger, step).flatMap(({ key = "", pending, compensation }) => {
+  return entriesOf(ledger, step).flatMap(({ key = "", pending, compensation }) => {
     const call = byKey.get(key);
     return pending && (call ?? compensation) ? { call, pending } : [];
   });
+}
+
+/**
+ * The outcome of a step's first pending call, and whether a lookup is about to report on any of them.
+ *
+ * @param sagas - the step's saga, and the descendants that made the calls
+ */
+export function findPendingOutcome(
+  sagas: readonly Position[],
+  calls: readonly PendingCall[],
+): { readonly outcome: StepOutcome; readonly isAsking: boolean } | undefined {
   if (calls[0] === undefined) return undefined;
-  const { cancellation, failures } = Object(Object(instance.snapshot).context);
-  const hasFailedSibling = Object.keys(failures ?? {}).some((name) =>
-    instance.states.some((one) => one.endsWith(`.${name}.failed`)),
-  );
   const isStopping =
-    isJsonObject(cancellation) ||
-    hasFailedSibling ||
-    calls.some(({ call }) => call?.isWithdrawn ?? true);
+    sagas.some(willCompensate) || calls.some(({ call }) => call?.isWithdrawn ?? true);
   return {
     outcome: {
       status: "pending",
@@ -82,6 +91,10 @@ export function findPendingOutcome(
     },
     isAsking: calls.some(({ call }) => call?.isAsking),
   };
+}
+
+function willCompensate(saga: Position): boolean {
+  return isJsonObject(Object(saga.snapshot).context?.cancellation) || hasFailedInGroup(saga);
 }
 
 function entriesOf(ledger: readonly LedgerEntry[], step: string): readonly LedgerEntry[] {

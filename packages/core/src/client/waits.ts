@@ -5,7 +5,13 @@ import type { StepOutcome } from "./client.ts";
 import type { ClientStore, InstanceReading, Settling } from "./client-store.ts";
 import type { NoResultError } from "./errors.ts";
 import { failureOf, isSaga, needsLedger, timeoutOf } from "./instance-outcome.ts";
-import { findPendingOutcome, mayHaveTakenEffect, outcomeInSnapshot } from "./step-outcome.ts";
+import {
+  findPendingOutcome,
+  mayHaveTakenEffect,
+  outcomeInSnapshot,
+  type PendingCall,
+  pendingCallsOf,
+} from "./step-outcome.ts";
 
 /** @throws {NoResultError} if the instance has ended without a result, or is blocked */
 export async function throwFailure(
@@ -32,6 +38,20 @@ export async function readTimeout(
   return timeoutOf(key, reading, pending, family?.ledger);
 }
 
+/** The descendants of a saga that made these calls. */
+async function readOwners(
+  store: ClientStore,
+  { subject }: InstanceKey,
+  calls: readonly PendingCall[],
+): Promise<readonly NonNullable<InstanceReading["instance"]>[]> {
+  const owners = new Map(
+    calls.flatMap(({ call }) => (call ? [[call.owner.subject, call.owner]] : [])),
+  );
+  owners.delete(subject);
+  const readings = owners.size > 0 ? await store.read([...owners.values()]) : [];
+  return readings.flatMap(({ instance }) => instance ?? []);
+}
+
 /** See `Client.step`. A call whose lookup has not answered by the timeout is still reported as pending. */
 export async function waitForStep(
   store: ClientStore,
@@ -46,7 +66,8 @@ export async function waitForStep(
   ): Promise<boolean> => {
     const accepted = await store.findAccepted(key);
     const saga = accepted.length > 0 ? await store.readLedger(key) : undefined;
-    const found = saga && findPendingOutcome(instance, saga.ledger, accepted, step);
+    const calls = pendingCallsOf(saga?.ledger ?? [], accepted, step);
+    const found = findPendingOutcome([instance, ...(await readOwners(store, key, calls))], calls);
     pending = found?.outcome;
     return found?.isAsking === false;
   };

@@ -22,14 +22,14 @@ export function hasFailedToCompensate({ states }: Pick<InstanceState, "states">)
   return states.includes(SAGA_STATES.compensationFailed);
 }
 
-/** Whether a step of this active `parallel` group has failed, and has no attempt left. */
+/** Whether a step of this active `parallel` group, or of any, has failed and has no attempt left. */
 export function hasFailedInGroup(
   { states }: Pick<InstanceState, "states">,
-  group: string,
+  group?: string,
 ): boolean {
   return states.some((path) => {
     const [top, stage, , leaf] = path.split(".");
-    return top === SAGA_STATES.steps && stage === group && leaf === "failed";
+    return top === SAGA_STATES.steps && stage === (group ?? stage) && leaf === "failed";
   });
 }
 

@@ -2,6 +2,7 @@ import {
   createClient,
   createEnvelope,
   defineProject,
+  PendingError,
   type Project,
   readEnvelope,
   sagaBuilder,
@@ -51,6 +52,15 @@ describe("two shares", () => {
   const report = sagaBuilder("report")
     .step("write", { invoke: async ({ subject }) => void reports.push(subject) })
     .machine();
+  const paid = new Set<string>();
+  const debit = sagaBuilder("debit")
+    .step("charge", {
+      pendingMs: 86_400_000,
+      invoke: ({ subject }): Promise<string> => Promise.reject(new PendingError({ subject })),
+      lookup: async ({ subject }) =>
+        paid.has(subject) ? { found: "applied", result: subject } : { found: "pending" },
+    })
+    .machine();
   /** Copies only the documented attributes, and sends the reply to the share of its subject. */
   const bank = async ({ envelope }: { readonly envelope: string }) => {
     const { type, subject = "", extensions } = readEnvelope(envelope);
@@ -65,7 +75,7 @@ describe("two shares", () => {
   const project = defineProject({
     name: "shop",
     topics: ["events", "shop.commands"],
-    machines: [order, payment, report],
+    machines: [order, payment, report, debit],
     relays: [
       { name: "bank", topic: "events", types: ["bank.charge", "bank.refund"], publish: bank },
     ],
@@ -113,6 +123,20 @@ describe("two shares", () => {
       expect(await rowsOf(database, "SELECT reason FROM sagascope.dead_letter")).toEqual([]);
   });
 
+  it("a client of both reports and wakes a pending call in its owner's database", async () => {
+    for (const [at, database] of databases.entries()) {
+      const [subject = ""] = subjectsOf(at + 1, "debit");
+      const step = () => both.step(debit, subject, "charge");
+      await both.start(debit, subject, {});
+      expect(await step()).toMatchObject({ status: "pending", data: { subject } });
+      paid.add(subject);
+      await both.wake(debit, subject);
+      expect(await step()).toEqual({ status: "succeeded", result: subject });
+      const debits = "SELECT subject FROM sagascope.instance WHERE machine_id = 'debit'";
+      expect(await rowsOf(database, debits)).toEqual([{ subject }]);
+    }
+  });
+
   it("a client of one database refuses every call for another share's subject, and names the owner", async () => {
     const client = createClient({ worker: workers[0] as Worker });
     onTestFinished(() => client.close());
@@ -123,6 +147,8 @@ describe("two shares", () => {
       () => client.cancel(order, subject),
       () => client.get(order, subject),
       () => client.result(order, subject),
+      () => client.wake(debit, subject),
+      () => client.step(debit, subject, "charge"),
     ])
       await expect(call()).rejects.toMatchObject({ code: "FOREIGN_SUBJECT", owner: "2/2" });
   });

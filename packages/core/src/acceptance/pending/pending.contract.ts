@@ -276,18 +276,31 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       expect([await shop.state(), await shop.letters()]).toEqual(["failed", []]);
     });
 
-    it("that cannot stop a call shows in client.step, once a sibling has failed", async () => {
-      const { bank, charge, refund } = createSlowBank();
-      bank.canAbort = false;
-      const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1_000, jitter: "none" });
-      const limited = { ...charge, ...refund, limit: { concurrency: 1 } };
-      const order = reserved().parallel("both", { charge: limited, pack: { invoke: lost, retry } });
-      const shop = await openShop(await openBackend(), order.machine());
-      await shop.start();
-      expect(await shop.step()).not.toHaveProperty("isStopping");
-      await shop.pass(1_000);
-      expect(await shop.step()).toMatchObject({ status: "pending", isStopping: true });
-    });
+    it.each(["the saga", "a child"])(
+      "that cannot stop a call shows in client.step, once a sibling has failed in %s",
+      async (where) => {
+        const { bank, charge, refund } = createSlowBank();
+        bank.canAbort = false;
+        const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1_000, jitter: "none" });
+        const limited = { ...charge, ...refund, limit: { concurrency: 1 } };
+        const branches = { charge: limited, pack: { invoke: lost, retry } };
+        const payment = sagaBuilder("payment").parallel("both", branches).machine();
+        const machines =
+          where === "a child"
+            ? [
+                reserved()
+                  .step("charge", { invoke: payment, input: () => ({}) })
+                  .machine(),
+                payment,
+              ]
+            : [reserved().parallel("both", branches).machine()];
+        const shop = await openShop(await openBackend(), ...machines);
+        await shop.start();
+        expect(await shop.step()).not.toHaveProperty("isStopping");
+        await shop.pass(1_000);
+        expect(await shop.step()).toMatchObject({ status: "pending", isStopping: true });
+      },
+    );
 
     it("of an item does not hide the failure that caused it", async () => {
       const { bank, charge, refund } = createSlowBank();

@@ -125,7 +125,8 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     findAccepted: async (key) =>
       openCallsOfFamily(key)
         .filter(({ accepted }) => accepted !== undefined)
-        .map(({ idempotencyKey, progress, leasedBy, queue, isWoken = false }) => ({
+        .map(({ idempotencyKey, progress, leasedBy, queue, isWoken = false, ...row }) => ({
+          owner: { machineId: row.machineId, subject: row.subject },
           key: idempotencyKey,
           data: progress === undefined ? undefined : JSON.parse(progress),
           isAsking: isWoken || leasedBy !== undefined,

@@ -15,7 +15,7 @@ const CALLS_OF_FAMILY = `
 
 const FIND_ACCEPTED = `
   SELECT e.idempotency_key AS key, e.progress::text AS data, (e.leased_by IS NOT NULL OR e.woken_at >= e.started_at) IS TRUE AS "isAsking",
-         (e.queue = '${WITHDRAWN_QUEUE}') IS TRUE AS "isWithdrawn"
+         (e.queue = '${WITHDRAWN_QUEUE}') IS TRUE AS "isWithdrawn", json_build_object('machineId', e.machine_id, 'subject', e.subject) AS owner
   FROM ${CALLS_OF_FAMILY} WHERE ${IS_PENDING}`;
 
 /** A call that has not been claimed since its last hint needs no further one. */
