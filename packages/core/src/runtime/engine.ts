@@ -249,6 +249,7 @@ export function createEngineWith(
       await shards.balance();
       const after = new Set(shards.held());
       if (before.some((shard) => !after.has(shard))) renewals.runIn(0); // releases the callbacks of those shards
+      if (!shards.stall()) await registration.retry();
     },
     logger,
     "shards could not be balanced",

@@ -53,12 +53,13 @@ function start(
   workerId: string,
   logger = silentLogger,
   onResult?: (result: BatchResult) => void,
+  storesOf = memoryEngineStores,
 ) {
   const worker = { project: project.name, workerId, leaseMs: 10_000, effectLeaseMs: 15_000 };
   const engine = createEngine({
     project,
     charts: registerProject(db, project),
-    stores: memoryEngineStores(db, worker),
+    stores: storesOf(db, worker),
     keys: undefined,
     logger,
     onResult,
@@ -128,4 +129,27 @@ it("a worker does not fill its buffer with events for instances of a machine ver
   await untilStepped(db, "other", 1);
   await after.stop();
   expect(db.deliveries.rows().map(({ subject }) => subject)).toEqual(HELD);
+});
+
+it("a worker reports a version that it cannot run again if the store refuses the report", async () => {
+  const db = createMemoryDatabase();
+  const before = await start(db, deployment("before"), "before");
+  send(db, "in", "go", ["held"]);
+  await untilStepped(db, "held", 1);
+  await before.stop();
+
+  const reports: unknown[] = [];
+  const refusingOnce: typeof memoryEngineStores = (...args) => {
+    const stores = memoryEngineStores(...args);
+    const register: typeof stores.workers.register = async (worker) => {
+      if (worker.missingVersions && reports.push(Object.values(worker.missingVersions)) === 1)
+        throw new Error("lock timeout");
+      await stores.workers.register(worker);
+    };
+    return { ...stores, workers: { ...stores.workers, register } };
+  };
+  const after = await start(db, deployment("after"), "after", undefined, undefined, refusingOnce);
+  send(db, "in", "go", ["held"]);
+  await eventually("the second report", async () => reports.length > 1).finally(after.stop);
+  expect(reports[1]).toEqual([expect.stringContaining("version before")]);
 });

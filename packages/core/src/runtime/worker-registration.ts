@@ -12,6 +12,8 @@ export interface Registration {
    * to the store for the console and clients.
    */
   reportMissing(chartId: number, why: string): void;
+  /** Store the last report again if it failed. Each is made only once, so it would otherwise be lost. */
+  retry(): Promise<void>;
 }
 
 interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version"> {
@@ -34,17 +36,27 @@ export function createRegistration(
     ...(share && { share: shareText(share) }),
   };
   let writing: Promise<void> = Promise.resolve();
+  let hasFailed = false;
 
   const update = (change: Partial<WorkerRegistration>): void => {
     current = { ...current, ...change };
+    hasFailed = false;
     writing = writing
       .then(() => workers.register(current))
-      .catch((error: unknown) => logger.warn("worker could not be registered", { error }));
+      .catch((error: unknown) => {
+        hasFailed = true;
+        logger.warn("worker could not be registered", { error });
+      });
   };
 
   return {
     register: () => workers.register(current),
     reportSession: (backendPid) => update({ backendPid }),
+    async retry() {
+      if (!hasFailed) return;
+      update({});
+      await writing;
+    },
     reportMissing(chartId, why) {
       logger.warn(
         "instances are held because the logic of their version is missing or has changed",
