@@ -4,7 +4,7 @@ import { accountPages } from "../pages/account-pages.ts";
 import { instancePage } from "../pages/instance-page.ts";
 import { settingsPages } from "../pages/settings-pages.ts";
 import { shell } from "../pages/shell.ts";
-import type { Folder } from "./folder.ts";
+import type { Folder, Running } from "./folder.ts";
 
 const CONFIG = "sagascope.config.ts";
 const IMPORTS =
@@ -42,6 +42,7 @@ export const trip = setup({ actors: { room } }).createMachine({
 /** Check an XState machine with a child, through the HTTP API and the console, across a deploy that drops its code. */
 export async function checkXStateMachine(
   folder: Folder,
+  dev: Running,
   browser: Browser,
   baseURL: string,
 ): Promise<void> {
@@ -61,16 +62,14 @@ export async function checkXStateMachine(
   const post = async (action: string, data: object) =>
     expect((await page.request.post(`${at}/${action}`, { headers, data })).status()).toBe(202);
   const arrive = () => post("events", { event: { type: "ARRIVE", guest: "g-1" } });
-  const untilShown = (text: string, before?: () => Promise<void>) =>
-    expect(async () => {
-      await before?.();
-      await instance.open("trip", encodeURIComponent(SUBJECT));
-      await expect(page.getByText(text)).toBeVisible({ timeout: 5_000 });
-    }).toPass({ timeout: 90_000 });
+  // The page updates itself. Reloading it until the text appears would never end on a machine where it loads slowly.
+  const untilShown = (text: string) =>
+    expect(page.getByText(text)).toBeVisible({ timeout: 90_000 });
 
   await test.step("an event sent too early is shown as deferred, and the child machine's chart can be opened", async () => {
     await expect(() => post("start", {})).toPass({ timeout: 90_000 }); // the endpoint answers 404 until `dev` has reloaded the project
     await arrive();
+    await instance.open("trip", encodeURIComponent(SUBJECT));
     await untilShown("Deferred: ARRIVE.");
     await expect(instance.title).toHaveText(SUBJECT);
     await expect(instance.timeline).toContainText("deferred in preparing");
@@ -80,10 +79,12 @@ export async function checkXStateMachine(
 
   await test.step("editing a chart with inline code puts the instance on hold until the edit is reverted", async () => {
     folder.edit("sagas/trip.ts", "expecting: { on: {", 'expecting: { on: { LEAVE: "staying",');
-    // Keep sending ARRIVE: until the new worker has started, the old worker just defers these events.
-    await untilShown("Held: the worker cannot run version", arrive);
+    await dev.waitFor(/instances are held/);
+    await arrive();
+    await untilShown("Held: the worker cannot run version");
     await post("events", { event: { type: "CLEAN" } });
     folder.write("sagas/trip.ts", TRIP);
+    await expect(instance.answers).toContainText("none: it has finished", { timeout: 90_000 });
     const result = await page.request.get(`${at}/result?timeoutMs=25000`, { headers });
     expect(await result.json()).toEqual({ outcome: "done", output: { guest: "g-1" } });
   });

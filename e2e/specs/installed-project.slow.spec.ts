@@ -40,7 +40,7 @@ test.describe("a project that has installed the npm package", () => {
 
   test("runs an XState machine through the HTTP API, and the console shows its child machine and when it is on hold", ({
     browser,
-  }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
+  }) => checkXStateMachine(folder, dev, browser, `http://localhost:${port}`));
 
   test("is run with its own .env file and tsconfig paths", () =>
     checkProjectEnvironment(folder, dev));
