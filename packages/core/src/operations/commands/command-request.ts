@@ -1,4 +1,4 @@
-import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { JsonObject } from "../../kernel/json.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
 import type { TargetConditions } from "../../ports/records.ts";
 import type { AuditEntry } from "../../ports/step-commit.ts";
@@ -92,8 +92,9 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
     // Accept the paths of both envelopes and imported messages. The worker knows the dead letter's kind, and restricts
     // the paths further.
     const roots = [...ENVELOPE_ROOTS, ...MESSAGE_ROOTS];
+    const steps = edit === undefined ? undefined : parseLetterEdit(edit, roots);
     const parameters: JsonObject = {
-      ...(edit === undefined ? {} : { edit: jsonOf(parseLetterEdit(edit, roots)) }),
+      ...(steps && { edit: steps.map((step) => ({ ...step })) }),
       ...(answer === undefined ? {} : { answer: readAnswer(kind, "answer", answer) }),
     };
     return { project, kind, target, parameters, dryRun, force, reason, actor };
@@ -104,10 +105,6 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
   readName(kind, "machineId", target.machineId);
   readName(kind, "subject", target.subject);
   return { project, kind, target, parameters, dryRun, force: false, reason, actor };
-}
-
-function jsonOf(steps: readonly EditStep[]): JsonValue {
-  return steps.map((step) => ({ ...step }));
 }
 
 /** The audit entries for a real request. Dry runs are not audited. */

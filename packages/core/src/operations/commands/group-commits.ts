@@ -1,5 +1,6 @@
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { groupCalls } from "../../kernel/group-calls.ts";
+import { laneKey } from "../../planner/work/work.ts";
 import type { CommittedSteps, LaneStore } from "../../ports/engine-store.ts";
 import { createCommitGroup } from "../../ports/family-members.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
@@ -42,7 +43,7 @@ function chooseDistinctLanes(waiting: readonly Request[]): readonly number[] {
   const admits = createCommitGroup();
   const chosen: number[] = [];
   for (const [at, request] of waiting.entries()) {
-    const own = request.filter(({ subject }) => subject !== "").map(laneOf);
+    const own = request.filter(({ subject }) => subject !== "").map(laneKey);
     if (chosen.length === GROUP_SIZE_MAX || own.some((lane) => lanes.has(lane))) continue;
     if (!request.every(admits)) continue;
     for (const lane of own) lanes.add(lane);
@@ -62,11 +63,7 @@ async function commitTogether(
 ): Promise<readonly CommittedSteps[]> {
   const { effects, hasDeliveries } = await store.commit(requests.flat());
   return requests.map((request) => {
-    const lanes = new Set(request.map(laneOf));
-    return { effects: effects.filter((effect) => lanes.has(laneOf(effect))), hasDeliveries };
+    const lanes = new Set(request.map(laneKey));
+    return { effects: effects.filter((effect) => lanes.has(laneKey(effect))), hasDeliveries };
   });
-}
-
-function laneOf({ machineId, subject }: { machineId: string; subject: string }): string {
-  return `${machineId}\0${subject}`;
 }

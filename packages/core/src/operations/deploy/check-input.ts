@@ -7,6 +7,7 @@ import { parseInput } from "../../planner/take-step.ts";
 import type { ChartRecord } from "../../ports/records.ts";
 import type { DataParserOf } from "../../projects/data-schemas.ts";
 import { DataMismatchError } from "../../schemas/errors.ts";
+import { contextOf } from "../ledger/saga-progress.ts";
 import type { ContextCheck, SampledInstance } from "./check-context.ts";
 
 const ADVICE = "the schema runs only at a start";
@@ -45,7 +46,7 @@ export function checkInput(
       const parse = parserOf(machineId, start.topic, type);
       const given = carriesInput ? (parse ? parse(data) : data) : undefined;
       const fresh = atEngineTime(start.timeMs, () => parseInput(compiled, given));
-      differences = differencesOf(fresh ?? {}, storedInputOf(start) ?? {}, "input");
+      differences = differencesOf(fresh ?? {}, contextOf(start.snapshot).input ?? {}, "input");
     } catch (error) {
       const where = error instanceof DataMismatchError ? `refuses (${error.field})` : "throws on";
       return { lacking: `has instances whose input the schema now ${where}, and ${ADVICE}` };
@@ -67,10 +68,6 @@ function schemaTextOf(chart: unknown): string | undefined {
   return JSON.stringify(
     (chart as { readonly meta?: { readonly schemas?: unknown } }).meta?.schemas,
   );
-}
-
-function storedInputOf({ snapshot }: NonNullable<SampledInstance["start"]>): JsonValue | undefined {
-  return (snapshot as { readonly context?: { readonly input?: JsonValue } }).context?.input;
 }
 
 /** Fields that only the stored input has are harmless: the new code does not know them. */

@@ -1,12 +1,7 @@
 import type { JsonObject } from "../../kernel/json.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
-import {
-  commandFinished,
-  type Settlement,
-  type StepCommit,
-  settleOnly,
-} from "../../ports/step-commit.ts";
+import { type Settlement, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { type Finding, finding, summarizeFindings } from "../findings.ts";
 import type { CommandPlan } from "../instances/instance-report.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
@@ -85,7 +80,7 @@ function commitOf(
 ): StepCommit {
   const status = report.outcome === "refused" ? "refused" : "done";
   const settlements: readonly Settlement[] = [
-    waits ?? commandFinished(command, status, report),
+    waits ?? { kind: "command-finished", commandId: command.id, status, result: report },
     ...(resolves ? [{ kind: "letter-resolved" as const, letterId: letter.id, ...resolves }] : []),
     ...(writes?.settlements ?? []),
   ];
