@@ -65,9 +65,9 @@ function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
   if (inEffect.length === 0) return "";
   const table = tableText(
     ["STILL IN EFFECT", "STANDING", "KEY", "RESULT"],
-    inEffect.map(({ path, standing, answer, key = "-", result }) => [
+    inEffect.map(({ path, standing, isConfirmed, answer, key = "-", result }) => [
       path.map(({ step, item }) => (item === undefined ? step : `${step}[${item}]`)).join(" › "),
-      answer ?? standing,
+      answer ?? (isConfirmed ? "took effect" : standing),
       key,
       result === undefined ? "-" : shortened(stringifyTagged(result)),
     ]),

@@ -88,7 +88,7 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
   if (isLeftInChild(cause)) return [`${name} is ${whereText(at)}.`];
   const lead = leadOf(name, at, cause.isAside ? undefined : cause.status, cause.links[index - 1]);
   const items = progress === undefined ? "" : `${progressText(progress)}, and `;
-  return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at)];
+  return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at, cause.links[index - 1])];
 }
 
 function problemSentences(cause: Worded): readonly string[] {
@@ -124,7 +124,7 @@ function problemSentences(cause: Worded): readonly string[] {
       : leadOf(name, at, cause.status, last);
   const items =
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
-  return [`${lead}: ${items}${clauseOf(problem)}.`, cancellationNote(at)];
+  return [`${lead}: ${items}${clauseOf(problem)}.`, cancellationNote(at, last)];
 }
 
 function leadOf(
@@ -172,8 +172,8 @@ function producerSentence({ producer, services, clientEvent }: ProblemOf<"awaits
   return `${from}, so the reason it has not arrived is unknown.`;
 }
 
-function cancellationNote({ cancellation }: Situation): string {
-  if (cancellation === undefined) return "";
+function cancellationNote({ cancellation }: Situation, above: Link | undefined): string {
+  if (cancellation === undefined || (above?.kind === "child" && above.isCompensation)) return "";
   if (cancellation === "compensating") return "It is compensating because it was cancelled.";
   if (cancellation === "pivot")
     return "Its cancellation was requested, and applies only if the pivot has no effect.";
