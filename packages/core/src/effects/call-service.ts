@@ -8,7 +8,7 @@ import { NotDurableError } from "../kernel/stored-value.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
-import { hasReturned, UnstorableResultError } from "../planner/errors.ts";
+import { UnstorableResultError } from "../planner/errors.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
@@ -32,7 +32,7 @@ export interface CallDependencies {
   readonly timers: Timers;
   /** The host through which an XState machine's code sends events. Absent for other calls. */
   readonly host?: OpenHost | undefined;
-  /** Called with a result that arrived after the timeout. */
+  /** Called with an outcome that arrived after the timeout. */
   readonly onLate: (outcome: EffectOutcome) => void;
   readonly saveProgress?: ProgressSaver[typeof SAVE_PROGRESS];
   /** Called when the service returns or throws, even after the timeout. */
@@ -63,7 +63,7 @@ export function callService(
     });
     const end = (outcome: EffectOutcome): void => {
       clearTimeoutTimer();
-      if (isLate && hasReturned(outcome)) deps.onLate(outcome);
+      if (isLate) deps.onLate(outcome);
       resolve(outcome);
     };
     const onAbort = (error: Error): void => {

@@ -144,9 +144,9 @@ async function settleWithoutSending(
 }
 
 /** An accepted call whose lookup has not decided stays pending until its deadline. */
-function waitOrExpire(
+export function waitOrExpire(
   { env, log }: CallRunDependencies,
-  { effect, pending: policy }: GuardedAttempt,
+  { effect, pending: policy }: Pick<GuardedAttempt, "effect" | "pending">,
   reply: Reply | undefined,
   { reason }: CallControl,
 ): EffectOutcome | StillPending {

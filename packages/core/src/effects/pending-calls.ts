@@ -76,13 +76,13 @@ function isMarkedAsStopped(effect: EffectRecord): boolean {
   return isWithdrawn(effect) || effect.call.forEach?.isStopped === true;
 }
 
-/** Store a call as pending until its next lookup. Nothing is stored if the call has been ended or taken over. */
+/** Store a call as pending until its next lookup. @returns false if the call has been ended or taken over instead */
 export async function parkCall(
   deps: CallRunDependencies,
   effect: EffectRecord,
   { policy, data }: StillPending,
   { signal }: CallControl,
-): Promise<void> {
+): Promise<boolean> {
   const { id: effectId, token, errors, pending, call } = effect;
   const stored = storableData(deps, effect, data);
   const hasChanged =
@@ -98,7 +98,7 @@ export async function parkCall(
     data: hasChanged ? stored : undefined,
     acceptance: { kind: "accepted", after: errors.length, at },
     isStopping: isMarkedAsStopped(effect),
-    groupId: call.forEach?.groupId,
+    groupId: effect.kind === "invoke" ? call.forEach?.groupId : undefined,
     isNews: hasChanged || (pending?.quietMs ?? 0) < LOOKUP_DELAY_MIN_MS,
   };
   const commit = settleOnly(effect, [parking, ...(pending ? [] : endOfRepair(effect))]);
@@ -106,9 +106,11 @@ export async function parkCall(
     await whenAvailable(signal, () => deps.lanes.commit([commit]));
   } catch (error) {
     if (!(error instanceof CommitConflictError)) throw error;
+    return false;
   }
   deps.onRescheduled(delayMs);
   if (parking.isNews) deps.onParked?.(commit);
+  return true;
 }
 
 /**
@@ -120,7 +122,7 @@ function endOfRepair(effect: EffectRecord): readonly Settlement[] {
 }
 
 /** The call is pending even if its data cannot be stored. */
-function storableData(
+export function storableData(
   { env, log }: CallRunDependencies,
   effect: EffectRecord,
   data: unknown,

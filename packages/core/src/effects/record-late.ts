@@ -1,14 +1,15 @@
 import type { JsonObject } from "../kernel/json.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { isPendingError } from "../kernel/pending-error.ts";
 import { effectError } from "../planner/effect-error.ts";
 import { hasReturned } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { startFollowUp } from "./follow-up.ts";
 import { type LateSuccessDependencies, reportLateSuccess } from "./report-late-success.ts";
-import { whenAvailable } from "./when-available.ts";
-
-const NEVER_ABORTED = new AbortController().signal;
+import type { CallRunDependencies } from "./runner-dependencies.ts";
+import { NEVER_ABORTED, whenAvailable } from "./when-available.ts";
 
 export interface LateResultDependencies extends LateSuccessDependencies {
   readonly store: LateSuccessDependencies["store"] &
@@ -76,16 +77,22 @@ export async function recordLateAnswer(
     ...(isFound && { isFound }),
   };
   await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateAnswer(effect.id, answer));
-  await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect, isFound));
+  await whenAvailable(NEVER_ABORTED, () =>
+    reportLateSuccess(deps, effect, { kind: isFound ? "found" : "late" }),
+  );
 }
 
-/** {@link recordLateAnswer} without waiting. A failure is logged. */
-export function noteLateAnswer(
-  deps: LateResultDependencies,
+/** Record a success or an acceptance that arrived after its attempt's timeout, without waiting. A failure is logged. */
+export function noteAfterTimeout(
+  deps: CallRunDependencies,
   effect: EffectRecord,
   outcome: EffectOutcome,
 ): void {
-  recordLateAnswer(deps, effect, outcome).catch((error) => warn(deps, effect, error));
+  const log = (error: unknown): void => warn(deps, effect, error);
+  const thrown = outcome.kind === "failed" ? outcome.error : undefined;
+  if (isPendingError(thrown))
+    startFollowUp(deps, effect, { after: effect.errors.length + 1, data: thrown.data }).catch(log);
+  else if (hasReturned(outcome)) recordLateAnswer(deps, effect, outcome).catch(log);
 }
 
 function warn({ logger }: LateResultDependencies, { id }: EffectRecord, error: unknown): void {

@@ -13,6 +13,7 @@ import {
   wasUndoneByHand,
 } from "../planner/saga/late-answers.ts";
 import {
+  type Evidence,
   reportUnknownOutcome,
   type UnknownOutcome,
 } from "../planner/saga/report-unknown-outcome.ts";
@@ -41,6 +42,9 @@ export interface LateSuccessDependencies {
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
+/** A response, a lookup's finding, or the deadline of an accepted call, which may have succeeded unseen. */
+type News = Extract<Evidence, { readonly kind: "late" | "found" | "unconfirmed" }>;
+
 /**
  * Record in a call's dead letter that it succeeded after its saga had abandoned it, or had begun to compensate its step.
  * A resolved dead letter is reopened, because a compensation may have run before the call took effect. The late success
@@ -54,11 +58,11 @@ export interface LateSuccessDependencies {
 export async function reportLateSuccess(
   deps: LateSuccessDependencies,
   effect: EffectRecord,
-  isFound = false,
+  news: News = { kind: "late" },
 ): Promise<void> {
   for (;;) {
     try {
-      return await reportOnce(deps, effect, isFound);
+      return await reportOnce(deps, effect, news);
     } catch (error) {
       if (!(error instanceof CommitConflictError)) throw error;
     }
@@ -68,7 +72,7 @@ export async function reportLateSuccess(
 async function reportOnce(
   { env, lanes, store }: LateSuccessDependencies,
   effect: EffectRecord,
-  isFound: boolean,
+  news: News,
 ): Promise<void> {
   const lookup = versionOf(env.machines, effect);
   if (lookup.kind === "missing") return;
@@ -87,7 +91,7 @@ async function reportOnce(
   const late = !step
     ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
     : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
-  const outcome = late && isFound ? judgeFinding(late, entry) : late;
+  const outcome = late && judgeNews(late, news, entry);
   const commit = (writes: Partial<StepCommit>) =>
     lanes.commit([ifUnchanged(settleOnly(instance, [], writes), line)]);
   if (outcome === undefined) return void (await commit({}));
@@ -102,6 +106,17 @@ async function reportOnce(
   const cause = { ...effect, correlationId: instance.correlationId };
   const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
   await commit({ deadLetters, events });
+}
+
+function judgeNews(
+  asResponse: UnknownOutcome,
+  news: News,
+  entry: LedgerEntry | undefined,
+): UnknownOutcome | undefined {
+  if (news.kind === "found") return judgeFinding(asResponse, entry);
+  return news.kind === "late"
+    ? asResponse
+    : { ...asResponse, evidence: news, resolution: undefined };
 }
 
 /** A saga's step, with the ledger entry of the key that has succeeded. */

@@ -33,11 +33,12 @@ import {
   StateLeftError,
   WorkerStoppingError,
 } from "./errors.ts";
+import { startFollowUp } from "./follow-up.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
 import { withStoppedGroup } from "./item-calls.ts";
 import { isRetriedByChart, nextAttemptInMs, withError } from "./next-attempt.ts";
 import { parkCall } from "./pending-calls.ts";
-import { noteLateAnswer, recordLate } from "./record-late.ts";
+import { noteAfterTimeout, recordLate } from "./record-late.ts";
 import { runLookup } from "./run-lookup.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
@@ -142,10 +143,12 @@ async function runGuarded(
     ? runLookup(deps, attempt, controller)
     : attemptWithKey(deps, { ...attempt, send, isLast }, controller)
   ).finally(onSettled);
-  if (outcome.kind === "pending")
-    return controller.reason === undefined
-      ? parkCall(deps, effect, outcome, controller)
-      : undefined;
+  if (outcome.kind === "pending") {
+    const isParked = !controller.reason && (await parkCall(deps, effect, outcome, controller));
+    if (isParked || isAsked || effect.pending || controller.reason instanceof WorkerStoppingError)
+      return;
+    return startFollowUp(deps, effect, { after: effect.errors.length, data: outcome.data });
+  }
   if (!isAsked) return settleAttempt(deps, effect, policy, controller, outcome);
   if (controller.reason === undefined) deps.onResult(effect, outcome);
 }
@@ -240,7 +243,7 @@ function call(
   onSettled: (() => void) | undefined,
 ): Promise<EffectOutcome> {
   const { env, timers = systemTimers } = deps;
-  const onLate = (outcome: EffectOutcome) => noteLateAnswer(deps, effect, outcome);
+  const onLate = (outcome: EffectOutcome) => noteAfterTimeout(deps, effect, outcome);
   const host = effect.call.actor && createCallHost(deps, effect, controller);
   const make = () =>
     callService(

@@ -4,18 +4,21 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { askProvider, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
+import { continueFollowUp } from "./continue-follow-up.ts";
 import { UnknownServiceError } from "./errors.ts";
+import { startFollowUp, wakeFollowUp } from "./follow-up.ts";
 import type { GuardedAttempt } from "./guard-key.ts";
+import type { StillPending } from "./pending-calls.ts";
 import { recordLateAnswer } from "./record-late.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
 
-/** Run an operator's lookup, and store its finding as evidence of the call that it asks about. Nothing is ever sent. */
+/** Run an operator's lookup or a follow-up, and store its finding as evidence of the call that it asks about. Nothing is ever sent. */
 export async function runLookup(
   deps: CallRunDependencies,
   { lookup, ...question }: Omit<GuardedAttempt, "send" | "isLast">,
   control: CallControl,
-): Promise<EffectOutcome> {
+): Promise<EffectOutcome | StillPending> {
   const { env } = deps;
   const { effect } = question;
   const { asks } = effect.call;
@@ -25,8 +28,11 @@ export async function runLookup(
       error: new UnknownServiceError(effect.machineId, `lookup of ${effect.src}`),
     };
   const { effectId: id, ref, revision, attempts, isPaused } = asks;
-  const asked: EffectRecord = { ...effect, id, token: "", ref, revision, attempts, kind: "invoke" };
+  const { kind = "invoke", ...fields } = asks.followUp ?? {};
+  const call = { ...effect.call, ...fields };
+  const asked: EffectRecord = { ...effect, id, token: "", ref, revision, attempts, kind, call };
   const reply = await askProvider(deps, { ...question, lookup, effect: asked }, control);
+  if (asks.followUp) return continueFollowUp(deps, question, asked, reply, control);
   if (reply.found === "failure") return reply.outcome;
   const { found } = reply;
   const outcome =
@@ -34,13 +40,10 @@ export async function runLookup(
   const isRefusal = outcome?.kind === "failed" && reply.found === "refused" && !isPaused;
   const refusal = isRefusal ? effectError(env, asked, outcome.error) : undefined;
   const { commandId = "" } = effect;
-  await recordReply(
-    deps,
-    asked,
-    reply,
-    { after: asks.errorCount ?? attempts, commandId, refusal },
-    control,
-  );
+  const after = asks.errorCount ?? attempts;
+  await recordReply(deps, asked, reply, { after, commandId, refusal }, control);
+  if (reply.found === "pending")
+    await startFollowUp(deps, asked, { after, data: Object(reply.outcome).error.data });
   const paused =
     outcome && isPaused
       ? await whenAvailable(control.signal, () => findPausedCall(deps, effect, id))
@@ -49,6 +52,7 @@ export async function runLookup(
   if (outcome && paused)
     deps.onResult({ ...paused, call: { ...paused.call, context: effect.call.context } }, outcome);
   else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome, true);
+  if (outcome && question.pending) await wakeFollowUp(deps, asked);
   return { kind: "answered", output: { found } };
 }
 

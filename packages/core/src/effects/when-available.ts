@@ -23,3 +23,6 @@ export async function whenAvailable<Result>(
     }
   }
 }
+
+/** For a write that must outlast the call that it is about. */
+export const NEVER_ABORTED: AbortSignal = new AbortController().signal;

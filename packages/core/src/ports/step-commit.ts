@@ -279,6 +279,9 @@ export interface EffectCall {
     readonly occurrences: number;
     /** Whether the saga still waits for the call. */
     readonly isPaused: boolean;
+    /** Set if the engine asks by itself, until an accepted call ends. It has the fields that must not be the lookup's own. */
+    readonly followUp?: Pick<EffectWrite, "kind"> &
+      Pick<EffectCall, "stepIdempotencyKey" | "replays">;
   };
   /** For a compensation that a replay runs as a side effect: the replayed dead letter. */
   readonly replays?: {

@@ -5,6 +5,7 @@ import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
+import { followUpContract } from "./follow-up.contract.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
 
@@ -27,6 +28,8 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     const backend = await openBackend();
     return { bank, build, backend, ...(await openShop(backend, build(options))) };
   }
+
+  followUpContract(openBackend);
 
   describe("a pending call", () => {
     it.each([
@@ -335,6 +338,22 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
         "applied",
       ]);
     });
+  });
+
+  it("the diagnosis does not call a child cancelled while its failed parent waits for its refund", async () => {
+    const { refund } = createSlowBank();
+    const payment = sagaBuilder("payment")
+      .step("charge", { invoke: done, ...refund })
+      .machine();
+    const order = reserved()
+      .step("pay", { invoke: payment, input: () => ({}) })
+      .step("ship", { invoke: declines })
+      .machine();
+    const backend = await openBackend();
+    await (await openShop(backend, order, payment)).start();
+    const { summary } = (await backend.diagnose("o-1")).diagnosis;
+    expect(summary).toContain("the provider accepted the compensation of charge");
+    expect(summary).not.toContain("cancelled");
   });
 
   it("a child's pending call is reported and woken through its parent, and aborted with it", async () => {

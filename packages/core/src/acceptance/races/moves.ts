@@ -3,6 +3,7 @@ import type { SuggestedRequest } from "../../operations/diagnosis/advice.ts";
 import type { InstanceAction } from "../../operations/instances/instance-action.ts";
 import type { BulkAction } from "../../operations/jobs/bulk-action.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
+import { IS_PENDING } from "../../stores/postgres/effects/effect-row.ts";
 import { freezeInstances } from "../../stores/postgres/replay-jobs/freeze-instances.ts";
 import { freezeSelection } from "../../stores/postgres/replay-jobs/freeze-selection.ts";
 import { startReplayJob } from "../../stores/postgres/replay-jobs/start-job.ts";
@@ -11,6 +12,7 @@ import { PROJECT } from "../simulation/project.ts";
 import type { Family, Member } from "./stage.ts";
 
 const BY = { project: PROJECT, actor: "operator", reason: "checked with the provider" };
+const PENDING_CALLS = `SELECT FROM sagascope.effect e WHERE subject = ANY ($1) AND ${IS_PENDING}`;
 const TIMERS = "SELECT FROM sagascope.timer WHERE subject = ANY ($1)";
 const FIRE_TIMERS = "UPDATE sagascope.timer SET due_at = now() WHERE subject = ANY ($1)";
 
@@ -148,8 +150,7 @@ function wake({ stage, root }: Family): Promise<void> {
 }
 
 async function isPending(family: Family): Promise<boolean> {
-  const [members = []] = await family.stage.read([family]);
-  return members.some(({ ledger }) => ledger.some(({ pending }) => pending));
+  return (await queryFamily(family, PENDING_CALLS)).rows.length > 0;
 }
 
 /** The bank has applied a pending call, and the move is its webhook. */
@@ -181,11 +182,11 @@ function decision(found: string, behaviour?: "succeeds" | "declines"): Move {
 const TIMER: Move = {
   name: "timer",
   kind: "timer",
-  appliesTo: async (family) => (await onTimers(family, TIMERS)).rows.length > 0,
-  prepare: async (family) => () => onTimers(family, FIRE_TIMERS).then(() => undefined),
+  appliesTo: async (family) => (await queryFamily(family, TIMERS)).rows.length > 0,
+  prepare: async (family) => () => queryFamily(family, FIRE_TIMERS).then(() => undefined),
 };
 
-function onTimers(family: Family, text: string) {
+function queryFamily(family: Family, text: string) {
   const { backend, ordersOf } = family.stage;
   return backend.pool.query(text, [ordersOf(family).map(({ subject }) => subject)]);
 }

@@ -27,6 +27,7 @@ const SAMPLE: readonly string[] = [
   "pending call / skip / pending call found applied",
   "pending call in a child / compensate at the parent / pending call found pending",
   "pending call past its deadline / resume / finding applied",
+  "call with a follow-up / resolve no-effect / pending call found applied",
   "pending refund / retry / pending call found refused",
   "paused request in a child / resume / compensate at the parent",
   "paused pivot / abandon pivot / late refusal",

@@ -47,6 +47,7 @@ const BRANCH = around({
 const PAUSING = around(single("charge", { ...asking, pauseOn: "any-error" }));
 const PAUSING_REQUEST = around(single("charge", { isRequest: true, pauseOn: "any-error" }));
 const LATER = around(single("charge", { ...asking, pends: true, pauseOn: "retryable-error" }));
+const ABANDONING = around(single("charge", { ...asking, pends: true }));
 const CAUTIOUS = around(single("charge", { compensation: "alsoOnFailure" }));
 const RETRYING = around(single("charge", { attempts: 2 }));
 const PIVOT = [
@@ -78,6 +79,7 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
   "paused call": [PAUSING, SILENT, "timeout"],
   "pending call": [LATER, { charge: "pends" }, "pause"],
   "pending call past its deadline": [LATER, { charge: "pends" }, "deadline"],
+  "call with a follow-up": [ABANDONING, { charge: "pends" }, "deadline", "lookup", "pause"],
   "pending refund": [LATER, { ship: "declines", "undo charge": "pends" }, "pause"],
   "paused request": [PAUSING_REQUEST, SILENT, "timeout"],
   "paused pivot": [PIVOT, SILENT, "timeout"],

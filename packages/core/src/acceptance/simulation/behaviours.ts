@@ -37,7 +37,7 @@ export const BEHAVIOURS = {
   /** The answer is lost, and a lookup then finds a refusal. */
   acceptsThenRefuses: { takesEffect: false, answer: failure({ code: "ECONNRESET" }) },
   repeatsAcceptance: { takesEffect: false, answer: "result" },
-  /** The answer is prompt, and says that the provider will decide later. */
+  /** The answer says that the provider will decide later. */
   pends: { takesEffect: true, answer: () => new PendingError() },
   pendsThenRefuses: { takesEffect: false, answer: () => new PendingError() },
 } as const satisfies Record<string, Treatment>;

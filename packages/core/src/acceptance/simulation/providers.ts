@@ -234,7 +234,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         const usual = isDecided && drawn.behaviour === "declines" ? "succeeds" : drawn.behaviour;
         const isRefund = isCompensation && step.keys === "lookup" && !caller.isRemote;
         const sameKey = step.pends ? requests.filter((one) => one.key === key) : [];
-        const mayPend = step.pends && timing === "prompt" && !hasRecovered && !caller.neverPends;
+        const mayPend = step.pends && timing !== "queued" && !hasRecovered && !caller.neverPends;
         const later = step.pends
           ? pending.treat(key, mayPend ? usual : "fails", sameKey)
           : undefined;

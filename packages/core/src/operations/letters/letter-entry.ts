@@ -1,3 +1,4 @@
+import { findKeyHistory } from "../../ports/key-history.ts";
 import { isAnswered } from "../../ports/key-statements.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LetterRecord, PastLetter } from "../../ports/records.ts";
@@ -5,6 +6,7 @@ import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
+import { type Finding, finding } from "../findings.ts";
 import { keyOfLetter } from "../ledger/call-evidence.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
@@ -83,4 +85,11 @@ export function whyOwed(found: LetterEntry): string | undefined {
   if (!isOwed) return undefined;
   if (hasFailedToCompensate(instance)) return "resume the saga first";
   return instance.status === "active" ? "wait until the saga has ended" : undefined;
+}
+
+export function pendingFindings(found: LetterEntry | undefined): readonly Finding[] {
+  const history = found && findKeyHistory(found.records, found.entry.key);
+  const isOpen = history?.isAccepted || (history?.finding === "pending" && !history.hasSucceeded);
+  const detail = "the provider has accepted the call, and may still finish it: first ask it again";
+  return isOpen ? [finding("Open request", "warning", detail)] : [];
 }

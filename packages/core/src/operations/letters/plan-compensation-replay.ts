@@ -17,7 +17,7 @@ import type { Planning } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
-import { findLetterEntry, type LetterEntry } from "./letter-entry.ts";
+import { findLetterEntry, type LetterEntry, pendingFindings } from "./letter-entry.ts";
 
 /** A call that may have taken effect, and the compensation of its step. */
 interface CompensationTarget {
@@ -60,6 +60,7 @@ export async function planCompensationReplay(
       ...twice,
       ...ofKeys,
       ...completionFindings(found),
+      ...pendingFindings(found),
       keyFinding(undoing.call),
       resultOf(undoing, command.dryRun),
     ],

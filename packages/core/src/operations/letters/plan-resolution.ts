@@ -18,6 +18,7 @@ import {
   awaitsReply,
   findLetterEntry,
   type LetterEntry,
+  pendingFindings,
   requestLettersOf,
   whyOwed,
 } from "./letter-entry.ts";
@@ -111,6 +112,7 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
     ...answerFindings(answer, [entry]),
     ...(successor ? [finding("Duplicate", "warning", twice)] : []),
     ...deliveryFindings(step, entry, isUndoOpen),
+    ...pendingFindings(found),
   ];
 }
 

@@ -1,0 +1,75 @@
+import { effectError } from "../planner/effect-error.ts";
+import { wasUndoneByHand } from "../planner/saga/late-answers.ts";
+import type { EffectOutcome } from "../planner/work/work.ts";
+import { keyOutcomeOf } from "../ports/key-history.ts";
+import type { Found } from "../ports/key-notes.ts";
+import { isAnswered } from "../ports/key-statements.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { type Reply, recordReply } from "./ask-provider.ts";
+import type { CallControl } from "./call-control.ts";
+import { type GuardedAttempt, waitOrExpire } from "./guard-key.ts";
+import type { StillPending } from "./pending-calls.ts";
+import { recordLateAnswer } from "./record-late.ts";
+import { reportLateSuccess } from "./report-late-success.ts";
+import type { CallRunDependencies } from "./runner-dependencies.ts";
+import { whenAvailable } from "./when-available.ts";
+
+/**
+ * Act on the reply to a follow-up's lookup. A success is a late answer to the accepted call, and the deadline is an unknown
+ * outcome.
+ */
+export async function continueFollowUp(
+  deps: CallRunDependencies,
+  attempt: Pick<GuardedAttempt, "effect" | "pending">,
+  accepted: EffectRecord,
+  reply: Reply,
+  control: CallControl,
+): Promise<EffectOutcome | StillPending> {
+  const { effect, pending: policy } = attempt;
+  const { signal } = control;
+  const calls = await whenAvailable(
+    signal,
+    async () => (await deps.lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [],
+  );
+  if (control.reason !== undefined) return { kind: "failed", error: control.reason };
+  const { hasSucceeded, isRefused } = keyOutcomeOf(calls);
+  // After a crash, the stored success may be this follow-up's own, and still unreported.
+  if (effect.deaths > 0 ? calls.some(isAnswered) : hasSucceeded) return ended("applied");
+  if (isRefused) return ended("refused");
+  // An attempt of the key gives the saga its outcome. It takes over once it is pending itself.
+  if (calls.some(({ pending }) => pending)) return ended("pending");
+  if (policy && calls.some(({ status }) => status === "pending"))
+    return { kind: "pending", policy };
+  if (reply.found === "refused") {
+    await recordReply(deps, accepted, reply, { after: effect.call.asks?.errorCount ?? 0 }, control);
+    return ended("refused");
+  }
+  if (reply.found === "applied") {
+    const isFound = await whenAvailable(signal, () => isStepNeverUndone(deps, accepted));
+    await recordLateAnswer(deps, accepted, reply.outcome, isFound);
+    return ended("applied");
+  }
+  const outcome = waitOrExpire(deps, attempt, reply, control);
+  if (outcome.kind === "failed") {
+    const why = effectError(deps.env, effect, outcome.error).message;
+    await whenAvailable(signal, () =>
+      reportLateSuccess(deps, accepted, { kind: "unconfirmed", why }),
+    );
+  }
+  return outcome;
+}
+
+function ended(found: Found): EffectOutcome {
+  return { kind: "answered", output: { found } };
+}
+
+/** Only then does it not matter when the step took effect. A refund that came before the charge has undone nothing. */
+async function isStepNeverUndone(
+  { lanes }: CallRunDependencies,
+  effect: EffectRecord,
+): Promise<boolean> {
+  const entry = (await lanes.findLedger?.(effect))?.find(
+    ({ key }) => key === effect.idempotencyKey,
+  );
+  return entry !== undefined && entry.compensation === undefined && !wasUndoneByHand(entry);
+}

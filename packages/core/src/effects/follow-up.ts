@@ -1,0 +1,108 @@
+// A follow-up asks about a key that its provider has accepted, although no attempt waits for it any more.
+
+import { readLine } from "../dispatcher/batches/read-line.ts";
+import { versionOf } from "../planner/machines/machine-runtime.ts";
+import { withQueue } from "../planner/queue-call.ts";
+import { keyPolicyOf } from "../planner/saga/key-policy.ts";
+import { CommitConflictError } from "../ports/errors.ts";
+import { ifUnchanged } from "../ports/family-members.ts";
+import type { EffectRecord, OpenCall } from "../ports/records.ts";
+import { type EffectWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
+import { LOOKUP_PREFIX } from "../sagas/saga-names.ts";
+import { isTerminated } from "../sagas/saga-state.ts";
+import { storableData } from "./pending-calls.ts";
+import type { CallRunDependencies } from "./runner-dependencies.ts";
+import { NEVER_ABORTED, whenAvailable } from "./when-available.ts";
+
+/**
+ * Record that a call was accepted, and store a follow-up unless a pending call already asks about its key.
+ *
+ * @param acceptance.after - how many of the call's errors precede it
+ */
+export async function startFollowUp(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  { after, data }: { readonly after: number; readonly data: unknown },
+): Promise<void> {
+  const { env, lanes, store } = deps;
+  const version = versionOf(env.machines, effect);
+  if (version.kind === "missing" || !keyPolicyOf(version.runtime, effect.ref)?.pending) return;
+  const note = { kind: "accepted", after, at: env.clock.now().toISOString() } as const;
+  const call = withQueue(version.runtime, effect.subject, followUpOf(deps, effect, after, data));
+  await whenAvailable(NEVER_ABORTED, async () => store.recordKeyNote?.(effect.id, note));
+  await commitAndClaim(deps, async () => {
+    const line = await readLine(lanes, effect);
+    const instance = line.at(-1)?.instance;
+    if (instance === undefined || isTerminated(instance, true)) return undefined;
+    const open = await listOpenCalls(deps, effect);
+    if (open.some((one) => one.pending ?? one.call.asks?.followUp)) return undefined;
+    return ifUnchanged(settleOnly(effect, [], { effects: [call] }), line);
+  });
+}
+
+/** Let the follow-up of a settled key end now, because a restart waits for it. */
+export function wakeFollowUp(deps: CallRunDependencies, effect: EffectRecord): Promise<void> {
+  return commitAndClaim(deps, async () => {
+    const settlements = (await listOpenCalls(deps, effect))
+      .filter(({ call, isInBackoff }) => call.asks?.followUp && isInBackoff)
+      .map(({ id: effectId, token }) => ({ kind: "effect-due", effectId, token }) as const);
+    return settlements.length > 0 ? settleOnly(effect, settlements) : undefined;
+  });
+}
+
+function followUpOf(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  errorCount: number,
+  data: unknown,
+): EffectWrite {
+  const { id: effectId, ref, revision, attempts, kind, src, chartId, idempotencyKey } = effect;
+  const { event, input, context, forEach, stepIdempotencyKey, replays } = effect.call;
+  const followUp = { kind, stepIdempotencyKey, replays };
+  const asked = { effectId, ref, revision, attempts, errorCount };
+  return {
+    revision,
+    ref: LOOKUP_PREFIX + deps.env.newId(),
+    kind: "action",
+    src,
+    chartId,
+    call: {
+      event,
+      input,
+      context,
+      forEach: forEach && { ...forEach, context: undefined },
+      progress: storableData(deps, effect, data) ?? effect.call.progress,
+      asks: { ...asked, occurrences: 0, isPaused: false, followUp },
+    },
+    isQueued: true,
+    idempotencyKey,
+    causeEventId: effect.causeEventId,
+    causeDepth: effect.causeDepth,
+  };
+}
+
+async function listOpenCalls(
+  { lanes }: CallRunDependencies,
+  { machineId, subject, idempotencyKey: callKey }: EffectRecord,
+): Promise<readonly OpenCall[]> {
+  const [member] = (await lanes.findMembers?.([{ machineId, subject, callKey }])) ?? [];
+  return member?.work.calls.filter(({ idempotencyKey }) => idempotencyKey === callKey) ?? [];
+}
+
+async function commitAndClaim(
+  deps: CallRunDependencies,
+  plan: () => Promise<StepCommit | undefined>,
+): Promise<void> {
+  for (;;) {
+    try {
+      return await whenAvailable(NEVER_ABORTED, async () => {
+        const commit = await plan();
+        if (commit === undefined) return;
+        await deps.lanes.commit([commit]);
+        deps.onRescheduled(0);
+      });
+    } catch (error) {
+      if (!(error instanceof CommitConflictError)) throw error;
+    }
+  }
+}
