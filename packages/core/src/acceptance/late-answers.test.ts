@@ -189,6 +189,20 @@ describe("a charge command that waits in a queue", () => {
     expect(bank.books()).toEqual([]);
   });
 
+  it("is charged again by a restart if it was kept, and then undone by hand on its other dead letter", async () => {
+    const { bank, run, work, queue, ledger, summary } = await withQueuedCharge();
+    await run("replay");
+    await work(queue.splice(0, 1));
+    await run("resolve", { answer: "kept" });
+    bank.faults.set("undo charge", "refused");
+    await work();
+    await run("resolve", { answer: "undone" });
+    const [entry] = await ledger();
+    expect([entry?.answer, (await summary()).letters]).toEqual(["undone", 0]);
+    await run("restart");
+    expect(queue.map(({ extensions }) => extensions.requestid === entry?.key)).toEqual([false]);
+  });
+
   it("is not advised a second refund while the first is on its way, and that refund overrides kept", async () => {
     const { run, work, kinds, diagnose, summary } = await withQueuedCharge();
     await work();

@@ -351,9 +351,30 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       .machine();
     const backend = await openBackend();
     await (await openShop(backend, order, payment)).start();
-    const { summary } = (await backend.diagnose("o-1")).diagnosis;
+    const { summary } = (await backend.diagnose("o-1")).diagnosis ?? {};
     expect(summary).toContain("the provider accepted the compensation of charge");
     expect(summary).not.toContain("cancelled");
+  });
+
+  it("a resume is not advised first for a cancelled child whose irreversible call succeeded anyway", async () => {
+    const { bank, charge } = createSlowBank();
+    bank.canAbort = false;
+    const payment = sagaBuilder("payment")
+      .parallel("both", { charge, pack: { invoke: declines } })
+      .machine();
+    const order = reserved()
+      .step("confirm", { invoke: done, pivot: true })
+      .step("pay", { invoke: payment, input: () => ({}) })
+      .machine();
+    const backend = await openBackend();
+    const shop = await openShop(backend, order, payment);
+    await shop.start();
+    await shop.client.cancel("payment", (await shop.entry("pay"))?.child?.subject ?? "");
+    await shop.pass();
+    bank.finish("applied");
+    await shop.wake();
+    const [cause] = (await backend.diagnose("o-1")).diagnosis?.causes ?? [];
+    expect(cause?.actions.map(({ kind }) => kind).slice(1)).toContain("resume");
   });
 
   it("a child's pending call is reported and woken through its parent, and aborted with it", async () => {

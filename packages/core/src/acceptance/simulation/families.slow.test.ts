@@ -1,8 +1,18 @@
-import { describe } from "vitest";
+import { describe, expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { familyContract } from "./families/family.contract.ts";
+import { buildFamilyScenario } from "./families/family-scenario.ts";
+import { simulateAnyOperator } from "./families/simulate-families.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 
 describe("random families in memory", () => {
   familyContract({ scenarios: sized(30, 2_000), families: 1 }, openMemoryBackend);
+
+  it.each([
+    ["a late refund follows a late charge that was undone by hand", 1_651],
+    ["the key of a second refund expires after the first has succeeded late", 1_295],
+  ])("the books and the advice are right if %s", async (_, seed) => {
+    const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
+    expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);
+  });
 });

@@ -29,12 +29,16 @@ export function withKeyAdvice(
   const instance = facts.instances.find(isAt(at));
   const policyOf = instance && policiesOf(facts, instance);
   if (!instance?.reading || !policyOf) return actions;
-  const { records } = instance.reading;
+  const { records, ledger } = instance.reading;
   const keys = keysOf(facts, instance, repeatedCallOf(records.calls, problem));
   const others = actions.filter(({ kind }) => kind !== "resume" && kind !== "replay");
   const isFutile = keys.length > 0 && keys.every(({ history }) => history.isRefused);
   if (isFutile && others.length > 0) return others;
   const isExpired = keys.some(isExpiredKey);
+  // An earlier compensation has succeeded late, so there is nothing to send again or to answer.
+  const isUndone = ledger.every(({ step, state }) => step !== problem.step || state === "undone");
+  if (isExpired && isUndone && problem.kind === "compensation-failed")
+    return others.map(({ kind, request }) => ({ kind, request }));
   // The answer that an expired key needs would contradict an earlier one.
   const isKept = keys.some((key) => isExpiredKey(key) && key.history.isKept);
   const advised = isExpired

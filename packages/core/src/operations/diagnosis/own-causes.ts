@@ -191,7 +191,7 @@ function childCauses(
 
 /**
  * A resume restarts the child, which first needs an answer for each step that was resolved without one. If that would
- * repeat an irreversible step, only a restart of the child itself can allow it.
+ * repeat an irreversible step, only a restart of the child itself can allow it, and a cancelled child refuses that.
  */
 function pausedAtChild(
   facts: SubjectFacts,
@@ -212,7 +212,6 @@ function pausedAtChild(
     ),
   ];
   const restart = onInstance("restart", child, { kind: "restart", repeat });
-  const actions = [...answers, ...(repeat.length > 0 && child.failure ? [restart] : [])];
   // A saga that is being cancelled only reads its pivot child's outcome again, and stays paused unless all of it is cleared.
   const isOnlyRead =
     parent.isCancelling &&
@@ -223,9 +222,11 @@ function pausedAtChild(
   const isFinal = effects.some(
     ({ declared, standing }) => standing === "unanswered" && declared === "undone",
   );
-  const refused = (isOnlyRead || isFinal || isRefusedAgain(child)) && { isRetryRefused: true };
+  const isBarred = isFinal || (repeat.length > 0 && child.status === "cancelled");
+  const refused = (isOnlyRead || isBarred || isRefusedAgain(child)) && { isRetryRefused: true };
+  const restarts = !refused && repeat.length > 0 && child.failure ? [restart] : [];
   const problem = { ...cause.problem, error, thrownAt, ...refused };
-  return { ...cause, problem, actions: refused ? answers : actions };
+  return { ...cause, problem, actions: [...answers, ...restarts] };
 }
 
 /** Where a step is in relation to its saga's pivot; undefined if it is before it. */

@@ -10,6 +10,7 @@ import {
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { findStepCall, firstRevisionOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
+import type { Settlement } from "../../ports/step-commit.ts";
 import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
@@ -18,6 +19,7 @@ import {
   awaitsReply,
   findLetterEntry,
   type LetterEntry,
+  letterEntryOf,
   pendingFindings,
   requestLettersOf,
   whyOwed,
@@ -57,11 +59,23 @@ export function planResolution(
       },
       perform: () => ({
         resolves: { resolution },
-        writes: { settlements },
+        writes: { settlements: found ? replaceAnswers(found, resolution) : settlements },
         audit: { outcome: "resolved", ...(answer && { detail: { answer } }) },
       }),
     }),
   };
+}
+
+/** A key can have several dead letters, and the ledger reads only one, so none that could outrank this answer may differ. */
+function replaceAnswers(found: LetterEntry, resolution: string): readonly Settlement[] {
+  const { letter, entry, records } = found;
+  const effects: readonly unknown[] = [ANSWER_RESOLUTIONS.kept, ANSWER_RESOLUTIONS.undone];
+  return records.letters
+    .filter((one) => effects.includes(one.resolution) && one.resolution !== resolution)
+    .filter((one) => one !== letter && (one.revision ?? 0) >= (letter.revision ?? 0))
+    .filter((one) => abandonedCallOf(one)?.step === abandonedCallOf(letter)?.step)
+    .filter(({ id }) => letterEntryOf(found, id)?.entry === entry)
+    .map(({ id }) => ({ kind: "letter-resolved", letterId: id, resolution }));
 }
 
 function checkAnswer(

@@ -74,7 +74,8 @@ export function judgeLateCompensation(
   if (state === "undone" && deadLetterId !== undefined) return undefined;
   const skip = skipAnswersOf(instance.snapshot)?.[key];
   const answer = entry.answer ?? (deadLetterId === undefined ? skip?.answer : undefined);
-  if (answer === "undone" || isUndoneAbove) return { evidence: { kind: "undone-twice" } };
+  if (answer === "undone" || wasUndoneByHand(entry) || isUndoneAbove)
+    return { evidence: { kind: "undone-twice" } };
   // A compensation that ran before the step landed did nothing.
   if (isConfirmed(entry) && deadLetterId !== undefined && !wasSentAfterSuccess) {
     const isDecided = standingOf(entry) !== "cleared" && !awaitsOperator(entry);

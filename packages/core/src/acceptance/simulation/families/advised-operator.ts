@@ -62,9 +62,15 @@ function hadNoEffect(
   providers: World["providers"],
 ): boolean {
   const isUndo = kind !== "stopped" || isCompensation === true;
-  const open = membersOf(root)
-    .flatMap(({ state }) => state?.ledger ?? [])
-    .filter((row) => (key ? row.key === key : row.step === step && row.compensation?.error));
+  // A row shows no error if an earlier compensation of its key has succeeded late.
+  const open = membersOf(root).flatMap(({ state }) =>
+    (state?.ledger ?? []).filter((row) => {
+      const hasFailed =
+        row.compensation?.error ??
+        (state?.value === "compensationFailed" && !row.isSuperseded && row.compensation);
+      return key ? row.key === key : row.step === step && hasFailed;
+    }),
+  );
   return !providers.requests.some(
     (one) =>
       one.isCompensation === isUndo &&

@@ -51,7 +51,14 @@ export function trueAnswers(
   const isWhole = rows.every(
     ({ key, state }) => state === "refused" || standing.some(({ id }) => id === key),
   );
-  const isKept = isWhole || childrenOf(member, rows).length > 0;
+  const children = childrenOf(member, rows);
+  // A child is kept as far as it came. That is untrue of a step whose refund succeeded unseen, after it had been skipped.
+  const isRefundUnseen = children
+    .flatMap(membersOf)
+    .flatMap(currentRows)
+    .filter(({ declared, answer }) => declared === "undone" && answer === undefined)
+    .some(({ key }) => effects.some(({ id, isUndone }) => id === key && isUndone));
+  const isKept = isWhole || (children.length > 0 && !isRefundUnseen);
   const isReversible = standing.every(({ step }) => step.compensation !== "none");
   return [
     ...(isKept ? [{ answer: "kept" } as const] : []),

@@ -59,7 +59,13 @@ export function harmIsReported(
         const row = state?.ledger?.findLast(({ key }) => key === entry.id);
         // Of two effects, the one that the saga was still waiting for is not the duplicate.
         const isWanted = !entry.isUndone && row?.state === "applied" && !row.isSuperseded;
-        if (harm === undefined || isKnown || isWanted) continue;
+        // A saga that failed at the step never relied on it, and its ledger has the one compensation.
+        const isUnused =
+          state?.value === "failed" &&
+          Object(Object(state.context).error).step === row?.step &&
+          row?.state === "undone" &&
+          entry.undoneBy.length === 1;
+        if (harm === undefined || isKnown || isWanted || isUnused) continue;
         const letterId = row?.deadLetterId;
         if (!letters.some(({ id }) => id === letterId))
           yield `${entry.id} ${harm}, and has no open dead letter`;
