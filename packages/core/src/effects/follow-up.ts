@@ -2,13 +2,12 @@
 
 import { readLine } from "../dispatcher/batches/read-line.ts";
 import { versionOf } from "../planner/machines/machine-runtime.ts";
-import { withQueue } from "../planner/queue-call.ts";
 import { keyPolicyOf } from "../planner/saga/key-policy.ts";
+import { lookupCallOf } from "../planner/saga/lookup-call.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { EffectRecord, OpenCall } from "../ports/records.ts";
-import { type EffectWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
-import { LOOKUP_PREFIX } from "../sagas/saga-names.ts";
+import { type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import { storableData } from "./pending-calls.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
@@ -28,7 +27,12 @@ export async function startFollowUp(
   const version = versionOf(env.machines, effect);
   if (version.kind === "missing" || !keyPolicyOf(version.runtime, effect.ref)?.pending) return;
   const note = { kind: "accepted", after, at: env.clock.now().toISOString() } as const;
-  const call = withQueue(version.runtime, effect.subject, followUpOf(deps, effect, after, data));
+  const { id: effectId, kind, attempts, call } = effect;
+  const progress = storableData(deps, effect, data) ?? call.progress;
+  const accepted = { ...effect, call: { ...call, progress } };
+  const followUp = { kind, stepIdempotencyKey: call.stepIdempotencyKey, replays: call.replays };
+  const asks = { effectId, attempts, errorCount: after, occurrences: 0, isPaused: false, followUp };
+  const lookup = lookupCallOf(version.runtime, accepted, env.newId(), asks);
   await whenAvailable(NEVER_ABORTED, async () => store.recordKeyNote?.(effect.id, note));
   await commitAndClaim(deps, async () => {
     const line = await readLine(lanes, effect);
@@ -36,7 +40,7 @@ export async function startFollowUp(
     if (instance === undefined || isTerminated(instance, true)) return undefined;
     const open = await listOpenCalls(deps, effect);
     if (open.some((one) => one.pending ?? one.call.asks?.followUp)) return undefined;
-    return ifUnchanged(settleOnly(effect, [], { effects: [call] }), line);
+    return ifUnchanged(settleOnly(effect, [], { effects: [{ ...lookup, isQueued: true }] }), line);
   });
 }
 
@@ -48,37 +52,6 @@ export function wakeFollowUp(deps: CallRunDependencies, effect: EffectRecord): P
       .map(({ id: effectId, token }) => ({ kind: "effect-due", effectId, token }) as const);
     return settlements.length > 0 ? settleOnly(effect, settlements) : undefined;
   });
-}
-
-function followUpOf(
-  deps: CallRunDependencies,
-  effect: EffectRecord,
-  errorCount: number,
-  data: unknown,
-): EffectWrite {
-  const { id: effectId, ref, revision, attempts, kind, src, chartId, idempotencyKey } = effect;
-  const { event, input, context, forEach, stepIdempotencyKey, replays } = effect.call;
-  const followUp = { kind, stepIdempotencyKey, replays };
-  const asked = { effectId, ref, revision, attempts, errorCount };
-  return {
-    revision,
-    ref: LOOKUP_PREFIX + deps.env.newId(),
-    kind: "action",
-    src,
-    chartId,
-    call: {
-      event,
-      input,
-      context,
-      forEach: forEach && { ...forEach, context: undefined },
-      progress: storableData(deps, effect, data) ?? effect.call.progress,
-      asks: { ...asked, occurrences: 0, isPaused: false, followUp },
-    },
-    isQueued: true,
-    idempotencyKey,
-    causeEventId: effect.causeEventId,
-    causeDepth: effect.causeDepth,
-  };
 }
 
 async function listOpenCalls(

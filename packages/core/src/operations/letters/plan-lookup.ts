@@ -1,13 +1,12 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { type MachineRuntime, versionOf } from "../../planner/machines/machine-runtime.ts";
-import { withQueue } from "../../planner/queue-call.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
+import { lookupCallOf } from "../../planner/saga/lookup-call.ts";
 import { findKeyHistory } from "../../ports/key-history.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, EffectRecord, LetterRecord, PastCall } from "../../ports/records.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
-import { LOOKUP_PREFIX } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Planning } from "../operation-dependencies.ts";
@@ -123,31 +122,15 @@ function lookupCall(
   runtime: MachineRuntime,
   { id: commandId, actor, reason }: CommandRecord,
   letter: LetterRecord,
-  { subject, ref, revision, src, call, idempotencyKey, causeEventId, causeDepth }: EffectRecord,
+  call: EffectRecord,
   { call: { id: effectId, attempts, errors }, isPaused }: Askable,
 ): EffectWrite {
-  const { input, context, forEach, progress } = call;
   const { occurrences } = letter;
-  const asks = {
-    effectId,
-    ref,
-    revision,
-    attempts,
-    errorCount: errors.length,
-    occurrences,
-    isPaused,
-  };
-  return withQueue(runtime, subject, {
-    revision: letter.revision ?? revision,
-    ref: LOOKUP_PREFIX + commandId,
-    kind: "action",
-    src,
-    chartId: runtime.chartId,
-    call: { event: { type: "operator.lookup" }, input, context, forEach, progress, asks },
-    idempotencyKey,
-    causeEventId,
-    causeDepth,
+  const asks = { effectId, attempts, errorCount: errors.length, occurrences, isPaused };
+  return {
+    ...lookupCallOf(runtime, call, commandId, asks),
+    revision: letter.revision ?? call.revision,
     commandId,
     replay: { letterId: letter.id, action: "lookup", actor, ...(reason && { reason }) },
-  });
+  };
 }
