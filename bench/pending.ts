@@ -6,16 +6,19 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { createClient, defineProject, PendingError, sagaBuilder } from "@sagascope/core";
+import { startWorker } from "../apps/worker/src/services/worker/embedded-worker.ts";
 import { openDatabases } from "./comparison/databases.ts";
 import { countOf } from "./comparison/options.ts";
 import { percentile, spreadOf } from "./comparison/statistics.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { createArrivals } from "./contenders/arrivals.ts";
 import { openBenchEngine } from "./contenders/bench-engine.ts";
+import { WORKER_OPTIONS } from "./contenders/client-workflows.ts";
 import { seedPending, spreadLookups } from "./seeding/seed-pending.ts";
 
 const AT_ONCE = 50;
 const HINTS = 200;
+const WAITS = 200;
 
 const text = { type: "string" } as const;
 const { values } = parseArgs({ options: { pending: text, rounds: text, seconds: text } });
@@ -71,9 +74,10 @@ try {
     pairs.map((one) => Number(one.with?.perSecond) / Number(one.without?.perSecond)),
   );
   const hintMs = await measureHints(loaded.url);
-  console.log({ ratio, hintMs });
+  const waitMs = await measureWaits(empty.url);
+  console.log({ ratio, hintMs, waitMs });
   const machine = await describeMachine(serverUrl);
-  const results = { startedAt, machine, pending, seconds, pairs, ratio, hintMs };
+  const results = { startedAt, machine, pending, seconds, pairs, ratio, hintMs, waitMs };
   console.log(`written to ${writeResults(startedAt, "pending", results)}`);
 } finally {
   for (const { name } of [empty, loaded]) await databases.drop(name);
@@ -122,6 +126,30 @@ function measureRate(url: string): Promise<{ perSecond: number; lookupsPerSecond
     const count = await runOrders(sleep(seconds * 1_000));
     return { perSecond: count / seconds, lookupsPerSecond: lookups / seconds };
   });
+}
+
+/** The median times from a start to the answers of `result` and `step`, in turn, with a worker in the same process. */
+async function measureWaits(databaseUrl: string): Promise<Record<string, number>> {
+  const worker = await startWorker(project, { databaseUrl, ...WORKER_OPTIONS });
+  const client = createClient({ worker });
+  const waits = [
+    { name: "result", saga: "order", step: undefined },
+    { name: "lastStep", saga: "order", step: "three" },
+    { name: "pendingStep", saga: "debit", step: "charge" },
+  ].map((wait) => ({ ...wait, times: [] as number[] }));
+  try {
+    for (let round = 0; round < WAITS; round += 1)
+      for (const { saga, step, times } of waits) {
+        const [subject, beganMs] = [`wait-${++serial}`, performance.now()];
+        await client.start(saga, subject, {});
+        await (step ? client.step(saga, subject, step) : client.result(saga, subject));
+        times.push(performance.now() - beganMs);
+      }
+    return Object.fromEntries(waits.map(({ name, times }) => [name, percentile(times, 0.5)]));
+  } finally {
+    await client.close();
+    await worker.stop();
+  }
 }
 
 /** From the call of `wake` to the start of the lookup, while orders keep the worker fully busy. */
