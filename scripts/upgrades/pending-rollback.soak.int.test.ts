@@ -3,6 +3,7 @@ import http from "node:http";
 import type { AddressInfo } from "node:net";
 import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import {
   startWorker,
   type WorkerProcess,
@@ -13,10 +14,10 @@ import { installRelease } from "../compatibility/install-release.ts";
 const PROJECT = new URL("./debit-project.ts", import.meta.url);
 const WAIT_MS = 120_000;
 
-it("a worker of 0.6.0 holds a saga with a pending call, and the call goes on after the rollback has ended", {
+it("a worker of 0.6.0 holds a saga with a pending call or a follow-up, and both go on after the rollback has ended", {
   timeout: 900_000,
 }, async () => {
-  const bank = { found: "pending", requests: [] as unknown[] };
+  const bank = { found: "nothing", requests: [] as unknown[] };
   const server = http.createServer((request, response) => {
     bank.requests.push(request.url);
     response.end(JSON.stringify({ found: bank.found, result: null }));
@@ -39,10 +40,20 @@ it("a worker of 0.6.0 holds a saga with a pending call, and the call goes on aft
     workers.push(start(database.url, url, PROJECT));
     await workers.at(-1)?.started;
   };
-  const claims = async () =>
-    Number((await database.pool.query("SELECT token FROM sagascope.effect")).rows[0].token);
+  const rowsOf = async (text: string) => (await database.pool.query(text)).rows;
+  const claims = () =>
+    rowsOf(
+      "SELECT token::int FROM sagascope.effect WHERE status = 'pending' AND accepted_at IS NOT NULL ORDER BY id",
+    );
+  const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
 
   await switchTo(startWorker);
+  await client.start("debit", "d-0", {});
+  await expect(client.result("debit", "d-0", { timeoutMs: WAIT_MS })).rejects.toThrow("was lost");
+  bank.found = "pending";
+  const [{ id }] = await rowsOf("SELECT id FROM sagascope.dead_letter");
+  await cli("dlq", "lookup", id, "--no-dry-run", "--yes", "--reason", "the response was lost");
+  await eventually("the follow-up", async () => (await claims()).length === 1, WAIT_MS);
   await client.start("debit", "d-1", {});
   const outcome = await client.step("debit", "d-1", "charge", { timeoutMs: WAIT_MS });
   expect(outcome).toMatchObject({ status: "pending" });
@@ -53,12 +64,17 @@ it("a worker of 0.6.0 holds a saga with a pending call, and the call goes on aft
   Object.assign(bank, { found: "nothing", requests: [] });
   const before = await claims();
   await client.wake("debit", "d-1");
-  await eventually("two claims", async () => (await claims()) >= before + 2, WAIT_MS);
+  await client.wake("debit", "d-0");
+  const claimedTwice = async () =>
+    (await claims()).filter(({ token }, at) => token >= before[at].token + 2);
+  await eventually("two claims of each", async () => (await claimedTwice()).length === 2, WAIT_MS);
   await expect(client.result("debit", "d-1", { timeoutMs: 0 })).rejects.toThrow("it is held");
   expect(bank.requests).toEqual([]);
 
   bank.found = "applied";
   await switchTo(startWorker);
   expect(await client.result("debit", "d-1", { timeoutMs: WAIT_MS })).toEqual({ charge: null });
+  await eventually("the end of the follow-up", async () => (await claims()).length === 0, WAIT_MS);
+  expect((await cli("diagnose", "d-0")).stdout).toMatch(/charge +took effect +debit/);
   expect(new Set(bank.requests)).toEqual(new Set(["/lookup"]));
 });

@@ -85,4 +85,14 @@ function orderOf(version: string) {
 const order =
   env.TEST_RELEASE === "2" ? { ...orderOf("2"), previous: [orderOf("1")] } : orderOf("1");
 
-export default defineProject({ name: "shop", machines: [order, payment] });
+/** Its request outlasts its timeout, as with a client that takes no signal. */
+const impatient = sagaBuilder<Purchase>("impatient")
+  .step("charge", {
+    invoke: (call) => send("charge")({ ...call, signal: new AbortController().signal }),
+    lookup,
+    timeoutMs: 2_000,
+    pendingMs: DAY_MS,
+  })
+  .machine();
+
+export default defineProject({ name: "shop", machines: [order, payment, impatient] });
