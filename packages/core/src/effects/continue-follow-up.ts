@@ -36,10 +36,12 @@ export async function continueFollowUp(
   // After a crash, the stored success may be this follow-up's own, and still unreported.
   if (effect.deaths > 0 ? calls.some(isAnswered) : hasSucceeded) return ended("applied");
   if (isRefused) return ended("refused");
-  // An attempt of the key gives the saga its outcome. It takes over once it is pending itself.
+  // An attempt of the key gives the saga its outcome. It takes over once it is pending itself, or at the deadline.
   if (calls.some(({ pending }) => pending)) return ended("pending");
   if (policy && calls.some(({ status }) => status === "pending"))
-    return { kind: "pending", policy };
+    return (effect.pending?.ageMs ?? 0) < policy.limitMs
+      ? { kind: "pending", policy }
+      : ended("pending");
   if (reply.found === "refused") {
     await recordReply(deps, accepted, reply, { after: effect.call.asks?.errorCount ?? 0 }, control);
     return ended("refused");

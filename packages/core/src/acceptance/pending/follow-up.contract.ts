@@ -106,6 +106,29 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
       expect(await shop.letters()).toEqual(["unknown_outcome"]);
     });
 
+    it("is left to the step's next attempt if its backoff outlasts the deadline", async () => {
+      const retry = new RetryPolicy({
+        maxAttempts: 2,
+        baseMs: DAY_MS,
+        maxMs: DAY_MS,
+        jitter: "none",
+      });
+      const shop = await openOrder("invoke", {
+        retry,
+        pauseOn: "any-error",
+        pendingMs: MINUTE_MS,
+        keyLifetimeMs: 2 * DAY_MS,
+      });
+      await shop.accept();
+      const before = shop.bank.asked.length;
+      await shop.pass(MINUTE_MS);
+      await shop.pass(MINUTE_MS);
+      expect(shop.bank.asked).toHaveLength(before + 1);
+      shop.bank.finish("applied");
+      await shop.pass(DAY_MS);
+      expect([await shop.state(), await shop.letters()]).toEqual(["completed", []]);
+    });
+
     it("is not sent again by the step's next attempt, and needs no operator", async () => {
       const retry = new RetryPolicy({
         maxAttempts: 2,
