@@ -52,6 +52,9 @@ describe("after upgrading a database written by an older Sagascope version (form
   ])(
     "%s '%s' completes with the result that a lookup found",
     async (machine, order, charge, ship) => {
+      // A paused saga has no result until the worker has repeated its interrupted lookup.
+      const read = () => fixture.client.get(machine, subjectOf(order));
+      await expect.poll(read, SOON).toMatchObject({ status: "done" });
       expect(await resultOf(machine, order)).toEqual({ reserve: "before", charge, ship });
       expect(await chargeOf(machine, order)).toMatchObject({ state: "applied", source: "lookup" });
       expect([effectsOf(order), countOf(order, "charge")]).toEqual([SHIPPED_ORDER, 1]);
