@@ -296,7 +296,9 @@ function resultOf(
     dropDelayed(run, ({ from, to }) => !live.has(from) || !live.has(to));
   }
   for (const { actor, loaded, record: own = record } of run.nodes.values()) {
-    if (loaded !== undefined) endMicrostep(own, actor.getSnapshot().context ?? {});
+    // An actor has no snapshot if its constructor threw, as it does for a duplicate `systemId`.
+    if (loaded !== undefined && actor._snapshot !== undefined)
+      endMicrostep(own, actor.getSnapshot().context ?? {});
   }
   const snapshot = storeTree(run, root, unchanged);
   const { _nodes: nodes, tags, status } = root.actor.getSnapshot() as AnyMachineSnapshot;
