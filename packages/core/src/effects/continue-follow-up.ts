@@ -1,6 +1,7 @@
 import { effectError } from "../planner/effect-error.ts";
 import { wasUndoneByHand } from "../planner/saga/late-answers.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
+import { CALL_INTERRUPTED } from "../ports/errors.ts";
 import { keyOutcomeOf } from "../ports/key-history.ts";
 import type { Found } from "../ports/key-notes.ts";
 import { isAnswered } from "../ports/key-statements.ts";
@@ -33,8 +34,16 @@ export async function continueFollowUp(
   );
   if (control.reason !== undefined) return { kind: "failed", error: control.reason };
   const { hasSucceeded, isRefused } = keyOutcomeOf(calls);
-  // After a crash, the stored success may be this follow-up's own, and still unreported.
-  if (effect.deaths > 0 ? calls.some(isAnswered) : hasSucceeded) return ended("applied");
+  if (hasSucceeded) {
+    // After a crash or a stop, the stored success may be this follow-up's own, and still unreported.
+    if (wasInterrupted(effect) && !calls.some(isAnswered)) {
+      const isLate = calls.some((call) => call.hasSucceededLate && !call.isOnlyFound);
+      await whenAvailable(signal, () =>
+        reportLateSuccess(deps, accepted, { kind: isLate ? "late" : "found" }),
+      );
+    }
+    return ended("applied");
+  }
   if (isRefused) return ended("refused");
   // An attempt of the key gives the saga its outcome. It takes over once it is pending itself, or at the deadline.
   if (calls.some(({ pending }) => pending)) return ended("pending");
@@ -59,6 +68,10 @@ export async function continueFollowUp(
     );
   }
   return outcome;
+}
+
+function wasInterrupted({ deaths, errors }: EffectRecord): boolean {
+  return deaths > 0 || errors.some(({ code }) => code === CALL_INTERRUPTED.code);
 }
 
 function ended(found: Found): EffectOutcome {
