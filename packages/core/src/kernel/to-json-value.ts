@@ -31,9 +31,10 @@ export function shareJson(value: object, known: JsonObject): JsonObject {
 }
 
 function shareProperties(value: object, known: JsonObject, depth: 1 | 2): JsonObject {
-  const copy: Record<string, JsonValue> = {};
-  for (const key of Object.keys(value)) {
-    const part = (value as Record<string, unknown>)[key];
+  // A spread keeps the object's fast layout, which it loses if dozens of keys are added one by one.
+  const copy: Record<string, JsonValue> = { ...value };
+  for (const key of Object.keys(copy)) {
+    const part: unknown = copy[key];
     const earlier = Object.hasOwn(known, key) ? known[key] : undefined;
     const json =
       part === earlier || (depth === 2 && isCachedResult(part))
@@ -41,7 +42,8 @@ function shareProperties(value: object, known: JsonObject, depth: 1 | 2): JsonOb
         : depth === 1 && isJsonObject(earlier) && isPlain(part)
           ? shareProperties(part, earlier, 2)
           : copySafely(part, MAX_JSON_DEPTH - depth);
-    if (json !== undefined) setProperty(copy, key, json);
+    if (json === undefined) delete copy[key];
+    else if (!Object.is(json, part)) setProperty(copy, key, json);
   }
   return Object.freeze(copy);
 }

@@ -29,7 +29,7 @@ export type StepCall = {
  * The latest call of each saga step, by step name. Stored in the snapshot as `stepCalls`. Calls made by releases before
  * 0.3 are missing, and 0.3 recorded only steps that can be retried or compensated.
  */
-type StepCalls = Readonly<Record<string, StepCall>>;
+export type StepCalls = Readonly<Record<string, StepCall>>;
 
 /** The calls recorded in a snapshot. */
 export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefined {
@@ -38,7 +38,10 @@ export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefi
 
 /** The latest call of one step. */
 export function findStepCall(snapshot: JsonValue | undefined, step: string): StepCall | undefined {
-  const calls = stepCallsOf(snapshot);
+  return findCallIn(stepCallsOf(snapshot), step);
+}
+
+export function findCallIn(calls: StepCalls | undefined, step: string): StepCall | undefined {
   return calls !== undefined && Object.hasOwn(calls, step) ? calls[step] : undefined;
 }
 

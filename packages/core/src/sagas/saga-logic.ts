@@ -126,8 +126,7 @@ function timeoutsOf(
  * counts as completed.
  */
 function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
-  const results = [...Object.entries(context.results ?? {}), [step, event.output ?? null]];
-  return { results: Object.fromEntries(results) };
+  return { results: { ...context.results, [step]: event.output ?? null } };
 }
 
 function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWait = false) {

@@ -3,11 +3,13 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import {
+  findCallIn,
   findStepCall,
   firstRevisionOf,
   reusedKeysOf,
   type SagaRun,
   type StepCall,
+  type StepCalls,
   stepCallsOf,
 } from "../../ports/saga-snapshot.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
@@ -116,29 +118,28 @@ export function trackCalls(
 ): TrackedCalls {
   const { saga } = runtime;
   if (saga === undefined) return { snapshot: step.snapshot, abandoned: [] };
-  const calls = callsAfterStep(runtime, saga, instance, step, facts);
+  let calls = callsAfterStep(runtime, saga, instance, step, facts);
   const abandoned: UnknownOutcome[] = [];
-  for (const declared of saga.calls.values()) {
+  for (const declared of mayHaveDoubt(instance, step, facts) ? saga.calls.values() : []) {
     const doubt = findDoubt(declared, instance, step, facts);
     if (doubt === undefined) continue;
     const { own, why, revision } = doubt;
     if (facts.refusedRef === declared.name && own !== undefined) {
       const { unconfirmed: _cleared, ...settled } = own;
-      calls.set(declared.name, settled);
+      calls = { ...calls, [declared.name]: settled };
       continue;
     }
     const isLatestCall =
-      own !== undefined && firstRevisionOf(calls.get(declared.name)) === revision;
+      own !== undefined && firstRevisionOf(findCallIn(calls, declared.name)) === revision;
     if (isLatestCall) {
-      calls.set(declared.name, withDoubtWhileOpen(own, why, declared, step));
+      calls = { ...calls, [declared.name]: withDoubtWhileOpen(own, why, declared, step) };
       if (isKept(declared, step) || declared.compensation?.isOnFailure) continue;
     }
     abandoned.push(unknownOutcomeOf(runtime, declared, instance, doubt, facts));
   }
-  if (calls.size === 0) return { snapshot: step.snapshot, abandoned };
-  const stepCalls = Object.fromEntries(calls);
+  if (calls === undefined) return { snapshot: step.snapshot, abandoned };
   // `Object.assign`, because Node 20 builds a new hidden class each time that a field is added after a spread.
-  return { snapshot: Object.assign({}, step.snapshot, { stepCalls }), abandoned };
+  return { snapshot: Object.assign({}, step.snapshot, { stepCalls: calls }), abandoned };
 }
 
 /** The recorded calls, with a new record for each call that the step starts under a new key. */
@@ -148,18 +149,17 @@ function callsAfterStep(
   instance: InstanceRecord | undefined,
   step: StepResult,
   facts: CallFacts,
-): Map<string, StepCall> {
+): StepCalls | undefined {
   // Start from the previous snapshot's calls. The step's snapshot has its own `stepCalls` only if an operator restored
   // it.
-  const calls = new Map(
-    Object.entries(stepCallsOf(step.snapshot) ?? stepCallsOf(instance?.snapshot) ?? {}),
-  );
+  let calls = stepCallsOf(step.snapshot) ?? stepCallsOf(instance?.snapshot);
   for (const { ref } of step.effects) {
     const declared = saga.calls.get(ref);
     if (declared === undefined || facts.repeatedKeys?.has(ref)) continue;
-    if (isRetryWithSameKey(runtime, declared, step) && calls.has(ref)) continue;
+    const previous = findCallIn(calls, ref);
+    if (previous && isRetryWithSameKey(runtime, declared, step)) continue;
     const reused = declared.kind === "call" ? reusedKeysOf(facts.run, ref)?.[0] : undefined;
-    calls.set(ref, newStepCall(facts, calls.get(ref), reused));
+    calls = { ...calls, [ref]: newStepCall(facts, previous, reused) };
   }
   return calls;
 }
@@ -171,6 +171,18 @@ interface Doubt {
   readonly why: string;
   /** The revision at which the call began. */
   readonly revision: number;
+}
+
+/** False for most steps, which saves {@link findDoubt} for each of the saga's calls. */
+function mayHaveDoubt(
+  instance: InstanceRecord | undefined,
+  step: StepResult,
+  facts: CallFacts,
+): boolean {
+  if (facts.unconfirmed !== undefined || step.stoppedEffects.length > 0) return true;
+  return Object.values(stepCallsOf(instance?.snapshot) ?? {}).some(
+    (call) => call.unconfirmed !== undefined,
+  );
 }
 
 /** The doubt about a step's call, whether it is new or was recorded earlier. */

@@ -152,18 +152,21 @@ export function unansweredRequests(
   envelopeId: string,
 ): readonly UnknownOutcome[] {
   const { transitions, snapshot, states } = taken;
-  return (saga?.steps ?? []).flatMap((declared) => {
-    if (declared.kind !== "request" || declared.compensation?.isOnFailure) return [];
-    const { step, waiting, paused, command, service } = declared.request;
-    const awaitsReply = (state: string): boolean => state === waiting || state === paused;
-    const hasLeft = transitions.some(({ from }) => awaitsReply(from)) && !states.some(awaitsReply);
-    const { requestId: ofStep, reply } = findStepCall(snapshot, step) ?? {};
-    if (!hasLeft || ofStep === undefined || reply || answeredRequest([declared.request], taken))
-      return [];
-    return {
-      request: { step, ofStep, undo: "undo-unconfirmed" },
-      cause: { eventType: command, envelopeId },
-      evidence: { kind: "unconfirmed", why: `${service} did not reply to '${command}' in time` },
-    };
-  });
+  return (saga?.steps ?? [])
+    .filter((step) => step.kind === "request")
+    .flatMap((declared) => {
+      if (declared.compensation?.isOnFailure) return [];
+      const { step, waiting, paused, command, service } = declared.request;
+      const awaitsReply = (state: string): boolean => state === waiting || state === paused;
+      const hasLeft =
+        transitions.some(({ from }) => awaitsReply(from)) && !states.some(awaitsReply);
+      const { requestId: ofStep, reply } = findStepCall(snapshot, step) ?? {};
+      if (!hasLeft || ofStep === undefined || reply || answeredRequest([declared.request], taken))
+        return [];
+      return {
+        request: { step, ofStep, undo: "undo-unconfirmed" },
+        cause: { eventType: command, envelopeId },
+        evidence: { kind: "unconfirmed", why: `${service} did not reply to '${command}' in time` },
+      };
+    });
 }
