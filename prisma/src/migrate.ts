@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { sqlStateOf } from "@sagascope/core/internal";
+import { REFERENCES_RELEASE, sqlStateOf } from "@sagascope/core/internal";
 import { openPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { MigrationError } from "./errors.ts";
@@ -15,6 +15,7 @@ import {
 import type { AppliedMigration, MigrationFile } from "./plan-migrations.ts";
 import { planMigrations } from "./plan-migrations.ts";
 import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
+import { checkRequiredRelease, OlderWorkersError, requireRelease } from "./require-release.ts";
 
 export { MigrationError } from "./errors.ts";
 export { listTransfers, transferAdvice } from "./ownership.ts";
@@ -25,6 +26,7 @@ export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrat
  * because all other statements queue behind it.
  */
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
+const REFERENCES_MIGRATION = "20261231020000_result_references";
 const RETRY_MS = 1_000;
 const DEFAULT_WAIT_MS = 600_000;
 /**
@@ -68,8 +70,9 @@ const FIND_RECORD = `
   SELECT EXISTS (SELECT FROM pg_class c WHERE c.relnamespace = n.oid AND c.relname = '_prisma_migrations') AS "hasRecord"
   FROM pg_namespace n WHERE n.nspname = 'sagascope'`;
 
-/** How `migrate` waits for locks. */
 export interface MigrateOptions {
+  /** The oldest release that may use the database from now on. */
+  readonly require?: string | undefined;
   /** Time after which a migration that cannot get its locks fails; default 10 minutes. */
   readonly waitMs?: number;
   /** Called every few seconds while waiting. */
@@ -82,16 +85,20 @@ export interface MigrateOptions {
  * one transaction with its row in `sagascope._prisma_migrations`, so a crash leaves either all of it or nothing. No
  * lock outlives a transaction, so the URL may point to a pooler.
  *
+ * A database that this call creates has no older processes, so it requires the first release that reads references.
+ *
  * If the role is a member of the schema's owner, Sagascope's objects that it owns or creates are given to that owner.
  *
  * @param connectionString - a `postgresql://` URL of a role that owns or may create the schema `sagascope`
  * @throws {MigrationError} if the database's migration history does not match the folder, or a migration fails
+ * @throws {OlderWorkersError} after migrating, if `require` would stop a live worker
  */
 export async function migrate(
   connectionString: string,
   migrationsDir: string = MIGRATIONS_DIR,
   options: MigrateOptions = {},
 ): Promise<string[]> {
+  if (options.require !== undefined) checkRequiredRelease(options.require);
   const files = await readMigrations(migrationsDir);
   const pool = openPool(connectionString, {
     max: 1,
@@ -102,17 +109,36 @@ export async function migrate(
   try {
     client = await pool.connect();
     await transferExisting(client);
-    const applied: string[] = [];
-    for (const file of planMigrations(files, await listApplied(client))) {
-      if (await applyWhenUnlocked(client, files, file, options)) applied.push(file.name);
-    }
-    return applied;
+    return await applyAll(client, files, options);
   } catch (error) {
     throw client === undefined ? error : await withTransferAdvice(client, error);
   } finally {
     client?.release();
     await pool.end();
   }
+}
+
+async function applyAll(
+  client: pg.PoolClient,
+  files: readonly MigrationFile[],
+  options: MigrateOptions,
+): Promise<string[]> {
+  const applied: string[] = [];
+  for (const file of planMigrations(files, await listApplied(client))) {
+    const isApplied = await underLock(client, file.name, options, () => apply(client, files, file));
+    if (isApplied) applied.push(file.name);
+  }
+  const isNew =
+    applied[0] === files[0]?.name && files.some(({ name }) => name === REFERENCES_MIGRATION);
+  const release = options.require ?? (isNew ? REFERENCES_RELEASE : undefined);
+  if (release === undefined) return applied;
+  try {
+    await underLock(client, `require ${release}`, options, () => requireRelease(client, release));
+  } catch (error) {
+    // An older worker may have started on the new database at the same time.
+    if (options.require !== undefined || !(error instanceof OlderWorkersError)) throw error;
+  }
+  return applied;
 }
 
 /** If a privilege was missing and other roles own some objects, add the statements that only those roles can run. */
@@ -153,26 +179,31 @@ async function findSchema(client: pg.Pool | pg.PoolClient) {
   return (await client.query<{ hasRecord: boolean }>(FIND_RECORD)).rows[0];
 }
 
-async function applyWhenUnlocked(
+/** Run a change in a transaction that holds the migration lock, and again while it times out on a lock. */
+async function underLock<Result>(
   client: pg.PoolClient,
-  files: readonly MigrationFile[],
-  file: MigrationFile,
+  name: string,
   { waitMs = DEFAULT_WAIT_MS, onWait }: MigrateOptions,
-): Promise<boolean> {
+  change: () => Promise<Result>,
+): Promise<Result> {
   const deadlineMs = performance.now() + waitMs;
   for (;;) {
     try {
-      return await apply(client, files, file);
+      await client.query("BEGIN");
+      await client.query("SELECT pg_advisory_xact_lock($1)", [PRISMA_LOCK_KEY]);
+      const result = await change();
+      await client.query("COMMIT");
+      return result;
     } catch (error) {
       await client.query("ROLLBACK").catch(() => undefined);
-      if (error instanceof MigrationError) throw error;
+      if (error instanceof MigrationError || error instanceof OlderWorkersError) throw error;
       if (!LOCKED_SQLSTATES.has(sqlStateOf(error) ?? "") || performance.now() >= deadlineMs) {
         const problem = error instanceof Error ? error.message : String(error);
-        throw new MigrationError(file.name, `could not be applied: ${problem}`, { cause: error });
+        throw new MigrationError(name, `could not be applied: ${problem}`, { cause: error });
       }
     }
     onWait?.(
-      `migration '${file.name}' is waiting for another migration (advisory lock ${PRISMA_LOCK_KEY}) or for a table lock; see pg_locks`,
+      `migration '${name}' is waiting for another migration (advisory lock ${PRISMA_LOCK_KEY}) or for a table lock; see pg_locks`,
     );
     await delay(RETRY_MS);
   }
@@ -184,8 +215,6 @@ async function apply(
   files: readonly MigrationFile[],
   { name, sql, checksum }: MigrationFile,
 ): Promise<boolean> {
-  await client.query("BEGIN");
-  await client.query("SELECT pg_advisory_xact_lock($1)", [PRISMA_LOCK_KEY]);
   const misowned = await listTransfers(client);
   const schema = await findSchema(client);
   if (schema === undefined) await client.query(CREATE_SCHEMA);
@@ -199,6 +228,5 @@ async function apply(
     await client.query(INSERT_APPLIED, [randomUUID(), checksum, name]);
     await transferCreated(client, misowned);
   }
-  await client.query("COMMIT");
   return isPending;
 }

@@ -1,4 +1,5 @@
 // The system under test: a PostgreSQL server of its own, and real worker processes.
+
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type pg from "pg";
@@ -12,6 +13,9 @@ import {
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { generateSealKey } from "../../packages/core/src/kernel/seal/seal-key-ring.ts";
 import { outboxTableSql } from "../../packages/core/src/stores/postgres/outbox/table/outbox-table-sql.ts";
+import { REFERENCES_SETTING } from "../../packages/core/src/stores/postgres/results/reference-switch.ts";
+import { writeSetting } from "../../packages/core/src/stores/postgres/settings.ts";
+import { fromPg } from "../../packages/core/src/stores/postgres/sql.ts";
 import {
   BROKER_TABLE,
   openCalmPool,
@@ -77,6 +81,7 @@ export async function createDeployment(
       await cluster.start();
       await pool.query(outboxTableSql(BROKER_TABLE));
       await Promise.all([deployment.addWorker(), deployment.addWorker()]);
+      await writeSetting(fromPg(pool), REFERENCES_SETTING, 0); // so that every result becomes a reference
     },
     async addWorker() {
       const embeds = !applications.get(deployment.version)?.isRunning();

@@ -15,6 +15,7 @@ export const SECONDS_BY_NAME = {
   "kafka-faults.soak.int.test.ts": 150,
   "killed-import.soak.int.test.ts": 150,
   "run-up.soak.int.test.ts": 120,
+  "required-release.soak.int.test.ts": 120,
   "helm-chart.soak.int.test.ts": 90,
   "misread-commands.soak.int.test.ts": 90,
   "start-embedded-postgres.soak.int.test.ts": 70,

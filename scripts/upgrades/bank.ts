@@ -6,6 +6,9 @@ import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import type { BankRequest } from "./shop-project.ts";
 
+/** Large enough that a database which may store references does so from an order's third step. */
+const RECEIPT = { terms: "x".repeat(1_200) };
+
 export type Fault = "decline" | "throttle" | "lose response" | "lose one response";
 
 export interface Bank {
@@ -41,7 +44,7 @@ export async function startBank(latencyMs = 0): Promise<Bank> {
     if (fault === "lose response" || (fault === "lose one response" && !isKnown))
       return response.destroy();
     const found = isKnown ? { found: "applied", result: {} } : { found: "nothing" };
-    return response.end(JSON.stringify(call.service === "lookup" ? found : {}));
+    return response.end(JSON.stringify(call.service === "lookup" ? found : RECEIPT));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   return {

@@ -25,7 +25,7 @@ it("a worker of 0.6.0 holds a saga with a pending call or a follow-up, and both 
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const old = await installRelease("0.6.0");
-  const database = await createTestDatabase();
+  const database = await createTestDatabase({ upgraded: true });
   const client = createClient({ databaseUrl: database.url });
   const workers: WorkerProcess[] = [];
   onTestFinished(async () => {

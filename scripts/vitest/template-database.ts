@@ -1,5 +1,8 @@
 import { createHash } from "node:crypto";
 import pg from "pg";
+import { REFERENCES_SETTING } from "../../packages/core/src/stores/postgres/results/reference-switch.ts";
+import { writeSetting } from "../../packages/core/src/stores/postgres/settings.ts";
+import { fromPg } from "../../packages/core/src/stores/postgres/sql.ts";
 import { MIGRATIONS_DIR, migrate, readMigrations } from "../../prisma/src/migrate.ts";
 
 const LOCK_KEY = 5_462_001; // advisory lock, so that only one run at a time builds a template
@@ -19,6 +22,10 @@ export async function ensureTemplate(adminUrl: string): Promise<string> {
     await client.query(`DROP DATABASE IF EXISTS ${draft}`);
     await client.query(`CREATE DATABASE ${draft} TEMPLATE template0`);
     await migrate(urlOf(adminUrl, draft));
+    // Every result becomes a reference, so that a reader which does not restore them fails its own tests.
+    await asAdmin(urlOf(adminUrl, draft), (own) =>
+      writeSetting(fromPg(own as pg.PoolClient), REFERENCES_SETTING, 0),
+    );
     await client.query(`ALTER DATABASE ${draft} RENAME TO ${name}`);
   });
   return name;

@@ -49,7 +49,7 @@ export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
 export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
-export { RELEASE } from "./kernel/release.ts";
+export { isReleaseBefore, RELEASE } from "./kernel/release.ts";
 export { ReleaseTooOldError } from "./kernel/release-too-old.ts";
 export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
@@ -135,6 +135,7 @@ export {
   withLettersOfCauses,
 } from "./ports/ledger-standing.ts";
 export type { Seen } from "./ports/records.ts";
+export { isReferring } from "./ports/referring-form.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
@@ -405,6 +406,7 @@ export { setJobPace } from "./stores/postgres/replay-jobs/set-job-pace.ts";
 export { startReplayJob } from "./stores/postgres/replay-jobs/start-job.ts";
 export { summarizeDryRun } from "./stores/postgres/replay-jobs/summarize-dry-run.ts";
 export { countWouldSucceed } from "./stores/postgres/replay-jobs/would-succeed.ts";
+export { REFERENCES_RELEASE } from "./stores/postgres/results/reference-switch.ts";
 export { listPartitions, type PartitionView } from "./stores/postgres/retention/list-partitions.ts";
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";

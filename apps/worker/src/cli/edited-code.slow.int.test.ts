@@ -10,7 +10,7 @@ import { runHere } from "./testing/run-here.ts";
 const FILE = fileURLToPath(new URL("testing/edited-project.ts", import.meta.url));
 
 it("project check detects edits to code outside a machine's own source text, or says that it cannot detect them", async () => {
-  const database = await createTestDatabase();
+  const database = await createTestDatabase({ upgraded: true });
   const { pool, url } = database;
   const deployed = projectWith(false);
   const engine = await startTestEngine(database, deployed);

@@ -29,7 +29,7 @@ const TOO_OLD = { code: "RELEASE_TOO_OLD", message: expect.stringContaining(MESS
 const envelope = createEnvelope({ type: "noted", source: "test", subject: "a" });
 
 async function setUp({ migrated = true, charge = async (): Promise<unknown> => 1 } = {}) {
-  const database = await createTestDatabase({ migrated });
+  const database = await createTestDatabase({ migrated, upgraded: migrated });
   const client = createClient({ databaseUrl: database.url });
   const checked = openCheckedPool(database.url, { max: 1 });
   onTestFinished(async () => {

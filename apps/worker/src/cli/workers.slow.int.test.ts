@@ -7,8 +7,8 @@ let database: TestDatabase;
 beforeAll(async () => {
   database = await createTestDatabase();
   await database.pool.query(`
-    INSERT INTO sagascope.worker (id, project, host, pid, version, machines, heartbeat_at)
-    VALUES ('w-1', 'p', 'h', 1, '1', '[]', clock_timestamp() - interval '1 minute');
+    INSERT INTO sagascope.worker (id, project, host, pid, version, release, machines, heartbeat_at)
+    VALUES ('w-1', 'p', 'h', 1, '1', '0.7.0', '[]', clock_timestamp() - interval '1 minute');
     INSERT INTO sagascope.lane_shard (project, shard, owner, leased_until)
     VALUES ('p', 3, 'w-1', clock_timestamp() + interval '1 hour')`);
 });

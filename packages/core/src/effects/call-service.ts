@@ -115,7 +115,7 @@ function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknow
   try {
     // Two levels fewer, because a saga's context holds the result without checking it again.
     const result = toJsonValue(output, MAX_JSON_DEPTH - 2);
-    resultText(result); // caches the text of a long result, which every later step writes again
+    resultText(result); // caches the text of a long result, which its commit and later steps need
     return { kind: "answered", output: result };
   } catch {
     if (isResultUnused(machines, effect)) return { kind: "answered", output: null };

@@ -4,6 +4,7 @@ import { systemTimers } from "../kernel/clock.ts";
 import { sleep } from "../kernel/wait.ts";
 import { effectError } from "../planner/effect-error.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { isReferring, RESULT_IS_MISSING } from "../ports/referring-form.ts";
 import { createCallAdmission } from "./call-admission.ts";
 import { createCallBacklog } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
@@ -58,6 +59,8 @@ export interface EffectRunner extends EffectCalls {
    */
   stop(deadlineMs: number): Promise<void>;
 }
+
+const MISSING_RESULT_DELAY_MS = 60_000;
 
 interface Running {
   readonly effect: EffectRecord;
@@ -121,12 +124,13 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     effects: readonly EffectRecord[],
     onEnd?: () => void,
     error?: ErrorRecord,
+    delayMs = 0,
   ): void => {
     if (effects.length === 0) return;
     const task = deps.store
       .releaseEffects(
         effects.map(({ id }) => id),
-        0,
+        delayMs,
         error,
       )
       .catch((error: unknown) => deps.logger.warn("service calls could not be released", { error }))
@@ -135,6 +139,15 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
         onEnd?.();
       });
     released.add(task);
+  };
+
+  /** A call without its context is released, which does not use an attempt. */
+  const isWhole = (effect: EffectRecord): boolean => {
+    if (!isReferring(effect.call)) return true;
+    const { machineId, subject, src } = effect;
+    deps.logger.error(`a call is held, because ${RESULT_IS_MISSING}`, { machineId, subject, src });
+    release([effect], undefined, undefined, MISSING_RESULT_DELAY_MS);
+    return false;
   };
 
   const enqueue = (effects: readonly EffectRecord[]): void => {
@@ -238,7 +251,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
 
   return {
     start(leased) {
-      const effects = leased.filter(admission.admits);
+      const effects = leased.filter((effect) => isWhole(effect) && admission.admits(effect));
       if (stopping) release(effects);
       else schedule(effects.filter((effect) => !mailboxes.keeps(effect)));
       askForBacklog(); // the commit may have freed memory, or the claim was limited by it

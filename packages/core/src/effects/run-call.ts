@@ -1,7 +1,7 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers } from "../kernel/clock.ts";
-import { lengthOfResults } from "../kernel/context-texts.ts";
+import { areResultsLonger } from "../kernel/context-texts.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { effectError } from "../planner/effect-error.ts";
@@ -44,7 +44,7 @@ import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
 import { whenAvailable } from "./when-available.ts";
 
-/** The limit on the JSON of a saga's results. Each further step writes all of it again. */
+/** The limit on the JSON of a saga's results. A worker loads them as one text. */
 const RESULTS_LENGTH_MAX = 64 * 2 ** 20;
 
 /** Make one attempt of a call, which ends in a result, a retry, or a callback that keeps running. */
@@ -155,7 +155,7 @@ async function runGuarded(
 
 /** Whether a call is that of a saga's step, and the saga's results have reached their limit. Compensations always run. */
 function lacksRoom({ machines }: PlanEnvironment, effect: EffectRecord): boolean {
-  if (lengthOfResults(effect.call.context) <= RESULTS_LENGTH_MAX) return false;
+  if (!areResultsLonger(effect.call.context, RESULTS_LENGTH_MAX)) return false;
   const lookup = versionOf(machines, effect);
   return lookup.kind === "found" && lookup.runtime.saga?.calls.has(effect.ref) === true;
 }

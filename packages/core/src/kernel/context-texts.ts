@@ -1,3 +1,4 @@
+import { estimateBytes } from "./estimate-bytes.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "./json.ts";
 import { memoizeByName } from "./memoize-by-name.ts";
 import { asPiece, concatTexts, type PiecedText, wholeText } from "./pieced-text.ts";
@@ -26,9 +27,10 @@ export function textWithResults(holder: unknown): PiecedText {
   });
 }
 
-/** The length of a context's `results` as JSON. */
-export function lengthOfResults({ results = null }: JsonObject): number {
-  return (cachedTexts.get(results as object) ?? JSON.stringify(results)).length;
+/** Whether a context's `results` are longer than this as JSON. They are serialized only if they come close. */
+export function areResultsLonger({ results = null }: JsonObject, length: number): boolean {
+  // The estimate has three bytes for a character, which takes at most six in JSON.
+  return 2 * estimateBytes(results) > length && JSON.stringify(results).length > length;
 }
 
 /** Undefined if none of the results is long. */
@@ -46,9 +48,11 @@ function textWith(object: object, name: string, text: PiecedText): PiecedText {
   return membersText(object, (part, key) => (key === name ? text : JSON.stringify(part)));
 }
 
-const quoted = memoizeByName((key) => `${JSON.stringify(key)}:`);
+/** The start of an object's member as JSON. */
+export const quotedKey: (key: string) => string = memoizeByName((key) => `${JSON.stringify(key)}:`);
 
-function membersText(
+/** An object's JSON, from the texts of its members. */
+export function membersText(
   object: object,
   textOf: (part: unknown, key: string) => PiecedText,
 ): PiecedText {
@@ -59,7 +63,7 @@ function membersText(
     const part = (object as Readonly<Record<string, unknown>>)[key];
     if (part === undefined) continue;
     const member = textOf(part, key);
-    text += `${comma}${quoted(key)}`;
+    text += `${comma}${quotedKey(key)}`;
     comma = ",";
     if (typeof member === "string") {
       text += member;

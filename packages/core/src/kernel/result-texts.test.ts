@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { contextText, lengthOfResults, textWithResults } from "./context-texts.ts";
+import { areResultsLonger, contextText, textWithResults } from "./context-texts.ts";
 import type { JsonObject } from "./json.ts";
 import { wholeText } from "./pieced-text.ts";
 import { redact } from "./redaction/redactor.ts";
@@ -26,7 +26,11 @@ it("writes what JSON.stringify writes, step after step, and shares the earlier r
     const call = { gone: undefined, event: { type: "done", payload: result }, context };
     expect(wholeText(textWithResults(call))).toBe(JSON.stringify(call));
     expect(contextText(context)).toBe(JSON.stringify(context));
-    expect(lengthOfResults(context)).toBe(JSON.stringify(results).length);
+    const { length } = JSON.stringify(results);
+    expect([length - 1, length].map((most) => areResultsLonger(context, most))).toEqual([
+      true,
+      false,
+    ]);
     for (const [name, earlier] of Object.entries(before))
       expect((context.results as JsonObject)[name]).toBe(earlier);
   }

@@ -4,6 +4,7 @@ import { errorMessage } from "../kernel/thrown.ts";
 import type { LoadedWork } from "../ports/engine-store.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { DeliveryRecord, TimerRecord } from "../ports/records.ts";
+import { isReferring, RESULT_IS_MISSING } from "../ports/referring-form.ts";
 import { withReopening } from "./conclude-call.ts";
 import { failedPlan } from "./failures/failure-plans.ts";
 import { versionOf } from "./machines/machine-runtime.ts";
@@ -18,7 +19,7 @@ import { planItemResult } from "./saga/plan-item-result.ts";
 import { planLookupResult } from "./saga/plan-lookup-result.ts";
 import { dedupFor } from "./work/dedup.ts";
 import type { DeliverySettlements, DeliveryWork } from "./work/delivery-work.ts";
-import type { PreparedWork } from "./work/work.ts";
+import { laneOf, type PreparedWork } from "./work/work.ts";
 
 export type { PreparedWork };
 
@@ -34,6 +35,8 @@ export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: L
 
 function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
   const { work } = prepared;
+  if (work.kind !== "relay-result" && isReferring(loaded.instance(laneOf(work))?.snapshot))
+    return { outcome: "held", why: RESULT_IS_MISSING };
   switch (work.kind) {
     case "delivery": {
       if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };

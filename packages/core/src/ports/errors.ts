@@ -48,6 +48,12 @@ export class HistoryCorruptError extends SagascopeError {
   }
 }
 
+/** A snapshot or call refers to the output of a call that was deleted from the database. */
+export class ResultMissingError extends SagascopeError {
+  readonly code = "RESULT_MISSING";
+  readonly fault = "caller";
+}
+
 /** The name of the error recorded when a worker dies while running work in isolation. */
 export const WORKER_DIED = "WorkerDied";
 

@@ -75,7 +75,7 @@ let client: Client;
 let counting: CountingPool;
 
 beforeAll(async () => {
-  database = await createTestDatabase();
+  database = await createTestDatabase({ upgraded: true });
   const project = defineProject({ name: "bytes", machines: [long, payroll, mailing, echo, odd] });
   engine = await startTestEngine(database, project, {
     wrapPool(pool) {

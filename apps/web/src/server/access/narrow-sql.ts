@@ -78,14 +78,15 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
     "letter_id IN ($LETTERS) OR job_no IN (SELECT no FROM sagascope.replay_job WHERE selection_no IN ($SELECTIONS))",
 };
 
-/** Sagascope's SQL functions that read no table. */
-const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
+/** Sagascope's SQL functions that read no table, and `whole`, which reads only the results of the saga whose row it is given. */
+const SAFE_FUNCTIONS: ReadonlySet<string> = new Set([
   "shard_of",
   "letter_state",
   "tally_hour",
   "search_key",
   "error_words",
   "event_key",
+  "whole",
 ]);
 
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE $OWN";
@@ -112,7 +113,7 @@ export function narrowSql(text: string, machines: readonly string[]): string {
   const tables = new Set<string>();
   const unqualified = text.replace(QUALIFIED, (all, quoted?: string, plain?: string) => {
     const table = quoted ?? plain ?? "";
-    if (PURE_FUNCTIONS.has(table)) return all;
+    if (SAFE_FUNCTIONS.has(table)) return all;
     if (!Object.hasOwn(ROWS_BY_TABLE, table)) throw new NotByMachineError(table);
     tables.add(table);
     return `"${table}"`;

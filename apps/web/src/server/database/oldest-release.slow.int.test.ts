@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { callerAs } from "../trpc/testing/caller-as.ts";
 
 it("the console lists its workers' releases, and fails and stops once the database refuses its own", async () => {
-  const { url, pool, drop } = await createTestDatabase();
+  const { url, pool, drop } = await createTestDatabase({ upgraded: true });
   const fail = vi.fn();
   vi.stubEnv("DATABASE_URL", url);
   vi.stubEnv("BETTER_AUTH_SECRET", "s".repeat(40));

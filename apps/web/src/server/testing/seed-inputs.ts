@@ -13,8 +13,8 @@ export async function seedInputs(
     reports.filter(({ kind }) => kind === "source").map(({ name }) => name),
   ]);
   await pool.query(
-    `INSERT INTO sagascope.worker (id, project, host, pid, version, machines, inputs, inputs_at, heartbeat_at)
-     VALUES ('ops-1', 'ops', 'h', 1, '1', '[]', $1, now(), now() + interval '1 hour')`,
+    `INSERT INTO sagascope.worker (id, project, host, pid, version, release, machines, inputs, inputs_at, heartbeat_at)
+     VALUES ('ops-1', 'ops', 'h', 1, '1', '0.7.0', '[]', $1, now(), now() + interval '1 hour')`,
     [JSON.stringify(reports)],
   );
 }

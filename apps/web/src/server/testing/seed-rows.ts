@@ -197,6 +197,7 @@ export async function seedWorker(
       host: "localhost",
       pid: 1,
       version: "0.1.0",
+      release: "0.7.0",
       machines: [],
       ...row,
     },

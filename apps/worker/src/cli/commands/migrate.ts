@@ -1,18 +1,36 @@
 import { defineCommand } from "../command.ts";
 import { checkIgnoredConsole, getDatabaseUrl } from "../database-url.ts";
+import { text } from "../options.ts";
 
 export const migrate = defineCommand({
   summary: "Apply pending database migrations.",
+  usage: "[--require RELEASE]",
   arguments: "ignored",
+  options: {
+    require: text(
+      "then stop older workers, consoles and clients from using the database; cannot be undone",
+    ),
+  },
   run: async (invocation) => {
     const { migrate: applyMigrations } = await import("../../services/worker/migrate-database.ts");
     checkIgnoredConsole(invocation);
     const databaseUrl = invocation.env.directDatabaseUrl ?? getDatabaseUrl(invocation);
+    const required = invocation.options.require;
     const { applied } = await applyMigrations({
       databaseUrl,
+      require: required,
       onWait: (reason) => invocation.output.note(reason),
     });
-    const text = applied.length === 0 ? "nothing to apply" : `applied ${applied.join(", ")}`;
-    invocation.output.result({ applied }, text);
+    const done = applied.length === 0 ? "nothing to apply" : `applied ${applied.join(", ")}`;
+    if (required === undefined) return invocation.output.result({ applied }, done);
+    invocation.output.result({ applied, required }, `${done}\n${requirementText(required)}`);
   },
 });
+
+function requirementText(release: string): string {
+  return [
+    `The database refuses workers, consoles and clients that are older than Sagascope ${release}. This cannot be undone.`,
+    "Clients, consoles and commands of 0.5 or older cannot be stopped, so replace any that remain:",
+    "they may misread a running saga, miss its data in an erasure, or purge results that its history needs.",
+  ].join("\n");
+}

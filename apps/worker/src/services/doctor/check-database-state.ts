@@ -17,7 +17,7 @@ import { checkConnections } from "./check-connections.ts";
 import { checkDueWork } from "./check-due-work.ts";
 import { checkGrowth } from "./check-growth.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
-import { checkReleases } from "./check-releases.ts";
+import { checkOldestRelease, checkReleases } from "./check-releases.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const CLOCK_WARN_MS = 2_000; // warn above this clock offset; a smaller one may be network delay, and leases and timers use the database's clock anyway
@@ -57,6 +57,7 @@ export async function checkDatabaseState(
       ...(await checkGrowth(fromPg(pool))),
       ...(await checkPeople(pool)),
       ...(await checkReleases(fromPg(pool))),
+      ...(await checkOldestRelease(fromPg(pool))),
       ...(await checkProgress(pool)),
       ...(await checkDueWork(fromPg(pool))),
       ...(await checkHeldInstances(pool)),

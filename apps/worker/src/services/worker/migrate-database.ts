@@ -14,6 +14,11 @@ export async function migrate(options: {
   readonly databaseUrl: string | undefined;
   /** Called every few seconds while a migration waits for a lock. */
   readonly onWait?: ((reason: string) => void) | undefined;
+  /**
+   * The oldest release that may use the database from now on, such as `0.7.0`. Older workers, consoles and clients then stop,
+   * and this cannot be undone. It is refused while an older worker is alive.
+   */
+  readonly require?: string | undefined;
 }): Promise<{ readonly applied: readonly string[] }> {
   const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
   // In a bundle, the folder is missing or holds the application's own migrations.
@@ -25,5 +30,7 @@ export async function migrate(options: {
   }
   await checkDatabase(databaseUrl);
   const { onWait = () => {} } = options;
-  return { applied: await applyMigrations(databaseUrl, undefined, { onWait }) };
+  return {
+    applied: await applyMigrations(databaseUrl, undefined, { onWait, require: options.require }),
+  };
 }

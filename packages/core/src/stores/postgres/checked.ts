@@ -1,6 +1,6 @@
 import { CommitConflictError } from "../../ports/errors.ts";
 
-/** Raised by `sagascope.expect` when a statement changed an unexpected number of rows. */
+/** Raised by `sagascope.expect_rows` when a statement changed an unexpected number of rows. */
 const UNEXPECTED_SQLSTATE = "SG409";
 const UNIQUE_VIOLATION_SQLSTATE = "23505";
 
@@ -16,7 +16,7 @@ export function checked(what: string, changes: string, parameter: number): strin
   return `
   WITH changed AS (${changes}
   RETURNING 1)
-  SELECT sagascope.expect('${what}', $${parameter}::int, (SELECT count(*) FROM changed)::int)`;
+  SELECT sagascope.expect_rows('${what}', $${parameter}::int, (SELECT count(*) FROM changed)::int)`;
 }
 
 interface DriverError {

@@ -1,6 +1,7 @@
 import { SagascopeError, StoreClosedError, StoreUnavailableError } from "../../kernel/errors.ts";
 import { isError } from "../../kernel/realm.ts";
 import { ReleaseTooOldError } from "../../kernel/release-too-old.ts";
+import { ResultMissingError } from "../../ports/errors.ts";
 
 /** SQLSTATE prefixes of errors that the data in a statement causes. Retrying the same data cannot help. */
 const DATA_SQLSTATES = [
@@ -34,6 +35,8 @@ export function translatePgError(operation: string, error: unknown): unknown {
   if (error instanceof SagascopeError) return error;
   const tooOld = releaseTooOldOf(error);
   if (tooOld !== undefined) return tooOld;
+  if (driverCodeOf(error) === RESULT_MISSING_SQLSTATE)
+    return new ResultMissingError(serverMessageOf(error), { cause: error });
   if (isCausedByData(error)) return error;
   if (isError(error) && error.message.startsWith("Cannot use a pool after")) {
     return new StoreClosedError(operation, { cause: error, reason: "the pool is closed" });
@@ -49,13 +52,21 @@ export function translatePgError(operation: string, error: unknown): unknown {
 
 /** Raised by `sagascope.require_release`. */
 const TOO_OLD_SQLSTATE = "SG426";
+/** Raised by `sagascope.whole`. */
+const RESULT_MISSING_SQLSTATE = "SG410";
 
 /** Our error for a driver error that says that the database refuses this release; undefined for any other. */
 export function releaseTooOldOf(error: unknown): ReleaseTooOldError | undefined {
   if (driverCodeOf(error) !== TOO_OLD_SQLSTATE) return undefined;
+  return new ReleaseTooOldError(serverMessageOf(error), {
+    cause: error,
+    sqlState: TOO_OLD_SQLSTATE,
+  });
+}
+
+function serverMessageOf(error: unknown): string {
   const { meta, message } = error as DriverErrorShape;
-  const problem = String(meta?.driverAdapterError?.cause?.originalMessage ?? message);
-  return new ReleaseTooOldError(problem, { cause: error, sqlState: TOO_OLD_SQLSTATE });
+  return String(meta?.driverAdapterError?.cause?.originalMessage ?? message);
 }
 
 /** The SQLSTATE or system error code of a driver error, whether or not it was translated. */

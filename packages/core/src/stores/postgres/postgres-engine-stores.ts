@@ -40,11 +40,15 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
   const { project, workerId, effectLeaseMs } = settings;
   const sql = fromPgPool(settings.pools.work, { prepared: true });
   const relaxed = fromPgPool(settings.pools.relaxed, { prepared: true });
-  const owner = { project, workerId, effectLeaseMs };
+  let lengthMin: number | undefined;
+  const owner = { project, workerId, effectLeaseMs, referenceLengthMin: () => lengthMin };
   const announcer = createAnnouncer(relaxed);
   let hasCommitted = false;
   const workers = postgresWorkerStore(sql, {
     ...settings,
+    onReferenceLength(length) {
+      lengthMin = length;
+    },
     hasProgressed() {
       const answer = hasCommitted;
       hasCommitted = false;

@@ -87,7 +87,7 @@ export async function listEnvelopeActivity(
     prisma.$queryRaw<WithCause<Omit<EnvelopeActivityCall, "srcLabel">>[]>`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, src, status, attempts,
              coalesce(CASE WHEN errors::text <> '[]'
-                      THEN (replace(call::text, ${"\\u"}, ${"\\/"})::json->>'earlierAttempts')::int END, 0) AS "earlierAttempts",
+                      THEN (replace(sagascope.whole(call, true)::text, ${"\\u"}, ${"\\/"})::json->>'earlierAttempts')::int END, 0) AS "earlierAttempts",
              floor(extract(epoch FROM created_at) * 1000)::float8 AS "createdAtMs",
              floor(extract(epoch FROM started_at) * 1000)::float8 AS "startedAtMs",
              floor(extract(epoch FROM finished_at) * 1000)::float8 AS "finishedAtMs",

@@ -154,6 +154,8 @@ describe("incidents", () => {
     const start = async (canary: number) => {
       const { id: selectionId, hash } = await api().replayJobs.preview(await lettersAt("charge"));
       const dryRun = await ended(await api().replayJobs.rehearse({ selectionId, hash }));
+      // Only the row changes, so the worker may not be refused as an old one.
+      await database.pool.query("ALTER TABLE sagascope.worker DISABLE TRIGGER worker_release");
       await database.pool.query("UPDATE sagascope.worker SET release = NULL");
       const { calls, warnings } = await api().replayJobs.summary(dryRun);
       await database.pool.query("UPDATE sagascope.worker SET release = '0.6.0'");

@@ -1,6 +1,6 @@
 import type { ContextChange } from "@sagascope/core";
 import { diffContext, restoreSnapshots } from "@sagascope/core/internal";
-import { fromPrisma } from "@sagascope/core/postgres";
+import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { InstanceNotFoundError, StepNotFoundError } from "../errors.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
@@ -51,10 +51,7 @@ async function findSnapshot(
   { machineId, subject, revision }: InstanceMoment,
 ): Promise<unknown> {
   if (revision === undefined) {
-    const row = await prisma.instance.findUnique({
-      where: { machineId_subject: { machineId, subject } },
-      select: { snapshot: true },
-    });
+    const row = await findInstance(fromPrisma(prisma), machineId, subject);
     if (!row) throw new InstanceNotFoundError(machineId, subject);
     return row.snapshot;
   }

@@ -8,7 +8,7 @@ import {
 } from "@sagascope/core/internal";
 import { hasAcceptedCancellation } from "@sagascope/core/internal/sagas";
 import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
-import { fromPrisma } from "@sagascope/core/postgres";
+import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { InstanceNotFoundError } from "../errors.ts";
@@ -85,18 +85,30 @@ export interface InstanceView {
 const TIMERS_MAX = 50;
 const CHAIN_COUNTED_MAX = 10_000;
 
+/** Whatever a step changes comes from one read, so that the context belongs to the revision. */
+async function findRow(prisma: PrismaClient, machineId: string, subject: string) {
+  const [instance, more] = await Promise.all([
+    findInstance(fromPrisma(prisma), machineId, subject),
+    prisma.instance.findUnique({
+      where: { machineId_subject: { machineId, subject } },
+      select: {
+        resumedAt: true,
+        machineVersion: { select: { version: true, structureHash: true, timeBudgetMs: true } },
+      },
+    }),
+  ]);
+  if (!instance || !more) return undefined;
+  const { context: _unmasked, ...row } = instance;
+  return { ...row, ...more };
+}
+
 /** @throws {InstanceNotFoundError} */
 export async function getInstance(
   prisma: PrismaClient,
   machineId: string,
   subject: string,
 ): Promise<InstanceView> {
-  const found = await prisma.instance.findUnique({
-    where: { machineId_subject: { machineId, subject } },
-    include: {
-      machineVersion: { select: { version: true, structureHash: true, timeBudgetMs: true } },
-    },
-  });
+  const found = await findRow(prisma, machineId, subject);
   const [row] = await withDisplayStatus(fromPrisma(prisma), found ? [found] : []);
   if (!row) throw new InstanceNotFoundError(machineId, subject);
   const [redaction, calls, timers, pausedTimers, letters, waiting, envelopes, present, models] =

@@ -5,6 +5,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
 import type { ItemCounts, PendingSpan } from "../sagas/saga-run.ts";
 import { type RelatedInstance, readRelated } from "./related-instances.ts";
+import { withWholeCalls } from "./whole-calls.ts";
 
 /** A service call or side-effect action of an instance. */
 export interface CallView {
@@ -99,7 +100,7 @@ export async function listCalls(
           orderBy: { id: "asc" },
           take: CALLS_MAX,
         });
-  const kept = [...page, ...olderOpen];
+  const kept = await withWholeCalls(prisma, [...page, ...olderOpen]);
   const related = await readRelated(
     prisma,
     kept.map(({ progress }) => awaitedChildOf(progress)),

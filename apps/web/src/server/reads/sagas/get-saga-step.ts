@@ -4,6 +4,7 @@ import { findStep } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { numberAttempts } from "../instances/list-calls.ts";
 import { type RelatedInstance, readRelated } from "../instances/related-instances.ts";
+import { withWholeCalls } from "../instances/whole-calls.ts";
 import { type ShownError, shownContext, shownErrors } from "../redacted.ts";
 import { createDerivedMask } from "./mask-derived.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
@@ -57,16 +58,24 @@ export async function getSagaStep(
     ledger.filter((entry) => entry.step === name && (item === undefined || entry.item === item)),
   );
   const page = own.slice(skip, skip + limit);
-  const newestFirst = await prisma.effect.findMany({
+  const rows = await prisma.effect.findMany({
     where: {
       ...key,
       ref: { in: page.map((one) => (one.item === undefined ? name : itemRef(name, one.item))) },
       idempotencyKey: { in: page.flatMap((entry) => entry.key ?? []) },
     },
-    select: { idempotencyKey: true, status: true, call: true, output: true, errors: true },
+    select: {
+      id: true,
+      idempotencyKey: true,
+      status: true,
+      call: true,
+      output: true,
+      errors: true,
+    },
     orderBy: { id: "desc" },
     take: step?.kind === "forEach" || page.length > 1 ? CALLS_MAX : ERRORS_MAX + 1,
   });
+  const newestFirst = await withWholeCalls(prisma, rows);
   const { context = {} } = instance.snapshot as { readonly context?: JsonObject };
   const mask = createDerivedMask(
     context,

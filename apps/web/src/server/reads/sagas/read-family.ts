@@ -1,6 +1,7 @@
 import type { JsonValue, LedgerEntry } from "@sagascope/core";
 import { parentOf } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
+import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { readRelated } from "../instances/related-instances.ts";
 import type { SagaKey } from "./read-saga.ts";
@@ -45,9 +46,6 @@ export async function listAncestors(prisma: PrismaClient, snapshot: unknown): Pr
   const parent = parentOf(snapshot as JsonValue);
   if (parent === undefined) return [];
   const above = { machineId: parent.machineId, subject: parent.subject };
-  const row = await prisma.instance.findUnique({
-    where: { machineId_subject: above },
-    select: { snapshot: true },
-  });
-  return row === null ? [] : [...(await listAncestors(prisma, row.snapshot)), above];
+  const row = await findInstance(fromPrisma(prisma), above.machineId, above.subject);
+  return row === undefined ? [] : [...(await listAncestors(prisma, row.snapshot)), above];
 }

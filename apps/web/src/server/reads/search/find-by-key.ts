@@ -1,5 +1,6 @@
 import { itemIndexOf, ownerOfCall, parseRequestId } from "@sagascope/core/internal";
 import { findStep } from "@sagascope/core/internal/sagas";
+import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { describeInstances, rowSelect } from "../instances/describe-instances.ts";
@@ -21,12 +22,12 @@ export async function findByKey(prisma: PrismaClient, key: string): Promise<Sear
   const found = (await findCall(prisma, key)) ?? (await findRequest(prisma, key));
   if (found === undefined) return [];
   const { machineId, subject } = found;
-  const stored = await prisma.instance.findUnique({
+  const row = await prisma.instance.findUnique({
     where: { machineId_subject: { machineId, subject } },
-    select: { ...rowSelect, snapshot: true },
+    select: rowSelect,
   });
-  if (stored === null) return [];
-  const { snapshot, ...row } = stored;
+  if (row === null) return [];
+  const { snapshot } = (await findInstance(fromPrisma(prisma), machineId, subject)) ?? {};
   const [[instance], models, ancestors] = await Promise.all([
     describeInstances(prisma, [row]),
     getSagaModels(prisma, [row.chartId]),

@@ -215,7 +215,7 @@ async function listFailures(
       createdAt: Date;
     }[]
   >`
-    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.ref, e.errors, e.call,
+    SELECT e.id::text, e.machine_id AS "machineId", e.subject, e.src, e.ref, e.errors, sagascope.whole(e.call) AS call,
            e.idempotency_key AS "idempotencyKey", e.created_at AS "createdAt"
     FROM (${keysQuery(keys)}) AS k JOIN sagascope.effect e USING (machine_id, subject)
     WHERE e.errors::text <> '[]'

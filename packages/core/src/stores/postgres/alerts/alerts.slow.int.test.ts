@@ -264,8 +264,8 @@ describe("a project without a worker", () => {
     );
 
     await database.pool.query(`
-      INSERT INTO sagascope.worker (id, project, host, pid, version, machines)
-      VALUES ('w-relays', 'relays-only', 'h', 1, '1', '[]')`);
+      INSERT INTO sagascope.worker (id, project, host, pid, version, release, machines)
+      VALUES ('w-relays', 'relays-only', 'h', 1, '1', '0.7.0', '[]')`);
     expect(await projectsWithoutWorker()).not.toContain("relays-only");
   });
 });

@@ -94,7 +94,7 @@ beforeEach(async () => {
     INSERT INTO sagascope.machine_version (id, project, machine_id, version, structure_hash, content_hash, chart)
     OVERRIDING SYSTEM VALUE VALUES (900, 'shop', 'pay', '1', 'h', 'h', '{"id": "pay", "states": {"a": {}}}');
     INSERT INTO sagascope.machine (machine_id, project, chart_id) VALUES ('pay', 'shop', 900);
-    INSERT INTO sagascope.worker (id, project, host, pid, version, machines) VALUES ('w', 'shop', 'h', 1, '1', '[]')`);
+    INSERT INTO sagascope.worker (id, project, host, pid, version, release, machines) VALUES ('w', 'shop', 'h', 1, '1', '0.7.0', '[]')`);
 });
 
 /** Simulates a process that evaluates alerts periodically until it is killed. It never resigns its leadership. */

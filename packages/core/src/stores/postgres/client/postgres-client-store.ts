@@ -8,6 +8,7 @@ import { ErasedStartError, UnknownMachineError } from "../../../client/errors.ts
 import type { Envelope } from "../../../envelope/envelope.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
+import type { JsonValue } from "../../../kernel/json.ts";
 import { readShare, type Share, shareText } from "../../../kernel/share.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
@@ -19,6 +20,7 @@ import { readLedger } from "../instances/read-ledger.ts";
 import type { Published } from "../outbox/publish-and-wake.ts";
 import { lookUpAndInsert } from "../outbox/publish-events.ts";
 import { sqlStateOf } from "../pg-errors.ts";
+import { parseWhole } from "../results/referring-text.ts";
 import { findShare, STORED_SHARE } from "../shares/find-share.ts";
 import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
@@ -49,7 +51,7 @@ const BLOCKER_BELOW = `
 const READ = `
   SELECT k.n::int, coalesce(b.blocker, CASE WHEN i.status <> 'active' AND i.phase <> 'completed' THEN (${BLOCKER_BELOW}) END) AS blocker,
          CASE WHEN i.status IS NOT NULL THEN
-           json_build_object('status', i.status, 'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot) END AS instance
+           json_build_object('status', i.status, 'phase', i.phase, 'states', i.states) END AS instance, i.snapshot::text
   FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
   LEFT JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
@@ -154,11 +156,22 @@ export function postgresClientStore(sql: Sql): ClientStore {
 
     async read(keys, settledOnly = false) {
       const columns = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
-      type Row = Nullable<InstanceReading> & { readonly n: number };
+      type Row = Nullable<InstanceReading> & {
+        readonly n: number;
+        readonly snapshot: string | null;
+      };
       const rows = await sql.query<Row>("read instances", READ, [...columns, settledOnly]);
       const readings = keys.map((): InstanceReading => MISSING);
-      for (const { n, instance, blocker } of rows) {
-        readings[n - 1] = { instance: instance ?? undefined, blocker: blocker ?? undefined };
+      const snapshots = await parseWhole<JsonValue>(
+        sql,
+        rows.map(({ snapshot }) => snapshot ?? "null"),
+      );
+      for (const [at, { n, instance, blocker }] of rows.entries()) {
+        const snapshot = snapshots[at] ?? null;
+        readings[n - 1] = {
+          instance: instance ? { ...instance, snapshot } : undefined,
+          blocker: blocker ?? undefined,
+        };
       }
       return readings;
     },

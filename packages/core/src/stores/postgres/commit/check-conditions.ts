@@ -6,7 +6,7 @@ import { MEMBER_KEYS, MEMBER_VERSION, memberKeyValues } from "../operations/find
 import type { Statement, StatementValue } from "../statement.ts";
 
 const CHECK_FENCES = `
-  SELECT sagascope.expect('${SHARD_LEASE}', cardinality($2::int[]), count(*)::int)
+  SELECT sagascope.expect_rows('${SHARD_LEASE}', cardinality($2::int[]), count(*)::int)
   FROM unnest($2::int[], $3::bigint[]) AS f (shard, token)
   JOIN sagascope.lane_shard l ON l.project = $1 AND l.shard = f.shard AND l.token = f.token`;
 
@@ -31,14 +31,14 @@ const LOCK_RECORDS = `
   FROM ${MEMBER_KEYS}`;
 
 const CHECK_LETTERS = `
-  SELECT sagascope.expect('dead letter', cardinality($1::text[]), count(*)::int)
+  SELECT sagascope.expect_rows('dead letter', cardinality($1::text[]), count(*)::int)
   FROM unnest($1::text[], $2::int[], $3::text[]) AS s (id, occurrences, resolution) CROSS JOIN LATERAL (
     SELECT FROM sagascope.dead_letter l
     WHERE l.id = s.id AND l.occurrences = s.occurrences AND l.resolution IS NOT DISTINCT FROM s.resolution FOR NO KEY UPDATE) held`;
 
 /** A statement of its own, so that its snapshot includes whatever the locks have waited for. */
 const CHECK_MEMBERS = `
-  SELECT sagascope.expect('family member', cardinality($4::text[]), count(*)::int)
+  SELECT sagascope.expect_rows('family member', cardinality($4::text[]), count(*)::int)
   FROM ${MEMBER_KEYS} WHERE ${MEMBER_VERSION} = ($4::text[])[k.at]`;
 
 /**

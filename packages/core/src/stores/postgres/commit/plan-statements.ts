@@ -2,6 +2,7 @@ import { gather } from "../../../kernel/gather.ts";
 import { groupBy } from "../../../kernel/group-by.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
+import { referToResults } from "../results/refer-to-results.ts";
 import type { Statement } from "../statement.ts";
 import { checkConditions } from "./check-conditions.ts";
 import { makeEffectsDue, makeTimersDue } from "./end-backoffs.ts";
@@ -48,6 +49,8 @@ export interface Committer {
   readonly project: string;
   readonly workerId: string;
   readonly effectLeaseMs: number;
+  /** The `lengthMin` of `referToResults`; undefined while the database must not get references. */
+  readonly referenceLengthMin?: () => number | undefined;
 }
 
 /**
@@ -60,10 +63,14 @@ export function planStatements(
   commits: readonly StepCommit[],
   replaceExpired: boolean,
 ): readonly Statement[] {
+  const lengthMin = committer.referenceLengthMin?.();
+  const resultIds = new Set(
+    lengthMin === undefined ? [] : commits.map((commit) => referToResults(commit, lengthMin)),
+  );
   const texts = createSharedTexts();
   return [
     ...checkConditions(committer.project, commits),
-    ...settleCauses(committer, commits),
+    ...settleCauses(committer, commits, resultIds),
     ...writeReceipts(
       commits.map(({ receipt }) => receipt).filter((receipt) => receipt !== undefined),
       replaceExpired,
@@ -86,13 +93,17 @@ export function planStatements(
 function settleCauses(
   { project }: Committer,
   commits: readonly StepCommit[],
+  resultIds: ReadonlySet<string | undefined>,
 ): readonly Statement[] {
   const ofKind = byKind(gather(commits, (commit) => commit.settlements));
   return [
     ...endDeliveries(ofKind("delivery-done")),
     ...rescheduleDeliveries(ofKind("delivery-retry")),
     ...reopenDeadEffects(ofKind("effect-reopened")),
-    ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
+    ...endEffects(
+      [...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")],
+      resultIds,
+    ),
     ...parkChildCalls(ofKind("child-awaited")),
     ...parkPendingCalls(ofKind("effect-parked")),
     ...wakeChildCalls(ofKind("child-ended")),

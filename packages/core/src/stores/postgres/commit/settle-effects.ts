@@ -15,20 +15,20 @@ import type { Statement } from "../statement.ts";
  */
 const updateEnded = overRows(
   "end service calls",
-  { id: "bigint", token: "bigint", status: "text", outcome: "json" },
+  { id: "bigint", token: "bigint", status: "text", outcome: "json", is_result: "int" },
   (rows) =>
     checked(
       "service call",
       `
   UPDATE sagascope.effect e
-  SET status = s.status, output = CASE WHEN s.status = 'done' THEN s.outcome END,
+  SET status = s.status, output = CASE WHEN s.status = 'done' THEN s.outcome END, is_result = s.is_result::boolean,
       errors = CASE WHEN s.status = 'done' THEN e.errors ELSE s.outcome END,
       call = CASE WHEN e.brief_call IS NOT NULL AND s.status = 'done' AND e.attempts = 1 AND e.deaths = 0
                        AND e.errors::text = '[]' AND e.late IS NULL THEN e.brief_call::json ELSE e.call END,
       brief_call = CASE WHEN s.status = 'failed' THEN e.brief_call END, finished_at = clock_timestamp(), leased_by = NULL, leased_until = NULL, alone = false
   FROM ${rows} s
   WHERE e.id = s.id AND e.token = s.token AND e.finished_at IS NULL`,
-      5,
+      6,
     ),
 );
 
@@ -110,14 +110,22 @@ type Cut = Extract<Settlement, { readonly kind: "effect-cut" }>;
 
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
 
-/** The statement that records the outcomes of calls. It fails if a call is no longer pending under its lease. */
-export function endEffects(ended: readonly Ended[]): readonly Statement[] {
+/**
+ * The statement that records the outcomes of calls. It fails if a call is no longer pending under its lease.
+ *
+ * @param resultIds - the calls whose outputs snapshots may refer to
+ */
+export function endEffects(
+  ended: readonly Ended[],
+  resultIds: ReadonlySet<string | undefined>,
+): readonly Statement[] {
   if (ended.length === 0) return [];
   const rows = ended.map((one) => [
     one.effectId,
     one.token,
     STATUS[one.kind],
     one.kind === "effect-done" ? resultText(one.output) : JSON.stringify(one.errors),
+    resultIds.has(one.effectId) ? 1 : null,
   ]);
   return [updateEnded(rows, rows.length)];
 }

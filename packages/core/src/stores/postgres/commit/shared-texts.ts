@@ -1,5 +1,5 @@
-import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
+import { storedTextOf } from "../results/refer-to-results.ts";
 import { toArrayLiteral } from "../statement.ts";
 
 /**
@@ -7,6 +7,7 @@ import { toArrayLiteral } from "../statement.ts";
  * transitions.
  */
 export interface SharedTexts {
+  /** A snapshot may get references in place of its results. */
   json(value: unknown): PiecedText;
   /** Serialize strings as a PostgreSQL array literal. */
   list(values: readonly string[]): string;
@@ -17,7 +18,7 @@ export interface SharedTexts {
  * saves.
  */
 export function createSharedTexts(): SharedTexts {
-  return { json: memoize(jsonTextOf), list: memoize(toArrayLiteral) };
+  return { json: memoize(storedTextOf), list: memoize(toArrayLiteral) };
 }
 
 function memoize<Value, Text>(serialize: (value: Value) => Text): (value: Value) => Text {

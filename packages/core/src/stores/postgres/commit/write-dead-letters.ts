@@ -32,7 +32,7 @@ const WORK_KEY = `CASE WHEN $31::text IS NOT NULL AND EXISTS (
  * Detects that another subject's dead letter took the work key concurrently. The commit then fails like any other
  * conflict, and its retry sees that dead letter.
  */
-const IS_SAME_SUBJECT = `CASE WHEN $31 IS NULL THEN true ELSE sagascope.expect('instance', 1, (l.subject = $8)::int) END`;
+const IS_SAME_SUBJECT = `CASE WHEN $31 IS NULL THEN true ELSE sagascope.expect_rows('instance', 1, (l.subject = $8)::int) END`;
 
 /**
  * Dead-lettering the same work again adds an occurrence to its dead letter and reopens it. A chart state's dead letter

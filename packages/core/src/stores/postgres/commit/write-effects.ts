@@ -1,4 +1,3 @@
-import { textWithResults } from "../../../kernel/context-texts.ts";
 import { gather } from "../../../kernel/gather.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
@@ -6,6 +5,8 @@ import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-co
 import { inMs } from "../effects/effect-row.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
+import { storedCallText } from "../results/refer-to-results.ts";
+import { isReferringText } from "../results/referring-text.ts";
 import type { Statement, TextRow } from "../statement.ts";
 
 export const WRITE_EFFECTS = "write service calls";
@@ -84,8 +85,7 @@ export function writeEffects(
  */
 function dropEarlierContext({ commit, effect }: RequestedEffect): readonly Statement[] {
   const { revision, ref, idempotencyKey, call } = effect;
-  if ((call.earlierAttempts ?? 0) < 2 || textWithResults(call).length < LARGE_SNAPSHOT_LENGTH)
-    return [];
+  if ((call.earlierAttempts ?? 0) < 2 || !isLarge(storedCallText(commit, call))) return [];
   const values = [commit.machineId, commit.subject, revision, ref, idempotencyKey];
   return [{ operation: "drop an attempt's context", text: DROP_EARLIER_CONTEXT, values }];
 }
@@ -103,7 +103,7 @@ function linkCommand({ commit, effect }: RequestedEffect): readonly Statement[] 
 }
 
 function rowOf({ commit, effect }: RequestedEffect): Row {
-  const call = textWithResults(effect.call);
+  const call = storedCallText(commit, effect.call);
   return [
     commit.machineId,
     commit.subject,
@@ -116,15 +116,22 @@ function rowOf({ commit, effect }: RequestedEffect): Row {
     effect.causeEventId,
     effect.causeDepth,
     effect.isQueued ? 0 : 1,
-    call.length < LARGE_SNAPSHOT_LENGTH ? null : briefCall(effect.call, call.length),
+    isLarge(call) ? briefCall(commit, effect.call, call) : null,
     effect.queue ?? "",
   ];
 }
 
+/** A call with references is large for its readers, however short its text. */
+function isLarge(text: PiecedText): boolean {
+  return text.length >= LARGE_SNAPSHOT_LENGTH || isReferringText(text);
+}
+
 /** The call's JSON without its context; null if dropping the context would save too little space. */
-function briefCall(call: EffectCall, length: number): PiecedText | null {
-  const brief = textWithResults({ ...call, context: {} });
-  return length - brief.length < LARGE_SNAPSHOT_LENGTH ? null : brief;
+function briefCall(commit: StepCommit, call: EffectCall, text: PiecedText): PiecedText | null {
+  const brief = storedCallText(commit, { ...call, context: {} });
+  return isReferringText(text) || text.length - brief.length >= LARGE_SNAPSHOT_LENGTH
+    ? brief
+    : null;
 }
 
 /** The records of the inserted calls. Ids are assigned in input order, but `RETURNING` may return them in any order. */

@@ -5,6 +5,7 @@ import { type LargeStep, writeLargeSteps } from "../history/write-large-steps.ts
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";
+import { isStoredLikeHistory } from "./write-instances.ts";
 
 const insertHistory = overRows(
   "write history",
@@ -25,7 +26,7 @@ export function writeHistory(
   const small: Row[] = [];
   const large: LargeStep[] = [];
   for (const [at, commit] of commits.entries()) {
-    const { history, previousSnapshot, start } = commit;
+    const { history, instance, previousSnapshot, start } = commit;
     if (history === undefined || start !== undefined) continue; // see `writeStarts`
     const text = texts.json(history.snapshot);
     const row = historyRow(texts, commit, history);
@@ -33,7 +34,7 @@ export function writeHistory(
     const isNext = isNextStep(commits[at - 1], commit);
     const isLast = !isNextStep(commit, commits[at + 1]);
     const { snapshot } = history;
-    const isInInstance = isLast && commit.instance?.snapshot === snapshot;
+    const isInInstance = isLast && instance?.snapshot === snapshot && isStoredLikeHistory(instance);
     if (text.length < LARGE_SNAPSHOT_LENGTH && !isNext && isLast) small.push(row);
     else large.push({ row, text, snapshot, previousSnapshot, isNext, isInInstance });
   }

@@ -1,6 +1,8 @@
+import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import { isNextStep, type Settlement, type StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
+import { hasReferences } from "../results/refer-to-results.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";
 
@@ -62,7 +64,7 @@ const RESUMING_EVENTS: ReadonlySet<string> = new Set([
 type WithInstance = StepCommit & { readonly instance: NonNullable<StepCommit["instance"]> };
 
 const HOLD_INSTANCES = `
-  SELECT sagascope.expect('instance', cardinality($3::int[]), count(*)::int)
+  SELECT sagascope.expect_rows('instance', cardinality($3::int[]), count(*)::int)
   FROM unnest($1::text[], $2::text[], $3::int[]) AS k (machine_id, subject, revision) CROSS JOIN LATERAL (
     SELECT FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject AND revision = k.revision FOR SHARE) held`;
 
@@ -124,6 +126,11 @@ function withInstance(commits: readonly StepCommit[]): readonly WithInstance[] {
   return commits.filter((commit): commit is WithInstance => commit.instance !== undefined);
 }
 
+/** A finished instance is stored without references, so that every release's clients, and users' reports, can read its result. */
+export function isStoredLikeHistory({ status, snapshot }: WithInstance["instance"]): boolean {
+  return status === "active" || !hasReferences(snapshot);
+}
+
 function rowOf(texts: SharedTexts, { machineId, subject, instance }: WithInstance): Row {
   const { chartId, revision, status, phase, states, snapshot } = instance;
   return [
@@ -134,6 +141,6 @@ function rowOf(texts: SharedTexts, { machineId, subject, instance }: WithInstanc
     status,
     phase,
     texts.list(states),
-    texts.json(snapshot),
+    isStoredLikeHistory(instance) ? texts.json(snapshot) : jsonTextOf(snapshot),
   ];
 }

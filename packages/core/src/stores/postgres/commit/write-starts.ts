@@ -48,7 +48,7 @@ const insertStarts = overRows(
     INSERT INTO sagascope.history (${STEP_NAMES.join(", ")}, snapshot_hash, worker_id)
     SELECT ${STEP_NAMES.map((name) => (name === "cause_seq" ? "seq" : name)).join(", ")}, snapshot_hash, ${WORKER} FROM starts
   )
-  SELECT sagascope.expect('start', ${COUNT}::int, (SELECT count(*) FROM stored)::int)`,
+  SELECT sagascope.expect_rows('start', ${COUNT}::int, (SELECT count(*) FROM stored)::int)`,
 );
 
 /** The statement for the starts that a client handed over. It takes the place of ending their deliveries. */

@@ -22,12 +22,16 @@ export const PENDING_STATE = `CASE WHEN ${IS_PENDING} THEN json_build_object(
   'sinceMs', ${inMs("e.accepted_at")}, 'untilMs', ${inMs("e.pending_until")}, 'ageMs', ${inMs("clock_timestamp() - e.accepted_at")},
   'quietMs', ${inMs("clock_timestamp() - greatest(e.accepted_at, e.woken_at)")}) END`;
 
-/** Columns of `sagascope.effect e`. */
-export const EFFECT_COLUMNS = `
-  e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, e.call, e.idempotency_key, e.cause_event_id,
+const effectColumns = (call: string): string => `
+  e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, ${call} AS call, e.idempotency_key, e.cause_event_id,
   e.cause_depth, e.attempts, e.deaths, e.errors, e.command_id, e.replay, e.status, e.queue, e.progress::text,
   ${STARTED_AT_MS} AS started_at_ms, ${PENDING_STATE} AS pending,
   (SELECT i.chart_id FROM sagascope.instance i WHERE i.machine_id = e.machine_id AND i.subject = e.subject) AS chart_id`;
+
+/** Columns of `sagascope.effect e`. */
+export const EFFECT_COLUMNS: string = effectColumns("sagascope.whole(e.call)");
+/** The same for a claim, in which a call with a missing result is left as stored, so that the others can run. */
+export const CLAIMED_COLUMNS: string = effectColumns("sagascope.whole(e.call, true)");
 
 export interface EffectRow {
   readonly id: string;

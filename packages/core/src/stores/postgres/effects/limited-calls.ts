@@ -9,7 +9,7 @@ import type { EffectRecord } from "../../../ports/records.ts";
 import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limits.ts";
 import { NOW } from "../now.ts";
 import type { Sql, SqlPool } from "../sql.ts";
-import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
+import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { countInFlight, countInWindow, windowStart } from "./permit-counts.ts";
 
@@ -90,7 +90,7 @@ const ADMIT = `
     WHERE machine_id = $4 AND src = $5
   ), leased AS (${LEASE}
     WHERE e.id = ANY (ARRAY(SELECT id FROM chosen))
-    RETURNING ${EFFECT_COLUMNS}, e.due_at
+    RETURNING ${CLAIMED_COLUMNS}, e.due_at
   )
   SELECT l.*, p.id AS permit_id FROM leased l JOIN permits p ON p.effect_id = l.id ORDER BY l.due_at, l.id`;
 

@@ -6,7 +6,7 @@ import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
-import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
+import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
@@ -27,7 +27,7 @@ const CLAIM_EFFECTS = `
       ORDER BY queue, due_at LIMIT $5 FOR UPDATE SKIP LOCKED) c
   ) ${LEASE}
   WHERE e.id = ANY (ARRAY(SELECT id FROM unlimited UNION ALL SELECT id FROM stranded LIMIT $5))
-  RETURNING ${EFFECT_COLUMNS}`;
+  RETURNING ${CLAIMED_COLUMNS}`;
 
 const FIND_OUTSIDE =
   "SELECT id FROM sagascope.effect WHERE id = ANY ($1::bigint[]) AND shard <> ALL ($2::smallint[])";
@@ -38,7 +38,7 @@ const RECLAIM_EFFECTS = `
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'
   WHERE project = $3 AND status = 'pending' AND leased_by = $1 AND id <> ALL ($6::bigint[])
     AND ((machine_id, subject) IN (SELECT * FROM unnest($4::text[], $5::text[]))) = $7::boolean
-  RETURNING ${EFFECT_COLUMNS}, (
+  RETURNING ${CLAIMED_COLUMNS}, (
     SELECT max(p.id) FROM sagascope.call_permit p
     WHERE p.machine_id = e.machine_id AND p.src = e.src AND p.effect_id = e.id AND p.worker_id = $1
       AND p.held_until > ${NOW}) AS permit_id`;

@@ -6,10 +6,10 @@ import type { Sql } from "../sql.ts";
 
 const FIND_PROGRESS = "SELECT status, token::text, items FROM sagascope.effect WHERE id = $1";
 
-const FIND_CALL = "SELECT call FROM sagascope.effect WHERE id = $1";
+const FIND_CALL = "SELECT sagascope.whole(call) AS call FROM sagascope.effect WHERE id = $1";
 
 const LIST_ITEMS = `
-  SELECT revision, idempotency_key, call, status, output, errors, deaths, late FROM sagascope.effect
+  SELECT revision, idempotency_key, sagascope.whole(call) AS call, status, output, errors, deaths, late FROM sagascope.effect
   WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND starts_with(ref, $3 || '[') AND status <> 'waiting'
   ORDER BY id`;
 

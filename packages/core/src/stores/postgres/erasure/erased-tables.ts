@@ -16,6 +16,7 @@ export interface ErasedRows {
 export const TEXT_OF = {
   instance: "subject, correlation_id, snapshot",
   history: "cause_id, snapshot",
+  history_result: "output",
   effect: "call, output, errors, late, progress",
   event: "envelope",
   scheduled_event: "key, envelope",
@@ -154,6 +155,7 @@ export const RECORDS: readonly ErasedRows[] = [
   { table: "instance", kind: "instances", where: OF_SUBJECT },
   { table: "instance_field_change", where: OF_INSTANCE },
   { table: "history", kind: "history", where: OF_INSTANCE },
+  { table: "history_result", where: OF_INSTANCE },
   { table: "dead_letter", kind: "deadLetters", where: IS_LETTER },
   { table: "event", kind: "events", where: IS_EVENT },
   { table: "inbox", kind: "receipts", where: IS_RECEIPT },

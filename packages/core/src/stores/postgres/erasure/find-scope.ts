@@ -38,9 +38,12 @@ const LIST_CANDIDATES = `
   SELECT machine_id AS "machineId", subject, NULL AS snapshot FROM sagascope.instance_field
   WHERE field_id = ANY ($1::int[]) AND key = $2 AND whole
   UNION ALL
-  SELECT machine_id, subject, snapshot::text FROM sagascope.instance
-  WHERE machine_id = ANY ($3::text[]) AND (snapshot::text ~* $4 OR (machine_id, subject) IN (
+  SELECT machine_id, subject, sagascope.whole(snapshot, true)::text FROM sagascope.instance
+  WHERE machine_id = ANY ($3::text[]) AND (sagascope.whole(snapshot, true)::text ~* $4 OR (machine_id, subject) IN (
     SELECT machine_id, subject FROM sagascope.instance_field_change ORDER BY no DESC LIMIT 5000))`;
+
+/** A row of `history_result` as it reads in a context, so that a field's path matches it. */
+const RESULT_IN_CONTEXT = `'"results":{' || to_json(step)::text || ':' || output::text || '}'`;
 
 /**
  * Subjects without an instance: a failed or pending start, an instance deleted by retention, or another service's
@@ -51,6 +54,7 @@ const LIST_WITHOUT_INSTANCE = `
     SELECT subject FROM sagascope.event WHERE ${mentions("envelope")}
     UNION ALL SELECT subject FROM sagascope.scheduled_event WHERE ${mentions("envelope")}
     UNION ALL SELECT subject FROM sagascope.history WHERE ${mentions("snapshot")}
+    UNION ALL SELECT subject FROM sagascope.history_result WHERE ${mentions(RESULT_IN_CONTEXT)}
     UNION ALL SELECT subject FROM sagascope.dead_letter WHERE ${mentions("envelope, snapshot")}) x
   WHERE subject <> '' AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = x.subject) ${LIMIT}`;
 
@@ -92,6 +96,7 @@ const LIST_MENTIONS = `
   SELECT DISTINCT subject AS found FROM (
     ${mentioning("instance", OF_INSTANCE)}
     UNION ALL ${mentioning("history", OF_INSTANCE)}
+    UNION ALL ${mentioning("history_result", OF_INSTANCE)}
     UNION ALL ${mentioning("effect", OF_INSTANCE)}
     UNION ALL ${mentioning("event", IS_EVENT)}
     UNION ALL ${mentioning("scheduled_event", IS_SCHEDULED)}
@@ -213,7 +218,9 @@ async function findByField(
   ]);
   const instances = candidates.filter(({ snapshot }) => {
     if (snapshot === null) return true;
-    const { context } = JSON.parse(snapshot) ?? {};
+    const parsed = JSON.parse(snapshot);
+    // A snapshot with a missing result still has its input.
+    const { context } = parsed?.referring ?? parsed ?? {};
     return fieldEntriesOf(field, context, context).some(
       (entry) => entry.whole && entry.key === key,
     );

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { type PiecedText, piecesOf } from "../../../kernel/pieced-text.ts";
+import { UNREADABLE_STATE } from "../../../ports/referring-form.ts";
 import { diffPieces } from "./diff-pieces.ts";
 import type { TextPatch } from "./text-patch.ts";
 
@@ -9,16 +10,11 @@ import type { TextPatch } from "./text-patch.ts";
  */
 export const LARGE_SNAPSHOT_LENGTH = 2_048;
 
-/**
- * The state value that marks a stored snapshot as a patch. No chart has such a state, so if a Sagascope version without
- * patch support rewinds to this step, it fails with this text and changes nothing.
- */
-const MARKER = "(upgrade Sagascope to read this snapshot)";
 const HASH_BYTES = 12;
 
 /** What `history.snapshot` holds in place of a whole snapshot. */
 export interface SnapshotPatch {
-  readonly value: typeof MARKER;
+  readonly value: typeof UNREADABLE_STATE;
   /** Hash of the previous revision's snapshot, which the patch applies to. */
   readonly base: string;
   /** Hash of the snapshot that results from applying the patch. */
@@ -41,11 +37,11 @@ export function hashSnapshot(text: PiecedText): string {
 
 /** The patch between two snapshots' JSON texts. */
 export function buildSnapshotPatch(base: HashedText, { text, hash }: HashedText): SnapshotPatch {
-  return { value: MARKER, base: base.hash, hash, patch: diffPieces(base.text, text) };
+  return { value: UNREADABLE_STATE, base: base.hash, hash, patch: diffPieces(base.text, text) };
 }
 
 /** Whether a parsed value of `history.snapshot` is a patch. */
 export function isSnapshotPatch(stored: unknown): stored is SnapshotPatch {
   const { value, patch } = (stored ?? {}) as Partial<SnapshotPatch>;
-  return value === MARKER && Array.isArray(patch);
+  return value === UNREADABLE_STATE && Array.isArray(patch);
 }

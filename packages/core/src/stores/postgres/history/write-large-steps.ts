@@ -1,7 +1,7 @@
-import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { byteLengthOf, type PiecedText } from "../../../kernel/pieced-text.ts";
 import { overRows, type Row } from "../over-rows.ts";
+import { storedTextOf } from "../results/refer-to-results.ts";
 import type { Statement } from "../statement.ts";
 import { buildSnapshotPatch, type HashedText, hashSnapshot } from "./snapshot-patch.ts";
 import { STEP_COLUMNS } from "./step-columns.ts";
@@ -117,7 +117,7 @@ const written = new WeakMap<object, HashedText>();
 function takeBase(snapshot: JsonValue): HashedText {
   const known = written.get(snapshot as object);
   written.delete(snapshot as object);
-  return known ?? hashed(jsonTextOf(snapshot));
+  return known ?? hashed(storedTextOf(snapshot));
 }
 
 function hashed(text: PiecedText): HashedText {

@@ -1,10 +1,11 @@
 import { snapshotContext } from "../../../instances/context-diff.ts";
-import type { JsonObject } from "../../../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
+import { parseWhole } from "../results/referring-text.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_INSTANCE = `
-  SELECT machine_id AS "machineId", subject, project, chart_id AS "chartId", revision, status, phase, states, snapshot,
+  SELECT machine_id AS "machineId", subject, project, chart_id AS "chartId", revision, status, phase, states, snapshot::text,
          correlation_id AS "correlationId", started_at AS "startedAt", updated_at AS "updatedAt",
          finished_at AS "finishedAt", (SELECT v.version FROM sagascope.machine_version v WHERE v.id = chart_id) AS version
   FROM sagascope.instance WHERE machine_id = $1 AND subject = $2`;
@@ -30,5 +31,7 @@ export async function findInstance(
     machineId,
     subject,
   ]);
-  return row === undefined ? undefined : { ...row, context: snapshotContext(row.snapshot) };
+  if (row === undefined) return undefined;
+  const [snapshot = null] = await parseWhole<JsonValue>(sql, [row.snapshot as string]);
+  return { ...row, snapshot, context: snapshotContext(snapshot) };
 }

@@ -15,7 +15,7 @@ import { type ChartVersion, readCharts, VERSION_COLUMNS } from "./read-charts.ts
 
 /** One statement, so that the snapshot and the calls agree. Otherwise a call that has just returned would look skipped. */
 const COLUMNS = `
-  i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, i.snapshot, ${SAGA_RECORDS} AS records,
+  i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, sagascope.whole(i.snapshot) AS snapshot, ${SAGA_RECORDS} AS records,
   (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version`;
 
 const READ = `SELECT ${COLUMNS} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;

@@ -1,4 +1,5 @@
 import type { DeliveryRecord } from "../../../ports/records.ts";
+import { isReferringSql } from "../results/referring-text.ts";
 import type { TextRow } from "../statement.ts";
 import { waitsForTimer } from "../timers/timer-order.ts";
 import { toInstanceRecord } from "./load-work.ts";
@@ -16,12 +17,12 @@ export const DELIVERY_COLUMNS = `
   ${waitsForTimer("d")}, d.event_seq`;
 
 /**
- * Columns of a delivery's instance `i`, which follow {@link DELIVERY_COLUMNS}. A large snapshot is left to the batch, which
- * limits what it loads.
+ * Columns of a delivery's instance `i`, which follow {@link DELIVERY_COLUMNS}. A snapshot that is large or has references is left
+ * to the batch, which limits what it loads.
  */
 export const INSTANCE_COLUMNS = `
   i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states),
-  CASE WHEN octet_length(i.snapshot::text) <= 65536 THEN i.snapshot END, i.correlation_id`;
+  CASE WHEN octet_length(i.snapshot::text) <= 65536 AND NOT ${isReferringSql("i.snapshot")} THEN i.snapshot END, i.correlation_id`;
 
 /** Column positions. Column 0 holds the read's metadata. */
 const AT = {

@@ -1,20 +1,32 @@
 import { ERASED_FINGERPRINT } from "../../../inbox/receipt.ts";
+import type { JsonValue } from "../../../kernel/json.ts";
 import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
+import { noteLoaded } from "../results/refer-to-results.ts";
+import { isReferringSql } from "../results/referring-text.ts";
 import type { SqlSession } from "../sql.ts";
 import type { Statement, TextRow } from "../statement.ts";
 
-const selectInstances = (snapshot: string): string => `
-  SELECT i.machine_id, i.subject, i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), ${snapshot},
-         i.correlation_id
+/** A snapshot with a missing result is left as stored, so that it holds only its own lane. */
+const LOAD_INSTANCES = `
+  SELECT i.machine_id, i.subject, i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states),
+         sagascope.whole(i.snapshot, true), i.correlation_id, CASE WHEN ${isReferringSql("i.snapshot")} THEN i.snapshot END
   FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
   JOIN sagascope.instance i ON i.machine_id = k.machine_id AND i.subject = k.subject`;
 
-const LOAD_INSTANCES = selectInstances("i.snapshot");
-/** The snapshot is NULL if those of the earlier rows have reached $3 bytes. */
-const LOAD_SOME_INSTANCES = selectInstances(`
-  CASE WHEN coalesce(sum(octet_length(i.snapshot::text)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) < $3::bigint
-  THEN i.snapshot END`);
+/** The snapshot is NULL if those of the earlier rows have reached $3 bytes. The recursion restores no snapshot beyond that. */
+const LOAD_SOME_INSTANCES = `
+  WITH RECURSIVE loaded (n, bytes, whole) AS (
+    SELECT 0, 0::bigint, NULL::json
+    UNION ALL
+    SELECT n + 1, bytes + coalesce(octet_length(i.whole::text), 0), i.whole FROM loaded LEFT JOIN LATERAL (
+      SELECT sagascope.whole(snapshot, true) AS whole FROM sagascope.instance
+      WHERE bytes < $3::bigint AND machine_id = ($1::text[])[n + 1] AND subject = ($2::text[])[n + 1] OFFSET 0) i ON true
+    WHERE n < cardinality($1::text[]))
+  SELECT i.machine_id, i.subject, i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), whole, i.correlation_id,
+         CASE WHEN whole IS NOT NULL AND ${isReferringSql("i.snapshot")} THEN i.snapshot END
+  FROM loaded CROSS JOIN LATERAL (
+    SELECT * FROM sagascope.instance WHERE machine_id = ($1::text[])[n] AND subject = ($2::text[])[n] OFFSET 0) i`;
 const SNAPSHOT_COLUMN = 7;
 
 /** Loads receipts, except expired ones, which no longer deduplicate. */
@@ -75,11 +87,13 @@ function joinKey(first: string, second: string): string {
 
 /**
  * Convert a row to an instance record. The columns are machine, subject, chart, revision, status, phase, states (JSON),
- * snapshot (JSON) and correlation id. Undefined if the statement left the snapshot out.
+ * snapshot (JSON), correlation id, and the stored snapshot if it has references. Undefined if the statement left the snapshot out.
  */
 export function toInstanceRecord(row: TextRow): InstanceRecord | undefined {
   if (row[SNAPSHOT_COLUMN] === null) return undefined;
   const text = (at: number) => row[at] ?? "";
+  const snapshot: JsonValue = JSON.parse(text(SNAPSHOT_COLUMN));
+  if (row[9]) noteLoaded(snapshot, row[9]);
   return {
     machineId: text(0),
     subject: text(1),
@@ -88,7 +102,7 @@ export function toInstanceRecord(row: TextRow): InstanceRecord | undefined {
     status: text(4) as InstanceRecord["status"],
     phase: text(5) as InstanceRecord["phase"],
     states: JSON.parse(text(6)),
-    snapshot: JSON.parse(text(SNAPSHOT_COLUMN)),
+    snapshot,
     correlationId: text(8),
   };
 }

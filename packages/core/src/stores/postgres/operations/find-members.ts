@@ -1,5 +1,7 @@
 import type { FamilyMember, InstanceRecord } from "../../../ports/records.ts";
 import type { MemberKey } from "../../../ports/step-commit.ts";
+import { noteLoaded } from "../results/refer-to-results.ts";
+import { isReferringSql } from "../results/referring-text.ts";
 import type { Sql } from "../sql.ts";
 import {
   ACTIONS,
@@ -30,7 +32,8 @@ export const MEMBER_VERSION = `coalesce(md5(nullif(concat(
 const FIND_MEMBERS = `
   SELECT CASE WHEN i.subject IS NOT NULL THEN json_build_object(
            'machineId', i.machine_id, 'subject', i.subject, 'chartId', i.chart_id, 'revision', i.revision, 'status', i.status,
-           'phase', i.phase, 'states', i.states, 'snapshot', i.snapshot, 'correlationId', i.correlation_id) END AS instance,
+           'phase', i.phase, 'states', i.states, 'snapshot', sagascope.whole(i.snapshot), 'correlationId', i.correlation_id) END AS instance,
+         CASE WHEN ${isReferringSql("i.snapshot")} THEN i.snapshot::text END AS stored,
          ${WORK} AS work, ${MEMBER_VERSION} AS version, CASE WHEN k.call_key IS NULL THEN ${SAGA_RECORDS} END AS records,
          CASE WHEN k.call_key IS NULL THEN (SELECT json_agg(r) FROM (${ACTIONS}) r) END AS actions,
          k.call_key IS NULL AND EXISTS (SELECT FROM sagascope.event e WHERE e.subject = k.subject AND ${IS_CANCELLATION} OFFSET 0) AS is_cancel_requested
@@ -40,6 +43,8 @@ const FIND_MEMBERS = `
 
 interface Row {
   readonly instance: InstanceRecord | null;
+  /** The stored snapshot, if it has references. */
+  readonly stored: string | null;
   readonly records: SagaRecordsRow | null;
   readonly version: string;
   readonly work: WorkRow;
@@ -63,6 +68,8 @@ export async function findMembers(
 ): Promise<readonly FamilyMember[]> {
   const values = [...memberKeyValues(keys), project];
   const rows = await sql.query<Row>("read family members", FIND_MEMBERS, values);
+  for (const { instance, stored } of rows)
+    if (instance && stored) noteLoaded(instance.snapshot, stored);
   return rows.map((row, at) => ({
     ...(keys[at] as MemberKey),
     instance: row.instance ?? undefined,

@@ -39,7 +39,7 @@ const CALL_COLUMNS = `
   e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
   e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer, e.found, e.notes,
   ${STARTED_AT_MS} AS "startedAtMs", ${AGE_MS} AS "ageMs", ${PENDING_STATE} AS pending,
-  CASE WHEN ${IS_COMPENSATION} OR e.deaths > 0 OR e.status = 'cancelled' THEN e.call END AS call, ${childOfCall("e")} AS child`;
+  CASE WHEN ${IS_COMPENSATION} OR e.deaths > 0 OR e.status = 'cancelled' THEN sagascope.whole(e.call) END AS call, ${childOfCall("e")} AS child`;
 
 /** A replayed compensation is stored as an action. */
 const CALLS = `

@@ -17,7 +17,7 @@ const SHARDS = Array.from({ length: 64 }, (_, shard) => shard);
 let database: TestDatabase;
 
 beforeAll(async () => {
-  database = await createTestDatabase();
+  database = await createTestDatabase({ upgraded: true });
   await database.pool.query(`
     INSERT INTO sagascope.worker (id, project, host, pid, version, machines, release)
     SELECT id, 'shop', 'host', 1, id, '[]', CASE id WHEN '0.6.0' THEN id END FROM unnest('{${WORKERS}}'::text[]) AS id;

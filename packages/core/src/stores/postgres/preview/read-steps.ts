@@ -8,8 +8,7 @@ import type {
 } from "../../../operations/preview/preview-source.ts";
 import { HistoryCorruptError } from "../../../ports/errors.ts";
 import { directTopicOf } from "../../../projects/names.ts";
-import { restoreSnapshots } from "../history/restore-snapshots.ts";
-import { isSnapshotPatch } from "../history/snapshot-patch.ts";
+import { isWholeSnapshot, restoreSnapshots } from "../history/restore-snapshots.ts";
 import { isOnlyCandidate } from "../outbox/event-identity.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { readOnly } from "./read-only.ts";
@@ -195,7 +194,7 @@ async function readStates(sql: Sql, machineId: string, rows: readonly StepRow[])
   for (const row of [...predecessors, ...rows]) {
     const snapshot: JsonValue = JSON.parse(row.text);
     const state = { chartId: row.chartId, states: row.states, phase: row.phase, snapshot };
-    if (!isSnapshotPatch(snapshot)) states.set(keyOf(row), state);
+    if (isWholeSnapshot(snapshot)) states.set(keyOf(row), state);
     else
       patches.set(row.subject, [
         ...(patches.get(row.subject) ?? []),

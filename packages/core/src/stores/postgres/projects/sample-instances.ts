@@ -1,6 +1,8 @@
+import type { JsonValue } from "../../../kernel/json.ts";
 import type { SampledInstance } from "../../../operations/deploy/check-context.ts";
 import type { VersionInUse } from "../../../operations/deploy/check-deploy.ts";
 import { isOnlyCandidate } from "../outbox/event-identity.ts";
+import { parseWhole } from "../results/referring-text.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -13,7 +15,7 @@ const endOf = (order: string): string => `
   SELECT subject FROM sagascope.instance WHERE chart_id = $1 AND status = 'active' ORDER BY started_at ${order} LIMIT ${EACH_END}`;
 
 const LIST = `
-  SELECT i.subject, i.snapshot, (
+  SELECT i.subject, i.snapshot::text, (
     SELECT json_build_object(
       'event', h.event, 'topic', e.topic, 'envelope', e.envelope::text, 'snapshot', h.snapshot,
       'timeMs', coalesce(h.time_ms, floor(extract(epoch FROM h.at) * 1000)))
@@ -37,7 +39,12 @@ export async function withSampledInstances(
   const sampled: VersionInUse[] = [];
   for (const version of versions) {
     const values = [version.id, version.machineId];
-    const sample = await sql.query<SampledInstance>("list sampled instances", LIST, values);
+    const rows = await sql.query<SampledInstance>("list sampled instances", LIST, values);
+    const snapshots = await parseWhole<JsonValue>(
+      sql,
+      rows.map(({ snapshot }) => snapshot as string),
+    );
+    const sample = rows.map((row, at) => ({ ...row, snapshot: snapshots[at] ?? null }));
     sampled.push({ ...version, sample });
   }
   return sampled;

@@ -14,7 +14,7 @@ export const RECENT_SECONDS = 5;
  * since.
  */
 const LIST_RUNS = `
-  SELECT c.id, n.snapshot, c.result ->> 'failedStep' AS "failedStep",
+  SELECT c.id, sagascope.whole(n.snapshot, true) AS snapshot, c.result ->> 'failedStep' AS "failedStep",
          c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent",
          coalesce((
            SELECT h.phase FROM sagascope.history h

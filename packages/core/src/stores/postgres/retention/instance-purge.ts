@@ -1,4 +1,5 @@
 import { descendantsOf, hasKey, parentOfRow, withAncestors } from "../instances/family-sql.ts";
+import { keepResultsOf } from "./history-results.ts";
 import type { RowPurge } from "./row-purge.ts";
 
 /** The work that a finished instance may still get: a delivery, a call's result, or the replay of an open dead letter. */
@@ -81,6 +82,8 @@ const REMOVE_INSTANCES = `
     UNION ALL SELECT child.machine_id, child.subject FROM old CROSS JOIN LATERAL (${descendantsOf("old")}) child
   ), calls AS (
     DELETE FROM sagascope.effect c USING family o WHERE c.machine_id = o.machine_id AND c.subject = o.subject
+    RETURNING c.id, c.machine_id, c.subject, c.ref, c.is_result, CASE WHEN c.is_result THEN c.output END AS output
+  ), results AS (${keepResultsOf("calls")}
   ), gone AS (
     DELETE FROM sagascope.instance i USING family o WHERE i.machine_id = o.machine_id AND i.subject = o.subject RETURNING 1
   )

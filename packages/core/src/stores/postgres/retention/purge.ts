@@ -5,6 +5,7 @@ import type { SqlPool } from "../sql.ts";
 import { compactPartition } from "./compact-partition.ts";
 import { type Cutoffs, cutoffsOf } from "./cutoffs-of.ts";
 import { dropPartition, holderOf, tableExists } from "./drop-partition.ts";
+import { deleteUnusedResults } from "./history-results.ts";
 import { inPurge } from "./in-purge.ts";
 import { listOldPartitions, type OldPartition } from "./list-old-partitions.ts";
 import type { Partitioned } from "./needed.ts";
@@ -74,6 +75,8 @@ async function purgeAll(run: Run, cutoffs: Cutoffs): Promise<readonly Purged[]> 
     const before = cutoffs[what];
     if (before !== undefined) done.push(...(await purgePartitions(run, what, before)));
   }
+  const { history } = cutoffs;
+  while (history && !run.signal?.aborted && (await deleteUnusedResults(run.pool, history)) > 0);
   while (!run.signal?.aborted && (await deleteOrphanedStreamRows(run.pool)) > 0);
   return done;
 }

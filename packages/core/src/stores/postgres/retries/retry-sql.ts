@@ -45,7 +45,7 @@ const IS_EXHAUSTED = `
 /** The `StoredRetry` of each retrying step of a row `i` of `sagascope.instance`, as a JSON array; null if there are none. */
 export const retriesOfInstance = (condition = "true"): string => `
   CASE WHEN i.status = 'active' THEN (SELECT json_agg(steps) FROM (
-    SELECT DISTINCT ON (1) ${RETRY_NAME} AS name, r.error, r.call, r.attempts, r.due_at AS "dueAt",
+    SELECT DISTINCT ON (1) ${RETRY_NAME} AS name, r.error, sagascope.whole(r.call, true) AS call, r.attempts, r.due_at AS "dueAt",
            count(*) OVER (PARTITION BY ${RETRY_NAME}) AS calls, ${IS_EXHAUSTED} AS "isExhausted"
     FROM (${RETRYING_WORK}) r WHERE r.machine_id = i.machine_id AND r.subject = i.subject AND ${condition}
     ORDER BY 1, r.due_at, r.ref) steps) END`;

@@ -30,7 +30,7 @@ const childrenOf = (parent: string): string => `
                   AND step.ref = split_part(e.ref, '[', 1) AND step.status = 'failed')`;
 
 const READ_SAGAS = `
-  SELECT i.machine_id AS "machineId", i.subject, i.revision, i.status = 'cancelled' AS "isCancelled", i.snapshot,
+  SELECT i.machine_id AS "machineId", i.subject, i.revision, i.status = 'cancelled' AS "isCancelled", sagascope.whole(i.snapshot, true) AS snapshot,
          (SELECT coalesce(json_agg(c), '[]') FROM (
             SELECT DISTINCT ON (e.ref) e.ref, e.errors, item.errors AS "itemErrors", coalesce(item.child, ${childOf("e")}) AS child
             FROM sagascope.effect e LEFT JOIN LATERAL (

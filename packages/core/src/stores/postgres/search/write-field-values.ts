@@ -1,5 +1,6 @@
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
+import { isReferring } from "../../../ports/referring-form.ts";
 import { createDisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { fieldEntriesOf } from "../../../projects/searchable-fields.ts";
 import { readDeclaredNames } from "../projects/read-declared-names.ts";
@@ -14,7 +15,7 @@ export interface IndexedField {
 }
 
 const READ_SNAPSHOTS =
-  "SELECT subject, snapshot FROM sagascope.instance WHERE machine_id = $1 AND subject = ANY ($2)";
+  "SELECT subject, sagascope.whole(snapshot, true) AS snapshot FROM sagascope.instance WHERE machine_id = $1 AND subject = ANY ($2)";
 
 /** Writes only differences: most steps change no searchable field. */
 const WRITE_VALUES = `
@@ -47,12 +48,15 @@ export async function writeFieldValues(
     [{ machineId, settings: first.redaction }],
     () => names,
   ).of(machineId);
-  const distinct = [...new Set(subjects)];
+  const distinct = new Set(subjects);
   const instances = await sql.query<{ subject: string; snapshot: { context?: unknown } | null }>(
     "read snapshots to index",
     READ_SNAPSHOTS,
-    [machineId, distinct],
+    [machineId, [...distinct]],
   );
+  // An instance with a missing result keeps the values that it had.
+  for (const { subject, snapshot } of instances)
+    if (isReferring(snapshot)) distinct.delete(subject);
   const rows = instances.flatMap(({ subject, snapshot }) => {
     const masked = redactWhatFits(redactor, maskKeptErrors(snapshot)?.context).value;
     return fields.flatMap(({ id, field }) =>
@@ -63,5 +67,5 @@ export async function writeFieldValues(
     rows.map((row) => row[name]),
   );
   const ids = fields.map(({ id }) => id);
-  await sql.query("write field values", WRITE_VALUES, [machineId, ids, distinct, ...columns]);
+  await sql.query("write field values", WRITE_VALUES, [machineId, ids, [...distinct], ...columns]);
 }

@@ -38,7 +38,7 @@ const READ_LINES = `
       WHERE i.machine_id = line.machine_id AND i.subject = line.subject LIMIT 1) link
     WHERE link.parent IS NOT NULL)
   SELECT line.id, i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, i.revision,
-         CASE WHEN line.level = 0 THEN i.snapshot END AS snapshot, ${displayStatusSql("$4::jsonb")} AS "displayStatus",
+         CASE WHEN line.level = 0 THEN sagascope.whole(i.snapshot, true) END AS snapshot, ${displayStatusSql("$4::jsonb")} AS "displayStatus",
          i.updated_at >= line.requested_at AS "hasMoved", family.*
   FROM line CROSS JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = line.machine_id AND subject = line.subject LIMIT 1) i

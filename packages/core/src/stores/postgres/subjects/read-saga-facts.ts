@@ -28,7 +28,7 @@ const READ_RESULTS = `
             AND NOT starts_with(e.ref, '${LOOKUP_PREFIX}')
           ORDER BY e.revision DESC LIMIT 1) AS output,
          CASE WHEN row_number() OVER (PARTITION BY k.machine_id, k.subject ORDER BY k.n) = 1 THEN (
-           SELECT i.snapshot FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject) END AS snapshot
+           SELECT sagascope.whole(i.snapshot) FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject) END AS snapshot
   FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS k (machine_id, subject, key, n) ORDER BY k.n`;
 
 /** The snapshot of a saga that has ended in `failed` or `compensationFailed`, and its calls that have errors. */

@@ -39,7 +39,7 @@ const TOLERATED = `
 const CALLS = `
   SELECT e.id::text, e.ref, e.src, e.status = 'dead' AS "isDead", e.attempts, e.deaths, e.errors, e.items, ${childOfCall("e")} AS child,
          ${PENDING_STATE} AS pending,
-         CASE WHEN e.errors::text <> '[]' THEN e.call END AS call,
+         CASE WHEN e.errors::text <> '[]' THEN sagascope.whole(e.call) END AS call,
          CASE WHEN e.queue <> '' AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
            THEN (${LIMITS}) END AS waiting
   FROM sagascope.effect e
@@ -61,7 +61,7 @@ const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${retriesOfInstance()} AS retries, ${heldBecause("i")} AS "heldBecause", (${TOLERATED}) AS tolerated,
-         (SELECT s.snapshot FROM sagascope.instance s
+         (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
          (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(FAILED_CALLS)})

@@ -15,8 +15,8 @@ beforeEach(() =>
   database.pool.query(`
     DELETE FROM sagascope.worker; DELETE FROM sagascope.lane_shard; DELETE FROM sagascope.delivery;
     DELETE FROM sagascope.delivery_claim;
-    INSERT INTO sagascope.worker (id, project, host, pid, version, machines, heartbeat_at)
-    VALUES ('w', 'p', 'h', 1, '1', '[]', clock_timestamp() - interval '1 minute');
+    INSERT INTO sagascope.worker (id, project, host, pid, version, release, machines, heartbeat_at)
+    VALUES ('w', 'p', 'h', 1, '1', '0.7.0', '[]', clock_timestamp() - interval '1 minute');
     INSERT INTO sagascope.lane_shard (project, shard, owner, leased_until) VALUES ('p', 3, 'w', clock_timestamp() + interval '1 hour');
     INSERT INTO sagascope.delivery (project, shard, sink, kind, subject, topic, event_seq, event_at)
     VALUES ('p', 3, 'm', 'queue', 's', 't', 1, now());
