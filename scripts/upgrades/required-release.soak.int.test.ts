@@ -12,7 +12,7 @@ import { SERVICES } from "./shop-project.ts";
 const PROJECT = new URL("./shop-project.ts", import.meta.url);
 const WAIT_MS = 120_000;
 /** With a long lease, a worker that wakes has no reason of its own to doubt its shards. */
-const OLD_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "120000", SAGASCOPE_SWEEP_MS: "200" };
+const OLD_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "30000", SAGASCOPE_SWEEP_MS: "200" };
 const NEW_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "5000", SAGASCOPE_SWEEP_MS: "1000" };
 
 it.for([
