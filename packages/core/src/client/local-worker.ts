@@ -1,5 +1,7 @@
 // The client's side of the hand-over with a worker in its process.
+
 import { checkIndexable } from "../envelope/check-indexable.ts";
+import type { JsonObject } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { HandOver, TakeStart } from "../ports/hand-over.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
@@ -71,18 +73,20 @@ export function followCommits(
   };
 }
 
-/** A copy of the instance as the database would return it. The worker's own snapshot is frozen and shared. */
+/** The instance as the database would return it. */
 function readingOf({
   status,
   phase,
   states,
   snapshot,
 }: NonNullable<StepCommit["instance"]>): InstanceReading {
-  const instance = {
-    status,
-    phase,
-    states,
-    snapshot: toJsonValue(snapshot, Number.POSITIVE_INFINITY),
-  };
+  // A frozen context is plain JSON already, and can be large.
+  const { context } = snapshot as JsonObject;
+  const shared = Object.isFrozen(context) && context ? { context } : undefined;
+  const rest = toJsonValue(
+    { ...(snapshot as JsonObject), ...(shared && { context: null }) },
+    Number.POSITIVE_INFINITY,
+  );
+  const instance = { status, phase, states, snapshot: { ...(rest as JsonObject), ...shared } };
   return { instance, blocker: undefined };
 }

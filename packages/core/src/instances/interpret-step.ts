@@ -1,7 +1,7 @@
 import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { shareJson, toJsonValue } from "../kernel/to-json-value.ts";
 import { leafPaths, type StateNodeFacts, type StepCache, snapshotOf } from "./configuration.ts";
 import type { EngineEvent } from "./machine-events.ts";
 import type { ExecutedAction } from "./plan-actions.ts";
@@ -31,6 +31,7 @@ export interface InterpretedStep {
  * Run a step in XState and record its result.
  *
  * @param eventCopy - the copy of the event that XState receives
+ * @param before - the context before the step, whose unchanged results the new one shares if it is frozen
  * @throws any error from the chart's logic
  */
 export function interpretStep(
@@ -39,6 +40,7 @@ export function interpretStep(
   event: EngineEvent,
   eventCopy: object,
   transition: (scope: AnyActorScope) => AnyMachineSnapshot,
+  before: JsonObject = {},
 ): InterpretedStep {
   const record = createStepRecord(machine, event, eventCopy);
   const slot = machine.internals.witness;
@@ -47,7 +49,7 @@ export function interpretStep(
   try {
     const next = transition(actorScope(machine, record));
     endMicrostep(record, next.context);
-    return conclude(cache, next, record);
+    return conclude(cache, next, record, Object.isFrozen(before) ? before : {});
   } finally {
     slot.current = outer;
   }
@@ -100,10 +102,15 @@ interface InspectedMicrostep {
 
 function ignore(): void {}
 
-function conclude(cache: StepCache, next: AnyMachineSnapshot, record: StepRecord): InterpretedStep {
+function conclude(
+  cache: StepCache,
+  next: AnyMachineSnapshot,
+  record: StepRecord,
+  known: JsonObject,
+): InterpretedStep {
   const nodes = next._nodes as readonly StateNodeFacts[];
   if (next.status === "done") dropFinalExits(record, nodes.length - 1);
-  const context = toJsonValue(next.context) as JsonObject;
+  const context = shareJson(next.context, known);
   const configuration = cache.intern(partsOf(next), factsOf(next));
   const result: StepResult = {
     snapshot: snapshotOf(configuration, context),

@@ -142,7 +142,7 @@ function createContextRun(machine: CompiledMachine, plan: StepPlan, start: Repla
     },
     context: () => context,
     json(): JsonObject {
-      written ??= shareJson(context, isFrozen && !needsCopy ? start.context : {});
+      written ??= shareJson(context, isFrozen ? start.context : {});
       return written;
     },
   };

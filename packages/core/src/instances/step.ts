@@ -1,3 +1,4 @@
+import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { isError } from "../kernel/realm.ts";
@@ -98,7 +99,7 @@ function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineE
     }
     const eventCopy = cloneJson(event as MachineEvent & JsonObject);
     let plans: Map<string, StepPlan> | undefined;
-    const { result, plan } = interpretStep(machine, cache, event, eventCopy, (scope) => {
+    const transition = (scope: AnyActorScope): AnyMachineSnapshot => {
       const { restored, from } = restore(machine, cache, snapshot, copyContext(context), scope);
       plans = from.plans;
       if (restored.status !== "active") return restored;
@@ -107,7 +108,8 @@ function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineE
         throw stepFailed(machine, event, "unhandled_service_error", next.error);
       }
       return next;
-    });
+    };
+    const { result, plan } = interpretStep(machine, cache, event, eventCopy, transition, context);
     if (plan !== undefined && plans !== undefined && plans.size < PLANS_MAX) {
       plans.set(event.type, plan);
     }

@@ -87,3 +87,25 @@ it("caches nothing that could still change", () => {
   result.text = "b";
   expect([isCachedResult(result), textWithResults(call)]).toEqual([false, JSON.stringify(call)]);
 });
+
+it.each([
+  ["nothing", () => undefined],
+  ["a nested value", (copy) => Object.assign(copy.lines[0], { n: 2 })],
+  ["the length of a list", (copy) => copy.lines.push({ n: 1 })],
+  [
+    "the order of keys",
+    (copy) => Reflect.deleteProperty(copy, "id") && Object.assign(copy, { id: 1 }),
+  ],
+  ["an empty object to a date", (copy) => Object.assign(copy, { more: new Date(0) })],
+] as [string, (copy: { lines: [object] }) => unknown][])(
+  "shares a result that logic has copied only if it is unchanged: %s",
+  (changed, change) => {
+    const result = answer({ id: 1, text: "a".repeat(300), lines: [{ n: 1 }], more: {} });
+    const before = shareJson({ results: { result } }, { results: {} });
+    const copy = JSON.parse(JSON.stringify(before));
+    change(copy.results.result);
+    const after = shareJson(copy, before);
+    expect(contextText(after)).toBe(JSON.stringify(copy));
+    expect((after.results as JsonObject).result === result).toBe(changed === "nothing");
+  },
+);

@@ -21,13 +21,18 @@ export function toJsonValue(value: unknown, maxDepth: number = MAX_JSON_DEPTH): 
 
 /**
  * {@link toJsonValue} with structural sharing: properties that are identical to those of `known` are reused rather than
- * copied. So are those of its properties, because a saga's step replaces `results` but keeps the earlier entries.
+ * copied. So are those of its properties, because a saga's step replaces `results` but keeps the earlier entries. An
+ * unchanged copy of a long result is replaced by the original, whose text is cached.
  *
  * @param known deeply frozen JSON, as returned by {@link toJsonValue}
  * @throws {InvalidJsonError} as {@link toJsonValue} does
  */
 export function shareJson(value: object, known: JsonObject): JsonObject {
-  return "toJSON" in value ? (toJsonValue(value) as JsonObject) : shareProperties(value, known, 1);
+  try {
+    return isPlain(value) ? shareProperties(value, known, 1) : (toJsonValue(value) as JsonObject);
+  } catch (error) {
+    throw asUnreadable(error);
+  }
 }
 
 function shareProperties(value: object, known: JsonObject, depth: 1 | 2): JsonObject {
@@ -36,16 +41,43 @@ function shareProperties(value: object, known: JsonObject, depth: 1 | 2): JsonOb
   for (const key of Object.keys(copy)) {
     const part: unknown = copy[key];
     const earlier = Object.hasOwn(known, key) ? known[key] : undefined;
-    const json =
-      part === earlier || (depth === 2 && isCachedResult(part))
-        ? (part as JsonValue | undefined)
-        : depth === 1 && isJsonObject(earlier) && isPlain(part)
-          ? shareProperties(part, earlier, 2)
-          : copySafely(part, MAX_JSON_DEPTH - depth);
+    const json = part === earlier ? earlier : sharePart(part, earlier, depth);
     if (json === undefined) delete copy[key];
     else if (!Object.is(json, part)) setProperty(copy, key, json);
   }
   return Object.freeze(copy);
+}
+
+function sharePart(
+  part: unknown,
+  earlier: JsonValue | undefined,
+  depth: 1 | 2,
+): JsonValue | undefined {
+  if (depth === 1 && isJsonObject(earlier) && isPlain(part))
+    return shareProperties(part, earlier, 2);
+  if (depth === 2 && isCachedResult(part)) return part;
+  if (depth === 2 && isCachedResult(earlier) && isCopyOf(earlier, part)) return earlier;
+  return copySafely(part, MAX_JSON_DEPTH - depth);
+}
+
+/** Whether a value is plain data with the same JSON. Logic gets copies of a saga's results, and hardly ever changes one. */
+function isCopyOf(json: JsonValue | undefined, value: unknown): boolean {
+  if (typeof json !== "object" || json === null) return json === value;
+  if (Array.isArray(json))
+    return (
+      Array.isArray(value) &&
+      value.length === json.length &&
+      json.every((item, at) => isCopyOf(item, value[at]))
+    );
+  if (!isPlain(value)) return false;
+  const [keys, own] = [Object.keys(json), Object.keys(value)];
+  return (
+    keys.length === own.length &&
+    keys.every(
+      (key, at) =>
+        key === own[at] && isCopyOf((json as JsonObject)[key], (value as JsonObject)[key]),
+    )
+  );
 }
 
 function isPlain(value: unknown): value is object {
@@ -57,18 +89,24 @@ function copySafely(value: unknown, maxDepth: number): JsonValue | undefined {
   try {
     return copyPart(value, maxDepth);
   } catch (error) {
-    if (error instanceof SagascopeError) throw error;
-    throw new InvalidJsonError("value", "the value cannot be read", { cause: error });
+    throw asUnreadable(error);
   }
+}
+
+function asUnreadable(error: unknown): SagascopeError {
+  if (error instanceof SagascopeError) return error;
+  return new InvalidJsonError("value", "the value cannot be read", { cause: error });
 }
 
 /** A mutable deep copy, for passing JSON to user or third-party code. */
 export function cloneJson<T extends JsonValue>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(cloneJson) as unknown as T;
-  const copy: Record<string, JsonValue> = {};
-  for (const key of Object.keys(value))
-    setProperty(copy, key, cloneJson((value as JsonObject)[key] as JsonValue));
+  const copy: Record<string, JsonValue> = { ...(value as JsonObject) };
+  for (const key of Object.keys(copy)) {
+    const part = copy[key] as JsonValue;
+    if (typeof part === "object") copy[key] = cloneJson(part);
+  }
   return copy as unknown as T;
 }
 
@@ -96,6 +134,7 @@ function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
 }
 
 function copyObject(value: object, depthLeft: number): JsonValue | undefined {
+  if (isPlain(value) && !Array.isArray(value)) return copyProperties(value, depthLeft);
   if (isBytes(value)) return toBase64(value);
   if ("toJSON" in value && typeof value.toJSON === "function") {
     return copyPart(value.toJSON(), depthLeft - 1);
@@ -105,7 +144,7 @@ function copyObject(value: object, depthLeft: number): JsonValue | undefined {
     throw new InvalidJsonError("value", "a Map or Set cannot be written as JSON");
   }
   if (Array.isArray(value)) {
-    return Object.freeze(Array.from(value, (part) => copyPart(part, depthLeft - 1) ?? null));
+    return Object.freeze([...value].map((part) => copyPart(part, depthLeft - 1) ?? null));
   }
   return copyProperties(value, depthLeft);
 }
