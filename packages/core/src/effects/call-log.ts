@@ -34,12 +34,12 @@ export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
     logger.warn(message, { machineId, subject, service: src, attempt, ...fields, ...left });
   };
   return {
-    failed(effect, { name, message, code, causes, stack }) {
+    failed(effect, { name, message, code, causes, stack, refusal }) {
       const line =
         code === "UNSTORABLE_RESULT"
           ? "a service's result cannot be stored"
           : "service call failed";
-      const kind = [name, code, stack?.split("\n", 1)[0]].join("\0");
+      const kind = [name, code, refusal, stack?.split("\n", 1)[0]].join("\0");
       warn(effect, line, kind, { error: { name, message, code, causes, stack } });
     },
     stillPending: (effect, part, { name, message, code, causes, stack }) =>
