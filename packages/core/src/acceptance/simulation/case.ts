@@ -133,10 +133,10 @@ export function isSaga({ order }: Report): boolean {
 }
 
 /** Whether a saga has failed because a descendant's compensation has, which has the family's only dead letter. */
-export function hasFailedBelow({ status, children }: Report): boolean {
+export function hasFailedBelow({ state, children }: Report): boolean {
   const hasLetter = (child: Report): boolean =>
     child.letters.some(({ reason }) => reason === "dead_letter_state") || hasFailedBelow(child);
-  return status === "failed" && children.some(hasLetter);
+  return state?.value === "compensationFailed" && children.some(hasLetter);
 }
 
 /** Whether a running saga has a running child. The dead letter that blocks both is then the child's. */

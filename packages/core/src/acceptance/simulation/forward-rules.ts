@@ -2,7 +2,15 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { keyOfChild } from "../../kernel/share.ts";
-import { type Case, caseOf, isDismissed, isHiddenByError, itemsOf, nameOfRow } from "./case.ts";
+import {
+  type Case,
+  caseOf,
+  isDismissed,
+  isHiddenByError,
+  itemsOf,
+  nameOfRow,
+  rowOf,
+} from "./case.ts";
 import type { Entry } from "./providers.ts";
 import { stepsOf } from "./scenario.ts";
 import type { Report } from "./world.ts";
@@ -64,7 +72,7 @@ export function* ledgerMatchesTheChildren(one: Case): Iterable<string> {
       const isInEffect =
         child?.result === "completed" ||
         (child !== undefined && familyOf(child).flatMap(remainingOf).length > 0);
-      if (state === "applied" && !isInEffect)
+      if (state === "applied" && !isInEffect && !(child && familyOf(child).some(hasHiddenUndo)))
         yield `${key} is 'applied', and the child's result is '${child?.result}'`;
       if (child === undefined || !["undone", "refused", "assumed"].includes(state)) continue;
       for (const { id } of familyOf(child).flatMap(remainingOf))
@@ -91,6 +99,13 @@ function hasResultOf({ context }: Case, { order, state }: Report): boolean {
   return isDeepStrictEqual(
     context.results[order.parent?.step.name ?? ""],
     Object(state?.context).results,
+  );
+}
+
+/** Whether a step is still `applied`, because its compensation took effect and then reported that it had none. */
+function hasHiddenUndo(one: Case): boolean {
+  return one.entries.some(
+    (entry) => rowOf(one, entry)?.state === "applied" && isHiddenByError(one, entry, true),
   );
 }
 
