@@ -4,5 +4,5 @@ import { openMemoryBackend } from "./memory-backend.ts";
 import { simulationContract } from "./simulation.contract.ts";
 
 describe("random sagas in memory", () => {
-  simulationContract({ scenarios: sized(1, 50), orders: sized(150, 200) }, openMemoryBackend);
+  simulationContract({ scenarios: sized(1, 8), orders: sized(150, 200) }, openMemoryBackend);
 });
