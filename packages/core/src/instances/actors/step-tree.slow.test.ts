@@ -125,76 +125,80 @@ const moves = fc.array(
   },
 );
 
-it("stepping a random machine gives the same results as XState's createActor", async () => {
-  vi.spyOn(console, "warn").mockImplementation(() => undefined); // silences warnings about events sent to stopped actors
-  const seen = { calls: 0, children: 0, timers: 0, done: 0, failed: 0 };
-  const property = fc.asyncProperty(fc.nat(), moves, async (seed, chosen) => {
-    const [theirs, ours] = [inXState(seed), inSagascope(seed)];
-    await ours.start();
-    for (const { kind, pick } of chosen) {
-      const { status, value, context, output } = theirs.actor.getSnapshot();
-      const { context: ourContext, output: ourOutput } = valuesOf(ours.snapshot());
-      expect([ours.snapshot().status, ours.snapshot().value, ourContext, ourOutput]).toStrictEqual([
-        status,
-        value,
-        context,
-        output,
-      ]);
-      expect([ours.notes, ours.emitted]).toEqual([theirs.notes, theirs.emitted]);
-      if (status === "done") return void seen.done++;
-      const inputsOf = (calls: Map<string, { input: unknown }>) =>
-        Object.fromEntries([...calls].map(([ref, { input }]) => [ref, input]));
-      expect(inputsOf(ours.calls)).toStrictEqual(inputsOf(theirs.calls));
-      const children = childMachinesOf(ours.snapshot() as never).filter(
-        (child) => child.status === "active",
-      );
-      expect(
-        children.map(({ ref, context }) => ({ ref, n: (context as { n: number }).n })),
-      ).toEqual(activeMachines(theirs.actor));
-      const delays = [...ours.timers.values()].map(({ delayMs }) => delayMs).sort();
-      expect(delays).toEqual([...theirs.timers].map(({ delayMs }) => delayMs).sort());
-      seen.children += children.length;
+it(
+  "stepping a random machine gives the same results as XState's createActor",
+  async () => {
+    vi.spyOn(console, "warn").mockImplementation(() => undefined); // silences warnings about events sent to stopped actors
+    const seen = { calls: 0, children: 0, timers: 0, done: 0, failed: 0 };
+    const property = fc.asyncProperty(fc.nat(), moves, async (seed, chosen) => {
+      const [theirs, ours] = [inXState(seed), inSagascope(seed)];
+      await ours.start();
+      for (const { kind, pick } of chosen) {
+        const { status, value, context, output } = theirs.actor.getSnapshot();
+        const { context: ourContext, output: ourOutput } = valuesOf(ours.snapshot());
+        expect([
+          ours.snapshot().status,
+          ours.snapshot().value,
+          ourContext,
+          ourOutput,
+        ]).toStrictEqual([status, value, context, output]);
+        expect([ours.notes, ours.emitted]).toEqual([theirs.notes, theirs.emitted]);
+        if (status === "done") return void seen.done++;
+        const inputsOf = (calls: Map<string, { input: unknown }>) =>
+          Object.fromEntries([...calls].map(([ref, { input }]) => [ref, input]));
+        expect(inputsOf(ours.calls)).toStrictEqual(inputsOf(theirs.calls));
+        const children = childMachinesOf(ours.snapshot() as never).filter(
+          (child) => child.status === "active",
+        );
+        expect(
+          children.map(({ ref, context }) => ({ ref, n: (context as { n: number }).n })),
+        ).toEqual(activeMachines(theirs.actor));
+        const delays = [...ours.timers.values()].map(({ delayMs }) => delayMs).sort();
+        expect(delays).toEqual([...theirs.timers].map(({ delayMs }) => delayMs).sort());
+        seen.children += children.length;
 
-      const ref = [...ours.calls.keys()].sort()[pick % ours.calls.size];
-      const delayMs = delays[pick % delays.length];
-      let event: Parameters<typeof ours.step>[0] = {
-        type: RANDOM_EVENTS[pick % 3] ?? "A",
-        payload: { by: pick },
-      };
-      if (kind === "timer" && delayMs !== undefined) {
-        const their = [...theirs.timers].find((timer) => timer.delayMs === delayMs);
-        const our = [...ours.timers.values()].find(
-          (timer) => timer.delayMs === delayMs,
-        ) as PlannedTimer;
-        theirs.timers.delete(their as never);
-        ours.timers.delete(our.ref);
-        their?.fire();
-        event = timerFired(our);
-        seen.timers++;
-      } else if (kind !== "timer" && kind !== "event" && ref !== undefined) {
-        const call = theirs.calls.get(ref);
-        for (const { calls } of [theirs, ours]) calls.delete(ref);
-        if (kind === "resolve") call?.resolve(pick);
-        else call?.reject(failure());
-        const rejection = { ...serviceFailed(ref, failure()), thrown: failure() };
-        event = kind === "resolve" ? serviceDone(ref, pick) : rejection;
-        seen.calls++;
-      } else theirs.actor.send({ type: event.type, by: pick });
-      await settle();
-      if (theirs.actor.getSnapshot().status === "error") {
-        if (String(theirs.actor.getSnapshot().error).includes("Infinite loop"))
-          return void (await expect(ours.step(event)).rejects.toThrow(/loop/));
-        seen.failed++;
-        await expect(ours.step(event)).rejects.toMatchObject({
-          reason: "unhandled_service_error",
-        });
-        return;
+        const ref = [...ours.calls.keys()].sort()[pick % ours.calls.size];
+        const delayMs = delays[pick % delays.length];
+        let event: Parameters<typeof ours.step>[0] = {
+          type: RANDOM_EVENTS[pick % 3] ?? "A",
+          payload: { by: pick },
+        };
+        if (kind === "timer" && delayMs !== undefined) {
+          const their = [...theirs.timers].find((timer) => timer.delayMs === delayMs);
+          const our = [...ours.timers.values()].find(
+            (timer) => timer.delayMs === delayMs,
+          ) as PlannedTimer;
+          theirs.timers.delete(their as never);
+          ours.timers.delete(our.ref);
+          their?.fire();
+          event = timerFired(our);
+          seen.timers++;
+        } else if (kind !== "timer" && kind !== "event" && ref !== undefined) {
+          const call = theirs.calls.get(ref);
+          for (const { calls } of [theirs, ours]) calls.delete(ref);
+          if (kind === "resolve") call?.resolve(pick);
+          else call?.reject(failure());
+          const rejection = { ...serviceFailed(ref, failure()), thrown: failure() };
+          event = kind === "resolve" ? serviceDone(ref, pick) : rejection;
+          seen.calls++;
+        } else theirs.actor.send({ type: event.type, by: pick });
+        await settle();
+        if (theirs.actor.getSnapshot().status === "error") {
+          if (String(theirs.actor.getSnapshot().error).includes("Infinite loop"))
+            return void (await expect(ours.step(event)).rejects.toThrow(/loop/));
+          seen.failed++;
+          await expect(ours.step(event)).rejects.toMatchObject({
+            reason: "unhandled_service_error",
+          });
+          return;
+        }
+        await ours.step(event);
       }
-      await ours.step(event);
-    }
-  });
+    });
 
-  await fc.assert(property, { numRuns: sized(100, 5_000), endOnFailure: true });
+    await fc.assert(property, { numRuns: sized(100, 5_000), endOnFailure: true });
 
-  for (const count of Object.values(seen)) expect(count).toBeGreaterThan(5);
-}, 600_000);
+    for (const count of Object.values(seen)) expect(count).toBeGreaterThan(5);
+  },
+  sized(600_000, 2_400_000),
+);
