@@ -46,7 +46,7 @@ it.for([
 
     await old.started;
     expect(await require()).toMatchObject({
-      code: 1,
+      code: 2,
       stderr: expect.stringContaining(`1 of project 'shop' on ${release}`),
     });
 

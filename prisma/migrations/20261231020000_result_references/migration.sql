@@ -14,6 +14,7 @@ CREATE TABLE IF NOT EXISTS sagascope.history_result (
   last_step_at timestamptz NOT NULL -- of the instance's last history row
 );
 CREATE INDEX IF NOT EXISTS history_result_expiry_idx ON sagascope.history_result (last_step_at);
+CREATE INDEX IF NOT EXISTS history_result_subject_idx ON sagascope.history_result (subject);
 
 -- A snapshot or a call with each reference replaced by that call's output; any other value is returned unchanged. A missing
 -- output is an error, or with `missing_ok` leaves the whole value as stored. It works on text, because JSON operators reject `\u0000`.
@@ -23,6 +24,7 @@ DECLARE
   head CONSTANT text := E'{"value":"(upgrade Sagascope to read this snapshot)",\n"referring":';
   body text := stored::text;
   missing text;
+  saga text;
 BEGIN
   IF NOT starts_with(body, head) THEN RETURN stored; END IF;
   SELECT string_agg(piece, '' ORDER BY n), min(part) FILTER (WHERE piece IS NULL) INTO body, missing
@@ -33,8 +35,10 @@ BEGIN
     FROM unnest(string_to_array(left(substr(body, length(head) + 1), -1), E'\t')) WITH ORDINALITY AS p (part, n) OFFSET 0) pieces;
   IF missing IS NULL THEN RETURN body::json; END IF;
   IF missing_ok THEN RETURN stored; END IF;
-  RAISE EXCEPTION 'a saga refers to the result of call %, which is missing from sagascope.effect: restore that row from a backup', missing
-    USING ERRCODE = 'SG410';
+  SELECT 'the saga ' || machine_id || '/' || subject INTO saga FROM sagascope.effect
+  WHERE id IN (SELECT (regexp_matches(stored::text, '\t(\d+)\t', 'g'))[1]::bigint) LIMIT 1;
+  RAISE EXCEPTION '% refers to the result of call %, which is missing from sagascope.effect: restore that row from a backup',
+    coalesce(saga, 'a saga'), missing USING ERRCODE = 'SG410';
 END $$;
 
 -- Releases before 0.6.0 do not check `oldest_release`, so the rest of this migration checks it for their workers. They treat this

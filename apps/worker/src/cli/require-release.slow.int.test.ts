@@ -63,5 +63,8 @@ it("a release that cannot be required is refused before anything is migrated", a
     await expect(migrate({ databaseUrl, require })).rejects.toThrow(
       /^require must be a release from 0\.6\.0 to/,
     );
+  expect(
+    await runHere({ DATABASE_URL: databaseUrl }, ["migrate", "--require", "0.7"]),
+  ).toMatchObject({ code: 2 });
   expect(await run("SELECT FROM pg_namespace WHERE nspname = 'sagascope'")).toEqual([]);
 });

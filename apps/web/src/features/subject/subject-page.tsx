@@ -51,7 +51,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
       <QueryView
         query={query}
         what="the subject"
-        consequence="Its instances keep running."
+        consequence="Its instances may still be running."
         rows={10}
       >
         {({ letters }) => (

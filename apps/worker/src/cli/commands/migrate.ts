@@ -1,5 +1,6 @@
 import { defineCommand } from "../command.ts";
 import { checkIgnoredConsole, getDatabaseUrl } from "../database-url.ts";
+import { UsageError } from "../errors.ts";
 import { text } from "../options.ts";
 
 export const migrate = defineCommand({
@@ -20,6 +21,9 @@ export const migrate = defineCommand({
       databaseUrl,
       require: required,
       onWait: (reason) => invocation.output.note(reason),
+    }).catch((error: Error & { code?: string; setting?: string }) => {
+      const isRefusal = error.code === "OLDER_WORKERS" || error.setting === "require";
+      throw isRefusal ? new UsageError(error.message, { cause: error }) : error;
     });
     const done = applied.length === 0 ? "nothing to apply" : `applied ${applied.join(", ")}`;
     if (required === undefined) return invocation.output.result({ applied }, done);
@@ -29,7 +33,8 @@ export const migrate = defineCommand({
 
 function requirementText(release: string): string {
   return [
-    `The database refuses workers, consoles and clients that are older than Sagascope ${release}. This cannot be undone.`,
+    `The database requires at least Sagascope ${release}, and refuses older workers, consoles and clients.`,
+    "This cannot be undone: if it required a newer release before, it still does.",
     "Clients, consoles and commands of 0.5 or older cannot be stopped, so replace any that remain:",
     "they may misread a running saga, miss its data in an erasure, or purge results that its history needs.",
   ].join("\n");

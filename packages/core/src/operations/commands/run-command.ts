@@ -1,4 +1,4 @@
-import { CommitConflictError, SHARD_LEASE } from "../../ports/errors.ts";
+import { CommitConflictError, ResultMissingError, SHARD_LEASE } from "../../ports/errors.ts";
 import { ifUnchanged } from "../../ports/family-members.ts";
 import type { CommandRecord, EffectRecord } from "../../ports/records.ts";
 import { commandFinished, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
@@ -38,6 +38,16 @@ export async function runCommand(
   command: CommandRecord,
 ): Promise<CommandOutcome> {
   if (command.kind === VERIFY_COMMAND) return answerVerify(deps, command).then(() => NOTHING);
+  return planAndCommit(deps, command).catch((error: unknown) => {
+    if (!(error instanceof ResultMissingError)) throw error;
+    return fail(deps, command, error.message);
+  });
+}
+
+async function planAndCommit(
+  deps: OperationDependencies,
+  command: CommandRecord,
+): Promise<CommandOutcome> {
   for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
     const facts = await loadFacts(deps, command);
     const plan = withoutOldKeys(command, await planCommand({ ...deps, facts }, command));
@@ -51,8 +61,7 @@ export async function runCommand(
     const outcome = await tryCommit(deps, command, conditional(plan.commit, command, facts));
     if (outcome !== undefined) return outcome;
   }
-  await failAfterConflicts(deps, command);
-  return NOTHING;
+  return fail(deps, command, "the instance changed during every attempt: try again");
 }
 
 /** The commit of a command that has already sent a message only records that, so it must not fail. */
@@ -104,15 +113,13 @@ async function tryCommit(
   }
 }
 
-/**
- * Fail a command whose every commit attempt conflicted. Either another worker has settled the command, in which case
- * this changes nothing, or the instance changes faster than the command can be planned.
- */
-async function failAfterConflicts(
+/** Fail a command that cannot be planned or committed. This changes nothing if another worker has settled it. */
+async function fail(
   deps: OperationDependencies,
   command: CommandRecord,
-): Promise<void> {
-  const refusals = ["the instance changed during every attempt: try again"];
+  why: string,
+): Promise<CommandOutcome> {
+  const refusals = [why];
   const { machineId = "", subject = "", letterId: id = "" } = command.target;
   const kind = INSTANCE_ACTIONS.find((action) => action === command.kind);
   const now = deps.env.clock.now();
@@ -123,5 +130,10 @@ async function failAfterConflicts(
   const entry = auditEntry(command, letter, "failed", { refusals });
   const audit = [kind ? { ...entry, target: instanceTarget({ machineId, subject }) } : entry];
   const failed = commandFinished(command, "failed", { ...empty, refusals });
-  await tryCommit(deps, command, settleOnly({ machineId, subject }, [failed], { audit }));
+  await tryCommit(
+    deps,
+    command,
+    settleOnly({ machineId, subject }, [failed], { audit: command.dryRun ? [] : audit }),
+  );
+  return NOTHING;
 }

@@ -39,7 +39,7 @@ export function TimelineCard({ subject }: { readonly subject: string }) {
       <QueryView
         query={query}
         what="the timeline"
-        consequence="Its instances keep running."
+        consequence="Its instances may still be running."
         rows={8}
       >
         {({ entries }) =>

@@ -7,7 +7,7 @@ import type { Sql } from "../sql.ts";
 const HEAD = `{"value":"${UNREADABLE_STATE}",\n"referring":`;
 
 const RESTORE = `
-  SELECT sagascope.whole(stored::json)::text AS text FROM unnest($1::text[]) WITH ORDINALITY AS k (stored, n) ORDER BY n`;
+  SELECT sagascope.whole(stored::json, $2::boolean)::text AS text FROM unnest($1::text[]) WITH ORDINALITY AS k (stored, n) ORDER BY n`;
 
 /** What stands for the output of a call. */
 export function referenceTo(effectId: string): string {
@@ -42,13 +42,15 @@ export function splitAtReferences(stored: string): string[] {
 export async function parseWhole<Value>(sql: Sql, stored: readonly string[]): Promise<Value[]> {
   const split = stored.map((text) => (isReferringText(text) ? splitAtReferences(text) : [text]));
   const ids = [...new Set(split.flatMap((parts) => parts.filter((_, at) => at % 2 === 1)))];
-  const rows =
-    ids.length === 0
-      ? []
-      : await sql.query<{ text: string }>("read results", RESTORE, [
-          ids.map((id) => referringText(referenceTo(id))),
-        ]);
-  const outputs = new Map(ids.map((id, at) => [id, rows[at]?.text]));
+  const read = async (texts: readonly string[], isMissingOk: boolean): Promise<string[]> =>
+    (await sql.query<{ text: string }>("read results", RESTORE, [texts, isMissingOk])).map(
+      ({ text }) => text,
+    );
+  const found = ids.length === 0 ? [] : await read(ids.map(referenceTo).map(referringText), true);
+  // The error names the saga only if the database sees its other references.
+  if (found.some(isReferringText))
+    return (await read(stored, false)).map((text) => JSON.parse(text));
+  const outputs = new Map(ids.map((id, at) => [id, found[at]]));
   return split.map((parts) =>
     JSON.parse(parts.map((part, at) => (at % 2 === 1 ? outputs.get(part) : part)).join("")),
   );

@@ -92,7 +92,7 @@ async function openShop({ upgraded = false } = {}) {
     result: (subject: string) => client.result("order", subject, { timeoutMs: WAIT_MS }),
     history: async (subject: string) =>
       (await listHistory(sql, "order", subject)).map((one) => Object(one.snapshot).context.results),
-    async operate(subject: string, action: object) {
+    async operate(subject: string, action: object, expected: object = { status: "done" }) {
       const by = {
         project: "shop",
         actor: "operator",
@@ -101,7 +101,7 @@ async function openShop({ upgraded = false } = {}) {
       };
       const target = { machineId: "order", subject };
       const id = await requestCommand(sql, { ...by, kind: "instance", target, action } as never);
-      expect(await awaitCommand(sql, id, { timeoutMs: WAIT_MS })).toMatchObject({ status: "done" });
+      expect(await awaitCommand(sql, id, { timeoutMs: WAIT_MS })).toMatchObject(expected);
     },
     async erase(value: string) {
       const target = { field: "results.s4.buyer", value, endRunning: true, actor: "operator" };
@@ -248,11 +248,16 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
       CREATE TABLE backup AS SELECT * FROM sagascope.effect WHERE subject = 'o-1' AND ref = 's7';
       DELETE FROM sagascope.effect WHERE id IN (SELECT id FROM backup)`);
     const [{ id }] = await shop.rows("SELECT id FROM backup");
-    const missing = { code: "RESULT_MISSING", message: expect.stringContaining(`call ${id},`) };
+    const missing = {
+      code: "RESULT_MISSING",
+      message: expect.stringContaining(`order/o-1 refers to the result of call ${id},`),
+    };
     await expect(shop.client.get("order", "o-1")).rejects.toMatchObject(missing);
     await expect(shop.history("o-1")).rejects.toMatchObject(missing);
 
     await shop.open();
+    const failed = { status: "failed", result: { refusals: [missing.message] } };
+    await shop.operate("o-1", { kind: "rewind", revision: 2 }, failed);
     await shop.client.cancel("order", "o-1");
     await shop.result("o-2");
     for (const log of [shop.logger.error, shop.logger.warn])
