@@ -12,6 +12,7 @@ import { startInstance, stepInstance } from "../step.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../step-result.ts";
 import type { ActorService } from "./call-host.ts";
 import { childMachinesOf } from "./child-machines.ts";
+import type { LiveActor } from "./tree-run.ts";
 import { type TreeSnapshot, valuesOf } from "./tree-snapshot.ts";
 
 const INPUT = { n: 1 };
@@ -36,6 +37,7 @@ function inXState(seed: number) {
         signal.addEventListener("abort", () => calls.delete(refOf(self)));
       }),
   });
+  const actors: LiveActor[] = [];
   const actor = createActor(machine, {
     input: INPUT,
     clock: {
@@ -47,12 +49,17 @@ function inXState(seed: number) {
       clearTimeout: (timer) => timers.delete(timer),
     },
     inspect(event) {
-      if (event.type === "@xstate.actor")
-        (event.actorRef as AnyActorRef).on("*", (one) => emitted.push(one));
+      if (event.type !== "@xstate.actor") return;
+      actors.push(event.actorRef as LiveActor);
+      (event.actorRef as AnyActorRef).on("*", (one) => emitted.push(one));
     },
   });
   actor.subscribe({ error: () => undefined });
-  return { actor: actor.start(), notes, emitted, calls, timers };
+  const hasOrphans = () =>
+    actors.some(
+      (one) => one._processingStatus === 1 && one._parent?.getSnapshot().status === "error",
+    );
+  return { actor: actor.start(), notes, emitted, calls, timers, hasOrphans };
 }
 
 /** The same machine run step by step, with its snapshot serialized to JSON in between. */
@@ -144,6 +151,8 @@ it(
         ]).toStrictEqual([status, value, context, output]);
         expect([ours.notes, ours.emitted]).toEqual([theirs.notes, theirs.emitted]);
         if (status === "done") return void seen.done++;
+        // XState leaves the children of an actor that threw running, which its source calls a defect. The engine stops them.
+        if (theirs.hasOrphans()) return;
         const inputsOf = (calls: Map<string, { input: unknown }>) =>
           Object.fromEntries([...calls].map(([ref, { input }]) => [ref, input]));
         expect(inputsOf(ours.calls)).toStrictEqual(inputsOf(theirs.calls));
