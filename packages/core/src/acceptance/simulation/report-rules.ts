@@ -1,4 +1,5 @@
 // The rules that compare the ledger, the status, the result and the published events with the providers' books.
+
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { refusalOf } from "./behaviours.ts";
 import {
@@ -14,6 +15,7 @@ import {
 import { stepOfLetter } from "./project.ts";
 import type { Entry } from "./providers.ts";
 import { stepsOf } from "./scenario.ts";
+import type { Report } from "./world.ts";
 
 export function* ledgerMatchesTheBooks(one: Case): Iterable<string> {
   for (const entry of one.entries) {
@@ -96,11 +98,15 @@ function waitingStatus({ state }: Case): string {
   return "compensating" in Object(state?.value) ? "compensating" : "active";
 }
 
-function expectedStatus({ result, state }: Case, isInDoubt: boolean): string {
+function expectedStatus({ result, state, children }: Case, isInDoubt: boolean): string {
   if (state?.value === "compensationFailed") return "failed";
   if (result !== "failed" && result !== "cancelled") return result;
-  if (isInDoubt) return "outcome_unknown";
+  if (isInDoubt || children.some(hasFailedCompensation)) return "outcome_unknown";
   return result === "failed" ? "compensated" : "cancelled";
+}
+
+function hasFailedCompensation({ state, children }: Report): boolean {
+  return state?.value === "compensationFailed" || children.some(hasFailedCompensation);
 }
 
 function isKnownToRemain(one: Case, entry: Entry): boolean {
