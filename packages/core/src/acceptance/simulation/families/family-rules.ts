@@ -6,7 +6,7 @@ import { refusalOf } from "../behaviours.ts";
 import { isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
 import { keyAt, placeOf, rootOf } from "../children.ts";
 import { STOPPED } from "../invoking-machine.ts";
-import type { Entry } from "../providers.ts";
+import type { Entry, Request } from "../providers.ts";
 import { isIrreversible, stepsUpTo } from "../scenario.ts";
 import type { Report } from "../world.ts";
 import type { Taken } from "./actions.ts";
@@ -63,7 +63,13 @@ function* noEffectIsDoubled(root: Report, taken: readonly Taken[]): Iterable<str
 function* noEffectIsUndoneTwice(root: Report, taken: readonly Taken[]): Iterable<string> {
   for (const { id, undoneBy } of entriesOf(root))
     if (undoneBy.filter((by) => !outlastedAnswer(taken, by)).length > 1)
-      yield `${id} was undone ${undoneBy.length} times`;
+      yield `${id} was undone ${undoneBy.length} times (${undoneBy.map(describeUndo).join(", then ")})`;
+}
+
+function describeUndo(by: Request | "hand"): string {
+  return by === "hand"
+    ? "by hand"
+    : `by ${by.key} at tick ${by.tick}: ${by.behaviour}, ${by.timing}`;
 }
 
 /** The one exception is a key whose every error said that it was turned away, at a step or on code without a lookup. */
