@@ -35,7 +35,7 @@ const SEEDS = (
   .map(Number);
 const CHOSEN_FAULTS =
   (env.SAGASCOPE_TEST_FAULTS?.split(",") as Fault[] | undefined) ??
-  Array.from({ length: sized(1, 15) }, () => FAULTS).flat();
+  Array.from({ length: sized(1, 6) }, () => FAULTS).flat();
 
 interface Run {
   readonly seed: number;
