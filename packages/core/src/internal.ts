@@ -306,10 +306,7 @@ export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
   displayStatusSql,
-  HAS_NO_PENDING_WORK,
-  IN_A_PROJECT,
   isInDoubtSql,
-  lateWorkSql,
   STORED_AS,
   UNKNOWN_OUTCOME_KEYS,
   UNKNOWN_OUTCOME_OWNERS,
@@ -339,6 +336,12 @@ export {
   findShownInstance,
   type ShownInstance,
 } from "./stores/postgres/instances/show-instance.ts";
+export {
+  LATE_INSTANCES,
+  OVERDUE_CANDIDATES,
+  stuckGroupsSql,
+  stuckInstancesSql,
+} from "./stores/postgres/instances/stuck-sql.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";
 export { findCommand } from "./stores/postgres/operations/find-command.ts";
 export {

@@ -1,6 +1,6 @@
+import { LATE_INSTANCES, stuckInstancesSql } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
-import { OVERDUE_INSTANCES } from "./count-overdue.ts";
-import { fromStuckInstances } from "./list-stuck-groups.ts";
+import { withTraits } from "../instances/status-sql.ts";
 
 /** Why an instance may need an operator. */
 export type AttentionKind = "stuck" | "overdue" | "letters";
@@ -21,11 +21,11 @@ export async function attentionKeys(
   if (attention === "stuck") {
     return Prisma.sql`
       SELECT machine_id, subject, count(*) OVER () AS looked_at
-      FROM (SELECT i.machine_id, i.subject ${await fromStuckInstances(prisma)} ORDER BY i.updated_at LIMIT ${KEYS_MAX + 1}) AS stuck`;
+      FROM (${await withTraits(prisma, stuckInstancesSql)} ORDER BY i.updated_at LIMIT ${KEYS_MAX + 1}) AS stuck`;
   }
   return Prisma.sql`
     SELECT machine_id, subject, count(*) OVER () AS looked_at
-    FROM (${OVERDUE_INSTANCES} ORDER BY due_at LIMIT ${KEYS_MAX + 1}) AS overdue`;
+    FROM (${Prisma.raw(LATE_INSTANCES)} ORDER BY due_at LIMIT ${KEYS_MAX + 1}) AS overdue`;
 }
 
 /**

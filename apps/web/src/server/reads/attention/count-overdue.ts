@@ -1,4 +1,4 @@
-import { IN_A_PROJECT, lateWorkSql } from "@sagascope/core/internal";
+import { OVERDUE_CANDIDATES } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
 import { readStatusSql } from "../instances/status-sql.ts";
@@ -11,20 +11,12 @@ export interface OverdueCount {
   readonly byMs: number;
 }
 
-/**
- * A query for every instance with late work, with the due time of its earliest late work. The result includes all
- * instances whose status is `overdue`.
- */
-export const OVERDUE_INSTANCES = Prisma.sql`
-    SELECT machine_id, subject, min(due_at) AS due_at FROM (${Prisma.raw(lateWorkSql("statement_timestamp()", IN_A_PROJECT))}) AS late
-    GROUP BY machine_id, subject`;
-
 /** Count overdue instances per machine, most overdue first. */
 export async function countOverdue(prisma: PrismaClient): Promise<OverdueCount[]> {
   return prisma.$queryRaw<OverdueCount[]>`
     SELECT i.machine_id AS "machineId", count(*)::int AS count,
       (extract(epoch FROM clock_timestamp() - min(due_at)) * 1000)::float8 AS "byMs"
-    FROM (${OVERDUE_INSTANCES}) AS k ${INSTANCE_OF_KEY}
+    FROM (${Prisma.raw(OVERDUE_CANDIDATES)}) AS k ${INSTANCE_OF_KEY}
     WHERE ${await readStatusSql(prisma)} = 'overdue'
     GROUP BY 1
     ORDER BY 3 DESC`;

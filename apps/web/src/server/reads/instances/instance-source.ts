@@ -1,17 +1,17 @@
 import {
   findRetryGroup,
   HAS_PENDING_CALL,
+  LATE_INSTANCES,
   MISSING_CHARTS,
   PENDING_KEYS,
   RETRYING_KEYS,
+  stuckInstancesSql,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { FAMILY_STATUSES, selectsChildren } from "../../../lib/child-filter.ts";
 import { attentionKeys, KEYS_MAX } from "../attention/attention-keys.ts";
-import { OVERDUE_INSTANCES } from "../attention/count-overdue.ts";
-import { fromStuckInstances } from "../attention/list-stuck-groups.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { rowsEndingIn } from "../search/subject-endings.ts";
 import { readSubjectPatterns, type SubjectPatterns } from "../search/subject-patterns.ts";
@@ -27,7 +27,7 @@ import {
 import { type InstanceSource, isAmong, keysQuery } from "./matching-instances.ts";
 import { isTopmost, readRootCondition } from "./root-condition.ts";
 import { fieldKeys } from "./searchable-fields.ts";
-import { type ListStatuses, readListStatuses } from "./status-sql.ts";
+import { type ListStatuses, readListStatuses, withTraits } from "./status-sql.ts";
 
 /**
  * Above this many matches, a condition counts as common rather than rare. Matches of a common condition are found
@@ -173,10 +173,10 @@ async function candidateKeys(
 ): Promise<Prisma.Sql | undefined> {
   if (is === "in_doubt") return keysQuery(inDoubt);
   if (is === "effect_remains") return keysQuery(effectRemains);
-  if (is === "overdue") return OVERDUE_INSTANCES;
+  if (is === "overdue") return Prisma.raw(LATE_INSTANCES);
   if (is === "outcome_unknown") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
   if (is === "stuck")
-    return Prisma.sql`SELECT i.machine_id, i.subject ${await fromStuckInstances(prisma)}`;
+    return Prisma.sql`SELECT i.machine_id, i.subject FROM (${await withTraits(prisma, stuckInstancesSql)}) AS i`;
   return undefined;
 }
 

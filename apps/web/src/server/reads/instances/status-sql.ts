@@ -43,7 +43,8 @@ export async function readListStatuses(prisma: PrismaClient): Promise<ListStatus
   return { sql, inDoubt, effectRemains };
 }
 
-async function withTraits(
+/** A SQL fragment that needs the charts' traits, for a Prisma query. */
+export async function withTraits(
   prisma: PrismaClient,
   sqlOf: (traits: string) => string,
 ): Promise<Prisma.Sql> {

@@ -132,7 +132,7 @@ export interface Overview {
 const STUCK_SHOWN = 20; // the most stuck groups returned; more than the page displays
 
 export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview {
-  const { childMachines, childrenInFlight } = facts.roots;
+  const { childMachines, inFlight } = facts.roots;
   const ended = facts.ended.filter(({ isRoot }) => isRoot);
   const trendIn = (counted: readonly CountedSpan[], what: readonly WorkCounted[]): Trend => {
     const rows = counted.map((row) => ({
@@ -147,11 +147,7 @@ export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview 
   const started = rootTrendOf("started");
   return {
     at: facts.at,
-    inFlight: {
-      count: Math.max(0, sum(facts.active, (row) => row.inFlight) - childrenInFlight),
-      trend: started.trend,
-      started: started.count,
-    },
+    inFlight: { count: inFlight, trend: started.trend, started: started.count },
     completed: { ...rootTrendOf("completed"), count: countOf(ended, "completed") },
     compensated: { ...rootTrendOf("compensated"), count: countOf(ended, "compensated") },
     failed: { ...rootTrendOf("failed"), count: countOf(ended, "failed") },

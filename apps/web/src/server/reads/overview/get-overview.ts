@@ -18,6 +18,7 @@ import { measureDurations } from "./measure-durations.ts";
 import { measureQueue } from "./measure-queue.ts";
 import { bucketsOf, letterBucketsOf, type OverviewRange } from "./overview-range.ts";
 import { readRoots } from "./read-roots.ts";
+import { FRESH_TOTALS } from "./share-totals.ts";
 
 const CAUSES_SHOWN = 6;
 
@@ -26,9 +27,11 @@ export async function getOverview(
   prisma: PrismaClient,
   range: OverviewRange,
   now: Date,
-  { isLimitedRole = false }: { readonly isLimitedRole?: boolean } = {},
+  { isLimitedRole = false, totals = FRESH_TOTALS } = {},
 ): Promise<Overview> {
   const buckets = bucketsOf(range, now);
+  const { share } = totals;
+  const since = new Date(buckets.sinceMs);
   const letterSpans = letterBucketsOf(range, now);
   const sql = fromPrismaClient(prisma);
   const [
@@ -50,26 +53,22 @@ export async function getOverview(
       select: { machineId: true, machineVersion: { select: { version: true } } },
       orderBy: { machineId: "asc" },
     }),
-    countActiveInstances(prisma),
-    readCounts(sql, {
-      grain: buckets.grain,
-      since: new Date(buckets.sinceMs),
-      bucketMs: buckets.bucketMs,
-    }),
-    measureDurations(prisma, new Date(buckets.sinceMs)),
-    listStuckGroups(prisma),
-    countOverdue(prisma),
+    share("active", () => countActiveInstances(prisma)),
+    readCounts(sql, { grain: buckets.grain, since, bucketMs: buckets.bucketMs }),
+    share(`durations ${range}`, () => measureDurations(prisma, since)),
+    share("stuck", () => listStuckGroups(prisma)),
+    share("overdue", () => countOverdue(prisma)),
     measureOpenLetters(
       sql,
       { since: new Date(letterSpans.sinceMs), bucketMs: letterSpans.bucketMs },
       CAUSES_SHOWN,
     ),
-    measureQueue(prisma),
+    share("queue", () => measureQueue(prisma)),
     countWorkersAlive(prisma),
     listStalledWork(sql, { exceptHeld: true }),
     listHeldInstances(sql),
     listInputs(sql, { declaredOnly: isLimitedRole }),
-    readRoots(prisma),
+    share("roots", () => readRoots(prisma)),
   ]);
   const { shared } = await readRedaction(prisma);
   const causes = letters.causes.map((cause) => ({
@@ -83,7 +82,7 @@ export async function getOverview(
     })),
     active,
     counted,
-    ended: await countEnded(prisma, new Date(buckets.sinceMs), counted, roots),
+    ended: await share(`ended ${range}`, () => countEnded(prisma, since, counted, roots)),
     roots,
     durations,
     stuck,

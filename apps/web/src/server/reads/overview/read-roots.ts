@@ -8,25 +8,25 @@ export interface Roots {
   readonly isRoot: Prisma.Sql;
   /** The machines that have lately run only as children. The engine's counters cannot tell single instances apart. */
   readonly childMachines: readonly string[];
-  readonly childrenInFlight: number;
+  readonly inFlight: number;
 }
 
 const SAMPLE_MAX = 20_000;
 
 export async function readRoots(prisma: PrismaClient): Promise<Roots> {
   const families = await readFamilies(prisma, await listChartNames(prisma));
-  if (families === undefined)
-    return { isRoot: Prisma.sql`true`, childMachines: [], childrenInFlight: 0 };
-  const { isRoot, children } = families;
-  const [row] = await prisma.$queryRaw<{ started: string[]; childrenInFlight: number }[]>`
+  const { isRoot = Prisma.sql`true`, children = [] } = families ?? {};
+  // The subtraction reads only the children's rows, and counts the others in `instance_active_idx`.
+  const [row] = await prisma.$queryRaw<{ started: string[]; inFlight: number }[]>`
     SELECT ARRAY(
              SELECT DISTINCT machine_id
-             FROM (SELECT machine_id, subject FROM sagascope.instance ORDER BY started_at DESC LIMIT ${SAMPLE_MAX}) AS i
+             FROM (SELECT machine_id, subject FROM sagascope.instance ORDER BY started_at DESC LIMIT ${families ? SAMPLE_MAX : 0}) AS i
              WHERE ${isRoot}) AS started,
-           (SELECT count(*)::int FROM sagascope.instance i WHERE i.status = 'active' AND NOT (${isRoot})) AS "childrenInFlight"`;
+           (SELECT count(*)::int FROM sagascope.instance WHERE status = 'active')
+           - (SELECT count(*)::int FROM sagascope.instance i WHERE i.status = 'active' AND NOT (${isRoot})) AS "inFlight"`;
   return {
     isRoot,
     childMachines: children.filter((machineId) => !row?.started.includes(machineId)),
-    childrenInFlight: row?.childrenInFlight ?? 0,
+    inFlight: row?.inFlight ?? 0,
   };
 }

@@ -1,10 +1,10 @@
 import { countOpenLetters, listFailureRises } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
-import { Prisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
-import { listChartNames } from "../instances/instance-source.ts";
-import { readFamilies } from "../instances/root-condition.ts";
+import type { DatabaseHandles } from "../../access/narrow-database.ts";
 import { bucketsOf } from "../overview/overview-range.ts";
+import { readRoots } from "../overview/read-roots.ts";
+import type { Totals } from "../overview/share-totals.ts";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
 import { hasOnlySources } from "./has-only-sources.ts";
 
@@ -39,18 +39,13 @@ export interface ShellCounts {
 }
 
 export async function getShellCounts(
-  {
-    prisma,
-    pool,
-  }: {
-    readonly prisma: PrismaClient;
-    readonly pool: pg.Pool;
-  },
+  { prisma, pool }: DatabaseHandles,
   isLimitedRole: boolean,
+  { share }: Totals,
 ): Promise<ShellCounts> {
   const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS} ORDER BY project`;
-  const [instancesActive, projects, lettersOpen, workersAlive, failures] = await Promise.all([
-    countRootsInFlight(prisma),
+  const [roots, projects, lettersOpen, workersAlive, failures] = await Promise.all([
+    share("roots", () => readRoots(prisma)),
     fromPg(pool).query<{ project: string }>("list projects", listProjects),
     countOpenLetters(fromPg(pool)),
     countWorkersAlive(prisma),
@@ -58,20 +53,12 @@ export async function getShellCounts(
   ]);
   return {
     projects: projects.map(({ project }) => project),
-    instancesActive,
+    instancesActive: roots.inFlight,
     lettersOpen,
     failures,
     workersAlive,
     hasOnlySources: await hasOnlySources(pool, isLimitedRole),
   };
-}
-
-async function countRootsInFlight(prisma: PrismaClient): Promise<number> {
-  const { isRoot = Prisma.sql`true` } =
-    (await readFamilies(prisma, await listChartNames(prisma))) ?? {};
-  const [row] = await prisma.$queryRaw<{ count: number }[]>`
-    SELECT count(*)::int AS count FROM sagascope.instance i WHERE i.status = 'active' AND ${isRoot}`;
-  return row?.count ?? 0;
 }
 
 async function countRecentFailures(pool: pg.Pool): Promise<RecentFailures> {

@@ -8,6 +8,7 @@ import { listIncidents } from "../../reads/incidents/list-incidents.ts";
 import { shareLateWork } from "../../reads/overview/list-late-work.ts";
 import { measureQueue } from "../../reads/overview/measure-queue.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
+import { shareTotals } from "../../reads/overview/share-totals.ts";
 import { countWorkersAlive } from "../../reads/workers/count-workers-alive.ts";
 import { askForIncidents, summarizeIncidents } from "../../siblings/sibling-incidents.ts";
 import { onBehalfOf, siblingUserSchema, viewOfUser } from "../../siblings/sibling-user.ts";
@@ -15,7 +16,6 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const JOBS_MAX = 100;
 const SUMMARY_REUSE_MS = 5_000; // every open incident list of every sibling asks
-const STUCK_REUSE_MS = 15_000; // the query reads every active instance, and most stuck ones are listed by their dead letters
 
 export const incidentsRouter = router({
   /** Everything that may need a person: the incidents, their unfinished jobs, and the state of the engine itself. */
@@ -26,22 +26,19 @@ export const incidentsRouter = router({
       const at = new Date();
       const sql = fromPg(pool);
       const isLimitedRole = ctx.actor.machines !== undefined;
+      const { share } = await shareTotals(ctx);
       // In turn, because every page asks for this, and must leave connections for its own reads.
       return {
         at,
         ...(await listIncidents(ctx, ended === "all" ? undefined : ended, at)),
         jobs: await listJobs(pool, { only: "unfinished", limit: JOBS_MAX }),
         workersAlive: await countWorkersAlive(prisma),
-        queue: await measureQueue(prisma),
+        queue: await share("queue", () => measureQueue(prisma)),
         stalled: await listStalledWork(sql, { exceptHeld: true }),
         held: await listHeldInstances(sql),
         inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
-        stuckGroups: await ctx.reads.share(
-          `${JSON.stringify(ctx.actor.machines ?? "all")} stuck`,
-          () => listStuckGroups(prisma),
-          { reuseMs: STUCK_REUSE_MS },
-        ),
-        overdueByMachine: await countOverdue(prisma),
+        stuckGroups: await share("stuck", () => listStuckGroups(prisma)),
+        overdueByMachine: await share("overdue", () => countOverdue(prisma)),
         lateWork: await shareLateWork(ctx),
         activeAlertCount: isLimitedRole
           ? 0

@@ -7,6 +7,7 @@ import { fittingRange } from "../../reads/overview/fitting-range.ts";
 import { getOverview } from "../../reads/overview/get-overview.ts";
 import { shareLateWork } from "../../reads/overview/list-late-work.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
+import { shareTotals } from "../../reads/overview/share-totals.ts";
 import { hasOnlySources } from "../../reads/shell/has-only-sources.ts";
 import { readProcedure, router } from "../init.ts";
 
@@ -17,13 +18,15 @@ export const overviewRouter = router({
       const now = new Date();
       const range = input.range ?? (await fittingRange(ctx.prisma, now));
       const isLimitedRole = ctx.actor.machines !== undefined;
+      const totals = await shareTotals(ctx);
       return {
-        ...(await getOverview(ctx.prisma, range, now, { isLimitedRole })),
+        ...(await getOverview(ctx.prisma, range, now, { isLimitedRole, totals })),
+        totalsAgeMaxMs: totals.reuseMs,
         range,
         risenFailures: await listRisenGroups(ctx.prisma, now),
         largeFailures: await listLargeGroups(ctx.prisma, now),
         retrying: await listRetryGroups(fromPg(ctx.pool)),
-        unresolved: await countUnresolved(ctx.prisma),
+        unresolved: await totals.share("unresolved", () => countUnresolved(ctx.prisma)),
         lateWork: await shareLateWork(ctx),
         activeAlertCount: isLimitedRole
           ? 0

@@ -16,22 +16,38 @@ const LATE = `statement_timestamp() - ${LATE_MS} * interval '1 ms'`;
 const IS_HELD = `i.chart_id IN (${MISSING_CHARTS}) AND ${heldBecause("i")} IS NOT NULL`;
 
 /**
- * A condition on a row `i` of `sagascope.instance`: it has neither a pending service call nor a timer. A `forEach` that
+ * A condition on a row `e` of `sagascope.effect`: it is pending, and can advance its instance. A `forEach` that
  * waits for its items does not count, because they may all be dead-lettered. A call that waits for a child saga does;
  * it is the only parked call with progress.
  */
+export const IS_PENDING_WORK = `e.status = 'pending' AND (e.due_at < '${PAUSED_DUE_AT}' OR e.progress IS NOT NULL)`;
+
+/** A condition on a row `i` of `sagascope.instance`. */
+export const HAS_NO_TIMER = `NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})`;
+
+/** A condition on a row `i` of `sagascope.instance`: it has neither a pending service call nor a timer. */
 export const HAS_NO_PENDING_WORK = `
-  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending' AND (e.due_at < '${PAUSED_DUE_AT}' OR e.progress IS NOT NULL))
-  AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})`;
+  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND ${IS_PENDING_WORK}) AND ${HAS_NO_TIMER}`;
+
+/** SQL conditions on the calls and timers of an instance `i`. */
+interface WorkConditions {
+  readonly hasNoPendingWork: string;
+  readonly hasDeadCall: string;
+}
+
+const WORK_BY_LOOKUP: WorkConditions = {
+  hasNoPendingWork: HAS_NO_PENDING_WORK,
+  hasDeadCall: `EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'dead')`,
+};
 
 /**
  * Whether an instance is stuck. An instance in a dead-end state is not stuck while it has a queued delivery, which may
  * be the result of the call that has just finished.
  */
-const isStuck = (traits: string): string => `
-  ${HAS_NO_PENDING_WORK}
+const isStuck = (traits: string, work: WorkConditions): string => `
+  ${work.hasNoPendingWork}
   AND (
-    EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'dead')
+    ${work.hasDeadCall}
     OR (i.states[1] ~ '${PAUSED_REQUEST_STATE}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))
     OR EXISTS (
       SELECT FROM sagascope.dead_letter l
@@ -136,13 +152,14 @@ const isTerminated = (traits: string): string => `
  * The only definition of an instance's {@link DisplayStatus}: a SQL expression over a row `i` of `sagascope.instance`.
  *
  * @param traits - a `jsonb` expression for the result of `readChartTraits`
+ * @param work - for a query that has already joined the calls and timers
  */
-export function displayStatusSql(traits: string): string {
+export function displayStatusSql(traits: string, work: WorkConditions = WORK_BY_LOOKUP): string {
   const whileActive = firstOf(
     [
       ["held", IS_HELD],
       ["failed", "i.phase = 'failed'"],
-      ["stuck", isStuck(traits)],
+      ["stuck", isStuck(traits, work)],
       ["overdue", IS_OVERDUE],
       ["compensating", "i.phase = 'compensating'"],
     ],

@@ -1,0 +1,55 @@
+// These queries read each table once, however many instances are stuck. An incident makes the planner's statistics
+// wrong, so they combine rows only by grouping and by `FULL JOIN`, which it cannot turn into a lookup per instance.
+import {
+  displayStatusSql,
+  HAS_NO_TIMER,
+  IN_A_PROJECT,
+  IS_PENDING_WORK,
+  lateWorkSql,
+} from "./display-status-sql.ts";
+
+/** One row for each instance with a dead or pending call. `is_dead` if it has dead calls and no pending one. */
+const OPEN_CALLS = `
+  SELECT machine_id, subject, bool_and(is_dead) AS is_dead FROM (
+    SELECT machine_id, subject, true AS is_dead FROM sagascope.effect WHERE status = 'dead'
+    UNION ALL
+    SELECT machine_id, subject, false FROM sagascope.effect e WHERE ${IS_PENDING_WORK}) calls
+  GROUP BY 1, 2`;
+
+/**
+ * A query for the instances with the status `stuck`. `is_dead` is true for those with a dead-lettered call.
+ *
+ * @param traits - a `jsonb` expression for the result of `readChartTraits`
+ */
+export const stuckInstancesSql = (traits: string): string => `
+  SELECT * FROM (
+    SELECT * FROM (
+      SELECT machine_id, subject, project, chart_id, revision, status, phase, states, started_at, resumed_at, updated_at
+      FROM sagascope.instance i WHERE status = 'active' AND ${HAS_NO_TIMER}) i
+    FULL JOIN (${OPEN_CALLS}) calls USING (machine_id, subject) OFFSET 0) i
+  WHERE i.status = 'active' AND i.is_dead IS NOT FALSE
+    AND ${displayStatusSql(traits, { hasNoPendingWork: "true", hasDeadCall: "i.is_dead" })} = 'stuck'`;
+
+/** A query that counts the stuck instances by chart and states, the longest stuck first. */
+export const stuckGroupsSql = (traits: string): string => `
+  WITH stuck AS MATERIALIZED (${stuckInstancesSql(traits)})
+  SELECT i.machine_id AS "machineId", i.chart_id AS "chartId", i.states, i.is_dead IS TRUE AS "gaveUp",
+         count(*)::int AS count, min(i.updated_at) AS "oldestAt", (count(*) - count(l.subject))::int AS unreported
+  FROM stuck i FULL JOIN (
+    SELECT DISTINCT machine_id, subject FROM sagascope.dead_letter
+    WHERE resolved_at IS NULL AND machine_id IS NOT NULL AND EXISTS (SELECT FROM stuck)) l USING (machine_id, subject)
+  GROUP BY 1, 2, 3, 4 HAVING count(i.subject) > 0
+  ORDER BY "oldestAt"`;
+
+/** A query for `machine_id`, `subject` and the earliest `due_at` of every instance with late work. */
+export const LATE_INSTANCES = `
+  SELECT machine_id, subject, min(due_at) AS due_at FROM (${lateWorkSql("statement_timestamp()", IN_A_PROJECT)}) late
+  GROUP BY machine_id, subject`;
+
+/** {@link LATE_INSTANCES}, except those that a dead call has stopped: a paused saga soon exceeds its time budget, but is `stuck`. */
+export const OVERDUE_CANDIDATES = `
+  WITH late AS MATERIALIZED (${LATE_INSTANCES})
+  SELECT machine_id, subject, due_at FROM (
+    SELECT * FROM late
+    FULL JOIN (SELECT * FROM (${OPEN_CALLS}) calls WHERE EXISTS (SELECT FROM late)) calls USING (machine_id, subject) OFFSET 0) i
+  WHERE due_at IS NOT NULL AND NOT (is_dead IS TRUE AND ${HAS_NO_TIMER})`;
