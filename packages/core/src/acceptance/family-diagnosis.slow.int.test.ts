@@ -68,6 +68,27 @@ const release = sagaBuilder("release")
   .step("seal", { ...shop.final("seal"), pivot: true })
   .step("ship", { invoke: shipment, input })
   .machine();
+const payroll = sagaBuilder<string[]>("payroll")
+  .forEach("pay", {
+    items: ({ context }) => context.input,
+    tolerate: { share: 1 },
+    invoke: transfer,
+    input: ({ item }) => item,
+  })
+  .step("charge", undoable("charge"))
+  .machine();
+const tips = sagaBuilder<string[]>("tips")
+  .forEach("tip", {
+    items: ({ context }) => context.input,
+    tolerate: { share: 1 },
+    invoke: (call) => shop.perform(call.item, call),
+    compensate: shop.compensate,
+  })
+  .machine();
+const dinner = sagaBuilder<string[]>("dinner")
+  .step("tips", { invoke: tips, input: ({ context }) => context.input })
+  .step("charge", undoable("charge"))
+  .machine();
 
 let database: TestDatabase;
 let sql: SqlPool;
@@ -77,7 +98,18 @@ let client: ReturnType<typeof createPostgresClient>;
 beforeAll(async () => {
   database = await createTestDatabase();
   sql = fromPgPool(database.pool);
-  const machines = [order, shipment, customs, payout, batch, transfer, release];
+  const machines = [
+    order,
+    shipment,
+    customs,
+    payout,
+    batch,
+    transfer,
+    release,
+    payroll,
+    tips,
+    dinner,
+  ];
   engine = await startTestEngine(database, defineProject({ name: "shop", machines }), {
     leaseMs: 300_000,
     timings: { effectLeaseMs: 300_000 },
@@ -310,6 +342,30 @@ describe("a parent that has ended", () => {
     await perform(withAnswer(actionOf(diagnosis, "resolve", 1), "undone"));
     expect(await statusOf("p-1")).toBe("completed");
   });
+});
+
+it.each([
+  ["a child that its parent has undone", "dinner", ["ann"]],
+  ["each of many failed children", "payroll", ["ann", "ben", "cem", "dan", "eve"]],
+])("a second answer from one diagnosis is refused for %s", async (_what, name, payees) => {
+  for (const payee of payees) shop.errors.set(payee, lostAnswer);
+  shop.errors.set("charge", refusal);
+  await client.start(name, name, payees);
+  const read = async () => (await diagnoseSubject(sql, name)).diagnosis as Diagnosis;
+  await expect.poll(async () => (await client.get(name, name))?.value, PATIENT).toBe("failed");
+  for (const { letterId = "" } of (await read()).causes)
+    await perform({ kind: "resolve", target: { letterId } });
+
+  const advice = (await read()).causes.flatMap(({ actions }) => actions);
+  expect(advice.map(({ kind }) => kind)).toEqual(payees.map(() => "resolve"));
+  for (const resolve of advice) {
+    expect(await perform(withAnswer(resolve, "undone"))).toEqual({ status: "succeeded" });
+    expect(await perform(withAnswer(resolve, "kept"))).toEqual({
+      status: "failed",
+      detail: expect.stringContaining("is now undone by hand"),
+    });
+  }
+  expect((await read()).inEffect).toEqual([]);
 });
 
 it("a saga that is paused at its failed child names the grandchild's error, and is resumed", async () => {

@@ -6,6 +6,7 @@ import { seenOf, targetsOf } from "../commands/seen-facts.ts";
 import { allows } from "../findings.ts";
 import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
 import { checkSkipAnswer } from "../instances/skip-answer.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import { doubleCompensationFindings } from "../letters/double-compensation.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
@@ -15,6 +16,12 @@ import { isAt } from "./place.ts";
 import { allowsRestart } from "./restart-advice.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
+/** What a request acts on. Of a descendant that is not diagnosed itself, only the `reading` is known. */
+interface Target {
+  readonly instance?: InstanceFacts | undefined;
+  readonly reading?: SagaLedger | undefined;
+}
+
 /** The actions and answers that are allowed, each bound to the facts on which it is offered. */
 export function offer(
   facts: SubjectFacts,
@@ -22,14 +29,22 @@ export function offer(
 ): readonly SuggestedAction[] {
   return actions.flatMap((action) => {
     const { request } = action;
-    const instance = instanceOf(facts, request);
-    if (instance === undefined) return action;
+    const target = targetOf(facts, request);
+    if (target === undefined) return action;
     const isAllowed = (answer?: Answer): boolean =>
-      passes(facts, instance, answer ? withAnswer(action, answer) : request);
+      passes(facts, target, answer ? withAnswer(action, answer) : request);
     const answers = action.answers?.filter(isAllowed);
     if (answers ? answers.length === 0 : !isAllowed()) return [];
-    return { ...action, ...(answers && { answers }), request: bound(instance, request) };
+    return { ...action, ...(answers && { answers }), request: bound(target, request) };
   });
+}
+
+function targetOf(facts: SubjectFacts, request: SuggestedRequest): Target | undefined {
+  const instance = instanceOf(facts, request);
+  if (instance !== undefined) return { instance, reading: instance.reading };
+  if (request.kind === "instance") return undefined;
+  const reading = facts.letterOwners?.get(request.target.letterId);
+  return reading && { reading };
 }
 
 function instanceOf(
@@ -43,13 +58,16 @@ function instanceOf(
   );
 }
 
-function passes(facts: SubjectFacts, instance: InstanceFacts, request: SuggestedRequest): boolean {
-  const { reading } = instance;
-  if (request.kind === "instance" && request.action.kind === "restart")
+function passes(
+  facts: SubjectFacts,
+  { instance, reading }: Target,
+  request: SuggestedRequest,
+): boolean {
+  if (instance && request.kind === "instance" && request.action.kind === "restart")
     return allowsRestart(facts, instance, request.action.repeat ?? []);
   const kind = request.kind === "instance" ? request.action.kind : request.kind;
-  if (["resume", "replay"].includes(kind) && reachesExpiredKey(facts, instance, repairOf(request)))
-    return false;
+  const isRetry = ["resume", "replay"].includes(kind);
+  if (instance && isRetry && reachesExpiredKey(facts, instance, repairOf(request))) return false;
   if (reading === undefined) return true;
   const targets = targetsOf(reading, repairOf(request));
   if (facts.isPartial && targets.some(({ isChildMissing }) => isChildMissing)) return false;
@@ -68,7 +86,7 @@ function passes(facts: SubjectFacts, instance: InstanceFacts, request: Suggested
     : whyTooLate(reading.saga, reading.instance.snapshot) === undefined;
 }
 
-function bound({ reading, revision }: InstanceFacts, request: SuggestedRequest): SuggestedRequest {
+function bound({ instance, reading }: Target, request: SuggestedRequest): SuggestedRequest {
   const seen = reading && seenOf(reading, repairOf(request));
   if (request.kind !== "instance")
     return seen ? { ...request, target: { ...request.target, seen } } : request;
@@ -76,7 +94,9 @@ function bound({ reading, revision }: InstanceFacts, request: SuggestedRequest):
   if (seen !== undefined) return { ...request, target: { ...target, seen } };
   // A second event or result would complete the next step that waits for one.
   const isRepeatable = action.kind !== "send" && action.kind !== "skip";
-  return isRepeatable ? request : { ...request, action: { ...action, ifRevision: revision } };
+  return isRepeatable
+    ? request
+    : { ...request, action: { ...action, ifRevision: instance?.revision } };
 }
 
 function repairOf(request: SuggestedRequest): Parameters<typeof seenOf>[1] {

@@ -7,7 +7,7 @@ import { consumersOf, parentFinding } from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";
-import { remainingEffectsOf } from "./in-effect.ts";
+import { type RemainingEffect, remainingEffectsOf } from "./in-effect.ts";
 import { isAt } from "./place.ts";
 import { childrenOf } from "./situation.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
@@ -53,13 +53,19 @@ export function isRefusedAgain({ reading }: InstanceFacts): boolean {
 }
 
 function lackingAnswers(instance: InstanceFacts): readonly SuggestedAction[] {
-  return remainingEffectsOf(instance, instance.ledger ?? []).flatMap(
-    ({ declared, answer, letterId, standing }) => {
-      // An entry that is in effect has a dead letter only if its service has contradicted the answer.
-      const isLacking = declared === "resolved" || (standing === "in-effect" && !declared);
-      return isLacking && !answer && letterId ? answerLetter(letterId) : [];
-    },
-  );
+  return remainingEffectsOf(instance, instance.ledger ?? [])
+    .filter(lacksAnswer)
+    .map(({ letterId }) => answerLetter(letterId));
+}
+
+/** Whether a restart needs an answer to the effect's dead letter, although that is resolved. */
+export function lacksAnswer(
+  effect: RemainingEffect,
+): effect is RemainingEffect & { readonly letterId: string } {
+  const { declared, answer, letterId, standing } = effect;
+  // An entry that is in effect has a dead letter only if its service has contradicted the answer.
+  const isLacking = declared === "resolved" || (standing === "in-effect" && !declared);
+  return isLacking && !answer && letterId !== undefined;
 }
 
 /** Whether the dry run of a restart would find no effect, cancellation or other machine in its way. */

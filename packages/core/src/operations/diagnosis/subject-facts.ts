@@ -224,6 +224,11 @@ export interface SubjectFacts {
   }[];
   /** The descendants that were read, which are those most likely to need an operator. */
   readonly children?: readonly ChildFacts[];
+  /**
+   * By dead letter id, the descendants that have no `reading` in `instances`, but a step that lacks an answer. Not masked,
+   * and never shown.
+   */
+  readonly letterOwners?: ReadonlyMap<string, SagaLedger>;
   /** Whether the user's role is limited to some machines, in which case a producer may be hidden. */
   readonly isPartial: boolean;
 }

@@ -90,7 +90,7 @@ export async function playTurn(
  * Ask for a dry run of each piece of advice for these families, with each answer that it offers.
  *
  * @param checked - the requests that need no dry run. Those that get one are added.
- * @returns a violation for each refusal
+ * @returns a violation for each refusal, and for each answer that is not bound to the facts that its dry run names
  */
 export async function checkAdvice(
   { world, runCommands }: Desk,
@@ -99,12 +99,14 @@ export async function checkAdvice(
 ): Promise<readonly string[]> {
   const causes = await Promise.all(roots.map((root) => readCauses(world, root)));
   const ids = new Map<string, string>();
+  const unbound = new Set<string>();
   for (const advice of causes.flat().flatMap(({ actions }) => actions)) {
     const answered = advice.answers?.map((answer) => withAnswer(advice, answer));
     for (const command of answered ?? [withResult(advice, null)]) {
       const text = JSON.stringify(command);
       if (!checked.has(text)) ids.set(text, await request(world, command, true));
       checked.add(text);
+      if (answered && command.target.seen === undefined) unbound.add(text);
     }
   }
   if (ids.size > 0) await runCommands();
@@ -113,11 +115,13 @@ export async function checkAdvice(
     const report = await readDryRun(world, id);
     if (isRefused(report))
       violations.push(`adviceIsAllowed: ${text} is refused: ${report.refusals}`);
+    if (report.seen !== undefined && unbound.has(text))
+      violations.push(`adviceIsBound: ${text} would also be allowed after its facts have changed`);
   }
   return violations;
 }
 
-type DryRun = Pick<ReplayReport, "outcome" | "refusals" | "checks" | "cause">;
+type DryRun = Pick<ReplayReport, "outcome" | "refusals" | "checks" | "cause" | "seen">;
 
 async function readDryRun({ backend }: World, id: string): Promise<DryRun> {
   const command = await backend.findCommand(id);

@@ -4,10 +4,13 @@ import {
   type RemainingEffect,
   remainingEffectsOf,
 } from "../../../operations/diagnosis/in-effect.ts";
+import { lacksAnswer } from "../../../operations/diagnosis/restart-advice.ts";
 import { failureFactsOf } from "../../../operations/diagnosis/saga-facts.ts";
 import type { InstanceFacts, SubjectFacts } from "../../../operations/diagnosis/subject-facts.ts";
 import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
+import type { SagaLedger } from "../../../operations/ledger/saga-ledger.ts";
 import { progressOf } from "../../../operations/ledger/saga-progress.ts";
+import { laneKey } from "../../../planner/work/work.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import type { PastCall } from "../../../ports/records.ts";
@@ -15,7 +18,7 @@ import type { DisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../../sagas/saga-state.ts";
-import { readLedger } from "../instances/read-ledger.ts";
+import { readLedger, readLedgers } from "../instances/read-ledger.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import type { Sql } from "../sql.ts";
 
@@ -80,6 +83,22 @@ export async function withSagaFacts(
     reading,
     effects: isOwn || isInvoked ? await readEffects(sql, instance, ledger, redaction) : undefined,
   };
+}
+
+/** See `SubjectFacts.letterOwners`. A ledger covers its whole family, but only some descendants are among the instances. */
+export async function readLetterOwners(
+  sql: Sql,
+  instances: readonly InstanceFacts[],
+): Promise<ReadonlyMap<string, SagaLedger>> {
+  const known = new Set(instances.filter(({ reading }) => reading).map(laneKey));
+  const unread = instances
+    .flatMap((instance) => remainingEffectsOf(instance, instance.ledger ?? []))
+    .filter((effect) => lacksAnswer(effect) && !known.has(laneKey(effect)));
+  const owners = new Map(unread.map((effect) => [laneKey(effect), effect]));
+  const readings = await readLedgers(sql, [...owners.values()]);
+  return new Map(
+    readings.flatMap((reading) => reading.records.letters.map(({ id }) => [id, reading] as const)),
+  );
 }
 
 async function readEffects(

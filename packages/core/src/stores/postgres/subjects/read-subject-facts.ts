@@ -28,7 +28,7 @@ import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChildren } from "./read-children.ts";
-import { type FailedRow, withSagaFacts } from "./read-saga-facts.ts";
+import { type FailedRow, readLetterOwners, withSagaFacts } from "./read-saga-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
 /** The type of `Facts` after a JSON round trip. */
@@ -130,6 +130,7 @@ export async function readSubjectFacts(
     subject,
     instances,
     children,
+    letterOwners: await readLetterOwners(sql, instances),
     letters,
     events: row.events,
     observers: row.observers,
