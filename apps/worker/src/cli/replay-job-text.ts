@@ -7,12 +7,13 @@ import { fieldsText, tableText, timeText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
 
-export function selectionText(selection: LetterSelection): string {
+export function selectionText(selection: LetterSelection & { readonly answer?: string }): string {
   const left = countsText(selection.leftOut);
   return fieldsText([
     ["selection", selection.id],
     ["dead letters", `${selection.letters}, across ${plural(selection.subjects, "subject")}`],
     ...(selection.purpose === "lookup" ? [["action", "ask the provider"] as const] : []),
+    ...answerFields(selection),
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
     ...(left === ""
@@ -20,11 +21,15 @@ export function selectionText(selection: LetterSelection): string {
       : [["left out", `${left}: from chart states; resume their instances instead`] as const]),
     ...Object.entries(REASON_TEXTS).flatMap(([reason, { replay }]) => {
       const count = selection.reasons?.[reason];
-      return count === undefined || replay === null || selection.purpose === "lookup"
+      return count === undefined || replay === null || selection.purpose !== "replay"
         ? []
         : [["note", `${count} ${reason}: ${replay}`] as const];
     }),
   ]);
+}
+
+function answerFields({ answer }: { readonly answer?: unknown }): readonly Field[] {
+  return typeof answer === "string" ? [["action", `resolve with the answer '${answer}'`]] : [];
 }
 
 export function jobText(job: ReplayJobView): string {
@@ -39,6 +44,7 @@ export function jobText(job: ReplayJobView): string {
           ["instances", `${job.letters} (machine ${job.machineId})`],
         ] as const)
       : ([["dead letters", `${job.letters}, across ${plural(job.subjects, "subject")}`]] as const)),
+    ...answerFields({ answer: job.action?.answer }),
     ...successFields(job),
     ...(job.sent && job.failed === 0 ? [] : [["failed", String(job.failed)] as const]),
     ["held back", String(job.held)],
@@ -128,7 +134,7 @@ function leftOpenFields({
   state,
   failed,
   failedAgain = 0,
-  outcomes: { unknown = 0 },
+  outcomes: { unknown = 0, became_unknown: inDoubt = 0 },
   held,
 }: ReplayJobView): readonly Field[] {
   const counts = countsText(
@@ -136,7 +142,11 @@ function leftOpenFields({
   );
   if (kind !== "replay" || dryRun || counts === "") return [];
   const caution = `${unknown} of the failed sends may have arrived: check the destination first, or a new job may deliver a duplicate`;
-  const resumed = state === "paused" ? ", even if it is resumed" : "";
+  const ifPaused =
+    failed > unknown + inDoubt
+      ? ", unless it is resumed with --retry-failed"
+      : ", even if it is resumed";
+  const resumed = state === "paused" ? ifPaused : "";
   return [
     [
       "left open",
@@ -215,7 +225,7 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
     jobs.map((job) => [
       job.id,
       job.state,
-      job.machineId || job.kind === "lookup"
+      job.kind !== "replay"
         ? `${actionName(job.kind)}${job.dryRun ? " (dry run)" : ""}`
         : job.dryRun
           ? "replay (dry run)"

@@ -109,7 +109,7 @@ export interface JobCounts {
   readonly failed: number;
   /** Not replayed, because an earlier dead letter of the same subject failed. */
   readonly held: number;
-  /** Already resolved or deleted when their turn came, left out for an old key, or not settled by a lookup. */
+  /** Repaired elsewhere, changed or deleted, left out for an old key, or not settled by a lookup. */
   readonly skipped: number;
 }
 
@@ -123,7 +123,7 @@ export interface ReplayJobRecord extends JobSettings {
   /** Why the job is paused. */
   readonly why?: string;
   readonly letters: number;
-  /** The number of dead letters dispatched so far. */
+  /** The number of dead letters dispatched so far, without those repaired elsewhere. A new canary resets it. */
   readonly handedOut: number;
   readonly counts: JobCounts;
   readonly outcomes: Readonly<Record<string, number>>;

@@ -73,7 +73,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   approval: `target_id IN (SELECT id FROM sagascope.letter_selection WHERE ${OWN_SELECTION})`,
   letter_selection_item: "letter_id IN ($LETTERS) OR selection_no IN ($SELECTIONS)",
   replay_job: `selection_no IN ($SELECTIONS)
-    OR (kind IN ('replay', 'resolve') AND NOT EXISTS ($OTHERS WHERE i.selection_no = replay_job.selection_no AND $OTHER))`,
+    OR (kind IN ('replay', 'resolve', 'lookup') AND NOT EXISTS ($OTHERS WHERE i.selection_no = replay_job.selection_no AND $OTHER))`,
   replay_item:
     "letter_id IN ($LETTERS) OR job_no IN (SELECT no FROM sagascope.replay_job WHERE selection_no IN ($SELECTIONS))",
 };

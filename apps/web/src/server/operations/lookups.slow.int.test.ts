@@ -54,9 +54,14 @@ const sendsOf = (subject: string) => bank.sent.filter((one) => one === subject).
 
 async function runJob(machine: string, purpose: "replay" | "lookup", includeOldKeys = false) {
   const { id: selectionId, hash } = await api().replayJobs.preview({ machine, purpose });
-  const { id } = await api().replayJobs.start({ selectionId, hash, reason, includeOldKeys });
+  const { id } = await limitedTo(machine).replayJobs.start({
+    selectionId,
+    hash,
+    reason,
+    includeOldKeys,
+  });
   return eventually("the job's end", async () => {
-    const job = await api().replayJobs.get({ id });
+    const job = await limitedTo(machine).replayJobs.get({ id });
     return job.state === "done" ? job : undefined;
   });
 }
@@ -100,6 +105,7 @@ it("asks the provider about one saga and about a group, and then no longer asks 
   });
   const job = await runJob("asking", "lookup");
 
+  await expect(limitedTo("plain").replayJobs.get({ id: job.id })).rejects.toThrow();
   expect(job.outcomes).toMatchObject({ found_applied: 1, found_nothing: 1 });
   expect(await partsOf("asking")).toEqual([
     expect.objectContaining({ count: 2, hasSucceeded: true, lookup: undefined }),

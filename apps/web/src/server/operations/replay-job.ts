@@ -5,7 +5,6 @@ import {
   findReplayJob,
   findSelection,
   freezeSelection,
-  type JobChange,
   type JobPace,
   type JobRequest,
   listReplayItems,
@@ -135,8 +134,10 @@ export async function getSelection(pool: pg.Pool, id: string): Promise<Selection
 export async function changeJob(
   pool: pg.Pool,
   actor: Actor,
-  request: { readonly id: string; readonly change: JobChange; readonly reason?: string },
+  request: Omit<Parameters<typeof changeReplayJob>[1], "actor">,
 ): Promise<ReplayJobView> {
+  if (request.retryFailed)
+    await requireVisibleChildren(pool, actor, (await getJob(pool, request.id)).selectionId);
   await changeReplayJob(fromPgPool(pool), { ...request, actor: actor.email });
   return getJob(pool, request.id);
 }

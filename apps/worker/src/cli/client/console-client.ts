@@ -99,6 +99,8 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
         q: filter.subject,
         ...writable(filter),
       }),
+    withAnswer: async (selectionId, answer) =>
+      (await replayJobs.withAnswer.mutate({ selectionId, answer })).id,
     listFailureGroups: (machine) => api.failedSagas.groups.query({ machine }),
     selectInstances: (filter, action) =>
       instanceJobs.preview.mutate({ ...writable(filter), action: writable(action) }),
@@ -115,11 +117,27 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
       if (await instanceJobs.selection.query({ id: request.selectionId })) {
         return instanceJobs[dryRun ? "dryRun" : "start"].mutate(request);
       }
-      return replayJobs[dryRun ? "rehearse" : "start"].mutate(request);
+      if (dryRun) return replayJobs.rehearse.mutate(request);
+      const selection = await unlessNotFound(
+        replayJobs.selection.query({ id: request.selectionId }),
+      );
+      if (selection?.purpose !== "resolve") return replayJobs.start.mutate(request);
+      if (
+        request.canary ||
+        (request.ratePerSecond ?? request.parallel ?? request.pauseShare) !== undefined
+      )
+        throw new UsageError(
+          "a console sets the pace of a bulk answer: leave out --canary, --rate, --parallel and --pause-at",
+        );
+      return replayJobs.resolve.mutate(request);
     },
-    async changeJob(id, change, reason) {
-      const jobs = (await findJob(id))?.machineId ? instanceJobs : replayJobs;
-      return jobs.change.mutate({ id, change, reason });
+    async changeJob(id, change, reason, retryFailed) {
+      const job = await findJob(id);
+      // A console before 0.7 would drop the option, and resume the job without a canary.
+      if (retryFailed && job !== undefined && job.resumedAt === undefined)
+        throw new UsageError("this console is too old for --retry-failed: upgrade it");
+      const jobs = job?.machineId ? instanceJobs : replayJobs;
+      return jobs.change.mutate({ id, change, reason, ...(retryFailed && { retryFailed }) });
     },
     listJobs: (limit) =>
       readPages(limit, (rows, last) => replayJobs.list.query({ limit: rows, afterId: last?.id })),

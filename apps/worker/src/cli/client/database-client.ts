@@ -9,10 +9,12 @@ import {
   findErasure,
   findInstanceSelection,
   findReplayJob,
+  findSelection,
   findShare,
   findShownInstance,
   findShownLetter,
   forgetFeed,
+  freezeAnswer,
   freezeInstances,
   freezeSelection,
   freezeSucceededInstances,
@@ -105,6 +107,7 @@ export function databaseClient(
       const project = await chooseLetterProject(sql, named, filter);
       return freezeSelection(sql, { project, filter, actor, purpose });
     },
+    withAnswer: (selectionId, answer) => freezeAnswer(sql, { selectionId, answer, actor }),
     listFailureGroups: (machine) => rankFailureGroups(sql, { machine }),
     async selectInstances(filter, action) {
       const targets = await listInstanceTargets(sql, filter, action);
@@ -129,10 +132,13 @@ export function databaseClient(
     async startJob(request) {
       // Only a replay can be forced.
       const force = request.force && !(await findInstanceSelection(sql, request.selectionId));
-      return getJob(sql, await startReplayJob(sql, { ...request, force, actor }));
+      // As in the console, a resolution has no canary, because it calls no service.
+      const isResolution = (await findSelection(sql, request.selectionId))?.purpose === "resolve";
+      const canary = request.canary ?? (isResolution ? 0 : undefined);
+      return getJob(sql, await startReplayJob(sql, { ...request, canary, force, actor }));
     },
-    async changeJob(id, change, reason) {
-      await changeReplayJob(sql, { id, change, reason, actor });
+    async changeJob(id, change, reason, retryFailed) {
+      await changeReplayJob(sql, { id, change, reason, retryFailed, actor });
       return getJob(sql, id);
     },
     listJobs: (limit) => listReplayJobs(sql, { limit }),

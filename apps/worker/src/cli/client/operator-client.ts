@@ -183,8 +183,10 @@ export interface OperatorClient {
   preview(
     project: string | undefined,
     filter: LetterFilter,
-    purpose?: "lookup",
+    purpose?: "lookup" | "resolve",
   ): Promise<LetterSelection>;
+  /** Copy a selection that was frozen for a resolution, with its answer. @returns the copy's id */
+  withAnswer(selectionId: string, answer: Answer): Promise<string>;
   listFailureGroups(machine: string | undefined): Promise<FailureGroups>;
   selectInstances(filter: InstanceTargetFilter, action: BulkAction): Promise<InstanceSelection>;
   listRetryGroups(machine: string | undefined): Promise<RetryGroups>;
@@ -198,7 +200,12 @@ export interface OperatorClient {
     reason: string | undefined,
   ): Promise<void>;
   startJob(request: Omit<JobRequest, "actor">): Promise<ReplayJobView>;
-  changeJob(id: string, change: JobChange, reason: string | undefined): Promise<ReplayJobView>;
+  changeJob(
+    id: string,
+    change: JobChange,
+    reason: string | undefined,
+    retryFailed?: boolean,
+  ): Promise<ReplayJobView>;
   listJobs(limit: number): Promise<readonly ReplayJobView[]>;
   findJob(id: string): Promise<ReplayJobView | undefined>;
   listItems(

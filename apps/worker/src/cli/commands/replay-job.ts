@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
 import { parseDurationOption, parseInstantOption, wholeNumberOf } from "../arguments.ts";
-import { CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
+import { ANSWER, CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
 import { awaitJobItems } from "../await-outcome.ts";
 import type { OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -21,12 +21,13 @@ export const replayJobPreview = defineCommand({
   summary:
     "Freeze a selection of open dead letters that match a filter, and summarize it. Replays nothing.",
   usage:
-    "[--lookup] [--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
+    "[--lookup] [--answer no-effect|kept|undone] [--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
   options: {
     ...CLIENT_OPTIONS,
     lookup: flag(
       "select paused steps and unknown outcomes, to ask their providers instead of replaying",
     ),
+    answer: { ...ANSWER, help: `select unknown outcomes, to resolve them with ${ANSWER.help}` },
     project: text("required if several projects have dead letters"),
     machine: text("filter by machine"),
     "reason-code": text("filter by reason, such as max_attempts"),
@@ -46,9 +47,14 @@ export const replayJobPreview = defineCommand({
   },
   run: async (invocation) => {
     const { options, output } = invocation;
+    const { answer, lookup, "reason-code": reason = answer && "unknown_outcome" } = options;
+    if (answer && (lookup || reason !== "unknown_outcome"))
+      throw new UsageError(
+        "--answer resolves unknown outcomes: leave out --lookup and --reason-code",
+      );
     const filter = {
       consumer: options.machine,
-      reason: options["reason-code"],
+      reason,
       cause: options.cause,
       eventType: options.type,
       subject: options.subject,
@@ -60,12 +66,17 @@ export const replayJobPreview = defineCommand({
     };
 
     await withClient(invocation, async (client) => {
+      if (answer) {
+        const frozen = await client.preview(options.project, filter, "resolve");
+        const selection = { ...frozen, id: await client.withAnswer(frozen.id, answer), answer };
+        return output.result(selection, selectionText(selection));
+      }
       const { succeededIn, ...others } = filter;
       if (succeededIn === undefined || !(await client.findJob(succeededIn))?.machineId) {
         const selection = await client.preview(
           options.project,
           filter,
-          options.lookup ? "lookup" : undefined,
+          lookup ? "lookup" : undefined,
         );
         return output.result(selection, selectionText(selection));
       }
@@ -130,7 +141,9 @@ export const replayJobStart = defineCommand({
       show(invocation, job);
       if (wait === undefined) return;
       // The item that failed again names its error, which the job's counts do not.
-      const hasFailedAgain = job.state === "done" && job.outcomes.failed_again !== undefined;
+      const hasFailedAgain =
+        job.state === "done" &&
+        (job.outcomes.failed_again ?? job.outcomes.became_unknown) !== undefined;
       if (!hasFailedAgain) throwUnlessSucceeded(job);
       await awaitJobItems({ client, deadline, signal: invocation.signal }, job);
       throwUnlessSucceeded(job);
@@ -142,10 +155,25 @@ export const replayJobPause = changeCommand(
   "pause",
   "Pause a job; replays already in flight finish.",
 );
-export const replayJobResume = changeCommand(
-  "resume",
-  "Resume a paused job and reset its failure count.",
-);
+export const replayJobResume = defineCommand({
+  summary: "Resume a paused job and reset its failure count.",
+  usage: "JOB --reason TEXT [--retry-failed]",
+  arguments: ["JOB"],
+  options: {
+    ...CLIENT_OPTIONS,
+    reason: REASON,
+    "retry-failed": flag(
+      "also retry its failed and held items, with a new canary unless one has passed",
+    ),
+  },
+  run: async (invocation) => {
+    const { reason, "retry-failed": retryFailed } = invocation.options;
+    const job = await withClient(invocation, (client) =>
+      client.changeJob(invocation.args.JOB, "resume", reason, retryFailed),
+    );
+    show(invocation, job);
+  },
+});
 export const replayJobCancel = changeCommand(
   "cancel",
   "Cancel a job permanently; the remaining dead letters stay open.",

@@ -5,8 +5,15 @@ const SUCCESSES: readonly string[] = [
   ...["processed", "duplicate", "requested", "pending", "found_applied", "found_refused"],
   ...RESTART_SUCCESSES,
 ];
+/** The outcome of an item that another job or command has repaired. */
+export const REPAIRED_ELSEWHERE = "repaired_elsewhere";
 /** The outcomes that leave an item as it was, although nothing has failed. */
-const UNCHANGED: readonly string[] = ["old_key", "found_pending", "found_nothing"];
+const UNCHANGED: readonly string[] = [
+  "old_key",
+  "found_pending",
+  "found_nothing",
+  REPAIRED_ELSEWHERE,
+];
 
 /** A job item whose command has finished. */
 export interface EndedLetter {
@@ -42,9 +49,14 @@ export function endedStateOf(
  * The outcomes of the items for which a job calls no service. They say nothing about whether an outage is over, so they
  * count towards neither the canary nor the failure limit.
  */
-export function untriedOutcomesOf({ kind }: Pick<ReplayJobRecord, "kind">): readonly string[] {
+function untriedOutcomesOf({ kind }: Pick<ReplayJobRecord, "kind">): readonly string[] {
   if (kind === "restart" || kind === "lookup") return ["old_key", "refused"];
   return kind === "retry" ? ["old_key", "ignored"] : ["old_key"];
+}
+
+/** How many of the items in `handedOut` called no service. */
+export function untriedCountOf(job: ReplayJobRecord): number {
+  return untriedOutcomesOf(job).reduce((sum, outcome) => sum + (job.outcomes[outcome] ?? 0), 0);
 }
 
 /**
@@ -59,12 +71,15 @@ export function withEnded(
 ): ReplayJobRecord {
   const countOf = (state: ReturnType<typeof endedStateOf>): number =>
     ended.filter((item) => endedStateOf(job, item) === state).length;
-  const tried = ended.filter(({ outcome }) => !untriedOutcomesOf(job).includes(outcome));
+  const own = ended.filter(({ outcome }) => outcome !== REPAIRED_ELSEWHERE);
+  const tried = own.filter(({ outcome }) => !untriedOutcomesOf(job).includes(outcome));
   const outcomes: Record<string, number> = { ...job.outcomes };
   for (const { outcome } of ended) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   return {
     ...job,
     outcomes,
+    // As if they had been skipped at their turn, so that a worker of any release gives their places in the canary to others.
+    handedOut: job.handedOut - (ended.length - own.length),
     counts: {
       ...job.counts,
       open: job.counts.open - ended.length,

@@ -53,7 +53,12 @@ describe("decideJob", () => {
     expect(decideJob(waiting)).toMatchObject({ handOut: 0, canaryPassed: false });
     const passed = job({ ...canary, handedOut: 3, counts: { succeeded: 3 } });
     expect(decideJob(passed)).toMatchObject({ handOut: 8, canaryPassed: true });
-    const failed = job({ ...canary, handedOut: 3, counts: { succeeded: 2, failed: 1 } });
+    const failed = job({
+      ...canary,
+      handedOut: 3,
+      counts: { succeeded: 2, failed: 1 },
+      lately: { ended: 3, failed: 1 },
+    });
     expect(decideJob(failed)).toMatchObject({ state: "paused", why: "1 of the first 3 failed" });
   });
 

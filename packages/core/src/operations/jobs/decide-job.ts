@@ -1,5 +1,5 @@
 import type { JobDecision, ReplayJobRecord } from "../../ports/replay-jobs.ts";
-import { untriedOutcomesOf } from "./count-job.ts";
+import { untriedCountOf } from "./count-job.ts";
 
 /** The number of dead letters that must have finished before the failure share is meaningful. */
 export const PAUSE_SAMPLE_MIN = 10;
@@ -27,17 +27,16 @@ export function decideJob(job: ReplayJobRecord): JobDecision {
  * finished, and any imported messages in it have had time to fail again.
  */
 function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision {
-  const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
-  const outcomes = untriedOutcomesOf(job);
-  const untried = outcomes.reduce((sum, outcome) => sum + (job.outcomes[outcome] ?? 0), 0);
-  const failed = counts.failed - (job.kind === "restart" ? (job.outcomes.refused ?? 0) : 0);
+  const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends, lately } = job;
+  const refused = job.kind === "restart" ? (job.outcomes.refused ?? 0) : 0;
+  // After a resume with a new canary, the job's totals include the earlier one.
+  const failed = Math.min(counts.failed - refused, lately.failed);
   if (failed > 0 && counts.open === 0) {
-    const of = counts.succeeded + failed;
-    return { ...unchanged, state: "paused", why: `${failed} of the first ${of} failed` };
+    return { ...unchanged, state: "paused", why: `${failed} of the first ${lately.ended} failed` };
   }
-  if (sends !== undefined && sends.failedAgain > 0)
+  if (sends !== undefined && sends.failedAgain > 0 && lately.failed > 0)
     return { ...unchanged, state: "paused", why: "the canary failed again after it was sent" };
-  const left = Math.min(canary + untried, letters) - handedOut;
+  const left = Math.min(canary + untriedCountOf(job), letters) - handedOut;
   if (left > 0 && failed === 0)
     return { ...unchanged, handOut: Math.min(left, dispatchCapacity(job)) };
   if (counts.open > 0) return unchanged;

@@ -17,7 +17,7 @@ import { findLetterCause } from "./letter-cause.ts";
 import { openOriginal } from "./open-original.ts";
 import { findUndeliveredCommand, lateStartFindings } from "./parent-command-letter.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
-import { planDestinationReplay } from "./plan-destination-replay.ts";
+import { ALREADY_RESOLVED, planDestinationReplay } from "./plan-destination-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
 import { planLookup } from "./plan-lookup.ts";
 import { planPausedRequestReplay } from "./plan-paused-request-replay.ts";
@@ -45,6 +45,8 @@ export async function planLetterCommand(
   }
   if (letter === undefined)
     return conclude(deps.env, command, named, refuse(`no dead letter with id '${letterId}'`));
+  if (isOvertaken(deps, command, letter))
+    return conclude(deps.env, command, letter, ALREADY_RESOLVED);
   const target =
     letter.source === "effect" || letter.source === "state"
       ? await checkTarget(deps, command, keyOfOwner(letter), letter.id)
@@ -65,6 +67,16 @@ export async function planLetterCommand(
       ? planResolution(deps.facts, command, letter, findUndeliveredCommand(deps, letter))
       : await planReplay(deps, command, letter);
   return conclude(deps.env, command, letter, withTarget(proposal, target));
+}
+
+/** A job acts only on open dead letters, so it never replaces an answer that was given after its command was issued. */
+function isOvertaken(
+  { facts }: Planning,
+  { id, parameters }: CommandRecord,
+  letter: LetterRecord,
+): boolean {
+  if (parameters.jobId === undefined || letter.resolvedAt === undefined) return false;
+  return !facts.members.some(({ work }) => work.calls.some(({ commandId }) => commandId === id));
 }
 
 function withTarget(proposal: Proposal, { findings, seen }: CheckedTarget): Proposal {

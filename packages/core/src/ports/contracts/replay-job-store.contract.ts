@@ -9,6 +9,7 @@ import {
   contractBench,
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
+import type { ReplayJobRecord, ReplayJobStore } from "../replay-jobs.ts";
 
 const HASH_OF_NONE = createHash("sha256").digest("hex");
 
@@ -31,7 +32,14 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
     };
     const change = (id: string, what: "pause" | "resume" | "cancel") =>
       bench().under.jobs.change({ id, change: what, actor: "mara", reason: "asked" });
-    const advance = async () => (await advanceJobs(bench().stores.jobs))[0];
+    /** The job as it was last decided on. */
+    let decided: ReplayJobRecord | undefined;
+    const advanceJob: ReplayJobStore["advanceJob"] = (exceptIds, decide) =>
+      bench().stores.jobs.advanceJob(exceptIds, (job) => {
+        decided = job;
+        return decide(job);
+      });
+    const advance = async () => (await advanceJobs({ advanceJob }))[0];
     /** Claim the dispatched commands, and finish each with the given outcome. */
     const perform = async (outcomeOf: (letterId: string) => string = () => "processed") => {
       const { stores, shards } = bench();
@@ -165,6 +173,83 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(await run(outcomeOf)).toEqual({ performed: ["l-1", "l-2"], state: "paused" });
       await change(id, "resume");
       expect(await run()).toEqual({ performed: ["l-3", "l-4"], state: "done" });
+    });
+
+    const resolve = (letterId: string) =>
+      bench().stores.lanes.commit([
+        commitOf("o-1", [{ kind: "letter-resolved", letterId, resolution: "resolved" }]),
+      ]);
+    const retry = (id: string, what: "resume" | "cancel" = "resume") =>
+      bench().under.jobs.change({
+        id,
+        change: what,
+        retryFailed: true,
+        actor: "mara",
+        reason: "r",
+      });
+    const lastAudit = async () => (await bench().under.inspect.audit()).at(-1);
+
+    it("give the canary's place of a dead letter that was repaired elsewhere to the next one", async () => {
+      await writeAll("o-1", "o-2", "o-3", "o-4");
+      await start({ canary: 1 });
+      await advance();
+      for (const id of ["l-1", "l-2"]) await resolve(id);
+      expect(await run(() => "refused")).toEqual({ performed: ["l-1", "l-3"], state: "paused" });
+      expect(decided).toMatchObject({
+        counts: { skipped: 2, failed: 1 },
+        outcomes: { repaired_elsewhere: 2, refused: 1 },
+      });
+    });
+
+    it("keep a subject's later dead letters behind one that another job is repairing", async () => {
+      await writeAll("o-1", "o-1");
+      const first = await start();
+      await advance();
+      const [running] = await bench().stores.commands.claimCommands(bench().shards, 1);
+      await bench().stores.lanes.commit([
+        commitOf("o-1", [{ kind: "command-waits", commandId: running?.id ?? "", progress: {} }]),
+      ]);
+      await change(first, "cancel");
+      await start();
+      const round = () => advance().then(() => perform(() => "refused"));
+      expect([await round(), await round()]).toEqual([["l-1"], []]);
+      await resolve("l-1");
+      expect(await round()).toEqual(["l-2"]);
+    });
+
+    it("close while paused, once their remaining, failed and held dead letters are all repaired", async () => {
+      await writeAll("o-1", "o-1", "o-2", "o-2");
+      await start({ canary: 1 });
+      await run(() => "dead_lettered");
+      const states: unknown[] = [];
+      for (const id of ["l-4", "l-3", "l-2", "l-1"]) {
+        await resolve(id);
+        await bench().under.passTime(6_000);
+        states.push((await advance())?.state);
+      }
+      expect(states).toEqual(["paused", "paused", "paused", "done"]);
+      expect(await lastAudit()).toMatchObject({ actor: "sagascope", outcome: "done" });
+      expect(decided).toMatchObject({
+        counts: { skipped: 4, failed: 0, held: 0 },
+        outcomes: { repaired_elsewhere: 4 },
+      });
+    });
+
+    it("retry their failures on request, in order and behind a new canary, except for an unconfirmed send", async () => {
+      await writeAll("o-1", "o-2", "o-3", "o-1", "o-2", "o-2", "o-7", "o-8", "o-9");
+      const id = await start({ canary: 3 });
+      const failing = (letter: string) => (letter === "l-1" ? "unknown" : "dead_lettered");
+      await run(failing);
+      for (const letter of ["l-3", "l-5"]) await resolve(letter);
+      await expect(retry(id, "cancel")).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
+      await retry(id);
+      expect(await run(failing)).toEqual({ performed: ["l-2", "l-7", "l-8"], state: "paused" });
+      await retry(id);
+      expect(await run()).toEqual({
+        performed: ["l-2", "l-7", "l-8", "l-9", "l-6"],
+        state: "done",
+      });
+      expect(decided).toMatchObject({ counts: { succeeded: 5, failed: 1, held: 1, skipped: 2 } });
     });
 
     it("withdraw unclaimed commands on pause, and dispatch them again on resume", async () => {

@@ -28,7 +28,14 @@ export function jobControls(
 
     /** Pause, resume or cancel a job. */
     change: protectedProcedure(permission)
-      .input(z.object({ id, change: z.enum(JOB_CHANGES), reason: optionalReason }))
+      .input(
+        z.object({
+          id,
+          change: z.enum(JOB_CHANGES),
+          reason: optionalReason,
+          retryFailed: z.boolean().optional(),
+        }),
+      )
       .mutation(async ({ ctx, input }) => {
         await requireJobOf(ctx.pool, input.id, targets);
         return changeJob(ctx.pool, ctx.actor, input);

@@ -5,10 +5,17 @@ import {
   type JobChange,
   jobAudit,
 } from "../../../operations/jobs/job-request.ts";
+import {
+  requireRetryable,
+  retryDetail,
+  withMoves,
+  withNewCanary,
+} from "../../../operations/jobs/review-items.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobRow } from "../rows.ts";
 import { itemsOf, putItem } from "./end-items.ts";
+import { retryItems } from "./review-items.ts";
 
 /**
  * Pause, resume or cancel a job. Commands that are already in flight run to completion.
@@ -23,9 +30,11 @@ export function changeReplayJob(
     readonly change: JobChange;
     readonly actor: string;
     readonly reason?: string;
+    /** With `resume`: also attempt the failed and held items again, after a new canary unless one has passed. */
+    readonly retryFailed?: boolean;
   },
 ): void {
-  const { id, change, actor } = request;
+  const { id, change, actor, retryFailed = false } = request;
   const { from, to } = JOB_CHANGE_STATES[change];
   const job = db.jobs.get(id);
   if (job === undefined) throw new ReplayRefusedError(`replay-job: no job with id '${id}'`);
@@ -33,18 +42,28 @@ export function changeReplayJob(
   if (!from.some((state) => state === job.state)) {
     throw new ReplayRefusedError(`replay-job: job '${id}' is ${job.state}: cannot ${change} it`);
   }
+  if (retryFailed) requireRetryable(job, change);
   db.transaction(() => {
+    const moves = retryFailed ? retryItems(db, id) : undefined;
+    const { counts, outcomes, handedOut } = moves
+      ? withNewCanary(withMoves({ ...job, unusedRateMs: 0 }, moves))
+      : job;
     const { why: _before, ...rest } = job;
     const taken = to === "running" ? 0 : withdraw(db, id);
     db.jobs.put(id, {
       ...rest,
       ...(to === "paused" ? { why: `by ${actor}` } : {}),
       ...(to === "running" ? resumed(db.nowMs()) : {}),
+      ...(moves && { outcomes, canaryPassed: job.canaryPassed }),
       state: to,
-      handedOut: job.handedOut - taken,
-      counts: { ...job.counts, open: job.counts.open - taken },
+      handedOut: handedOut - taken,
+      counts: { ...counts, open: counts.open - taken },
     });
-    const entry = jobAudit({ id }, { actor, ...why, outcome: to }, { change });
+    const entry = jobAudit(
+      { id },
+      { actor, ...why, outcome: to },
+      moves ? { change, ...retryDetail(moves) } : { change },
+    );
     appendAudit(db, job.dryRun ? [] : [entry]);
     db.wake(job.project);
   });

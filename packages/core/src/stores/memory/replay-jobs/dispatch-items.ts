@@ -1,10 +1,12 @@
 import { newId } from "../../../kernel/ids.ts";
 import { withDispatchedItems } from "../../../operations/jobs/count-job.ts";
+import { skip, withMoves } from "../../../operations/jobs/review-items.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobItemRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
-import { itemsOf, passTurn, putItem } from "./end-items.ts";
+import { itemsOf, passTurn, putItem, reviewItem } from "./end-items.ts";
+import { moveItems } from "./review-items.ts";
 
 /**
  * Dispatch the next ready dead letters to the workers. Those that were resolved or deleted in the meantime are skipped.
@@ -30,7 +32,11 @@ export function handOut(
     }
   }
   const handedOut = picked.filter(isOpen).length;
-  return { job: withDispatchedItems(job, handedOut, picked.length - handedOut), handedOut };
+  const moves = picked
+    .filter((item) => !job.dryRun && !isOpen(item))
+    .map((item) => skip(reviewItem(db, { ...item, state: "skipped" })));
+  const counted = withDispatchedItems(job, handedOut, picked.length - handedOut);
+  return { job: withMoves(counted, moveItems(db, moves)), handedOut };
 }
 
 function command(db: MemoryDatabase, job: ReplayJobRecord, item: JobItemRow): string {

@@ -1,4 +1,5 @@
-import { endedStateOf, withEnded } from "../../../operations/jobs/count-job.ts";
+import { endedStateOf, REPAIRED_ELSEWHERE, withEnded } from "../../../operations/jobs/count-job.ts";
+import type { ReviewedItem } from "../../../operations/jobs/review-items.ts";
 import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobItemRow } from "../rows.ts";
@@ -38,12 +39,36 @@ export function endItems(
   return { job: withEnded(job, ended, held), ended: ended.length };
 }
 
-function commandOutcomeOf(db: MemoryDatabase, { commandId = "" }: JobItemRow) {
-  const command = db.commands.get(commandId);
+function commandOutcomeOf(db: MemoryDatabase, item: JobItemRow) {
+  const command = db.commands.get(item.commandId ?? "");
   if (command === undefined) return { status: "failed", outcome: "lost" };
   const { status, result } = command;
   if (status === "waiting" || status === "running") return undefined;
-  return { status, outcome: typeof result?.outcome === "string" ? result.outcome : status };
+  const outcome = typeof result?.outcome === "string" ? result.outcome : status;
+  const wasResolved = outcome === "duplicate" && JSON.stringify(result?.checks) === "[]";
+  if (command.dryRun || !(outcome === "refused" || wasResolved)) return { status, outcome };
+  if (reviewItem(db, item).standing === "repaired") return { status, outcome: REPAIRED_ELSEWHERE };
+  // The item stays in flight while another command waits for a call that may repair it.
+  const isContested = db.commands
+    .rows()
+    .some((one) => one.target.letterId === item.letterId && one.status === "running" && one.result);
+  return isContested ? undefined : { status, outcome };
+}
+
+/** An item, and what has become of its dead letter. */
+export function reviewItem(db: MemoryDatabase, item: JobItemRow): JobItemRow & ReviewedItem {
+  const { letterId, subject, outcome } = item;
+  const letter = db.letters.rows().find(({ id }) => id === letterId);
+  const own = {
+    ...item,
+    lane: subject || letterId,
+    isUnsafe: outcome === "unknown" || outcome === "lost",
+  };
+  if (letter === undefined) return { ...own, standing: "changed" };
+  if (letter.resolvedAtMs === undefined) return { ...own, standing: "due" };
+  const hasMovedOn =
+    letter.source === "effect" && (outcome === "failed" || outcome === "cancelled");
+  return { ...own, standing: hasMovedOn ? "final" : "repaired" };
 }
 
 /** Make the subject's next item ready. */

@@ -1,5 +1,6 @@
 import { burstMsOf } from "../../../operations/jobs/decide-job.ts";
 import { jobAudit } from "../../../operations/jobs/job-request.ts";
+import { PAUSED_REVIEW_MS } from "../../../operations/jobs/review-items.ts";
 import type {
   JobAdvance,
   JobDecision,
@@ -12,6 +13,7 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import type { JobRow } from "../rows.ts";
 import { handOut } from "./dispatch-items.ts";
 import { endItems } from "./end-items.ts";
+import { findExhausted } from "./review-items.ts";
 
 /** {@link ReplayJobStore} in process memory. */
 export function memoryReplayJobStore(
@@ -24,11 +26,16 @@ export function memoryReplayJobStore(
         const [job] = db.jobs
           .rows()
           .filter((row) => row.project === project && !exceptIds.includes(row.id))
-          .filter(({ state, counts }) => state === "running" || counts.open > 0)
+          .filter((row) => isDue(row, db.nowMs()))
           .sort((first, second) => first.lookedAtMs - second.lookedAtMs);
         return job === undefined ? undefined : advance(db, job, decide);
       }),
   };
+}
+
+function isDue({ state, counts, dryRun, lookedAtMs }: JobRow, nowMs: number): boolean {
+  if (state === "running" || counts.open > 0) return true;
+  return state === "paused" && !dryRun && nowMs - lookedAtMs > PAUSED_REVIEW_MS;
 }
 
 function advance(
@@ -38,8 +45,9 @@ function advance(
 ): JobAdvance {
   const before: ReplayJobRecord = { ...row, unusedRateMs: db.nowMs() - row.rateAtMs };
   const seen = endItems(db, before);
-  const decision = decide(seen.job);
-  const given = handOut(db, seen.job, decision.handOut);
+  const exhausted = findExhausted(db, seen.job);
+  const decision = decide(exhausted ? { ...exhausted, state: "done" } : seen.job);
+  const given = handOut(db, exhausted ?? seen.job, decision.handOut);
   const { unusedRateMs: _unused, ...job } = given.job;
   const { state, why = row.why, canaryPassed } = decision;
   db.jobs.put(row.id, {

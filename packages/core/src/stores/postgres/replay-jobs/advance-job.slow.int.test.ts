@@ -66,6 +66,24 @@ it.each(["done", "failed"])(
   },
 );
 
+it("advanceJob reads a paused job's repaired items once, and then only the first that is due", async () => {
+  await database.pool.query(
+    "UPDATE sagascope.dead_letter SET resolved_at = now() WHERE id <> 'l-4990'",
+  );
+  const review = async () => {
+    await database.pool.query(
+      "UPDATE sagascope.replay_job SET state = 'paused', looked_at = now() - interval '1 min'",
+    );
+    const before = await itemsRead();
+    expect(await advance(SHARDS)).toMatchObject({ state: "paused" });
+    return (await itemsRead()) - before;
+  };
+  for (let round = 0; round < 3; round += 1) await review();
+  await database.pool.query("VACUUM sagascope.replay_item");
+  await review();
+  expect(await review()).toBeLessThan(50);
+});
+
 it("advanceJob claims replay commands only for the worker's own shards, and leaves the rest to other workers", async () => {
   const { claimed = [] } = (await advance(SHARDS.slice(0, 32))) ?? {};
   const other = { project: "shop", workerId: "other", leaseMs: 60_000 };

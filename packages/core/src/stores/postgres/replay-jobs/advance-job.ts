@@ -1,4 +1,5 @@
 import { jobAudit } from "../../../operations/jobs/job-request.ts";
+import { PAUSED_REVIEW_MS } from "../../../operations/jobs/review-items.ts";
 import type { JobAdvance, JobDecision, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
@@ -7,13 +8,16 @@ import { countFailedAgain, UNCOUNTED } from "./count-failed-again.ts";
 import { type Claimant, dispatchJobItems } from "./dispatch-items.ts";
 import { endItems } from "./end-items.ts";
 import { JOB_COLUMNS, type JobRow, toJobRecord } from "./job-columns.ts";
+import { reviewPaused } from "./review-items.ts";
 import { writeJob } from "./write-job.ts";
 
 /**
  * Matches jobs that need attention: those with work in progress, and any job, even a finished one, with sent messages
- * that have failed again.
+ * that have failed again. A paused job is reviewed at intervals.
  */
 const IS_DUE = `j.project = $1 AND j.id <> ALL ($2::text[]) AND (j.state = 'running' OR j.open > 0
+  OR (j.state = 'paused' AND NOT j.dry_run
+      AND coalesce(j.looked_at, j.created_at) < clock_timestamp() - interval '${PAUSED_REVIEW_MS} milliseconds')
   OR j.id = ANY (ARRAY(SELECT DISTINCT sent_job_id FROM sagascope.dead_letter WHERE ${UNCOUNTED})))`;
 
 /** A cheap check before `TAKE_JOB`. Usually no job is due, and then no transaction is started. */
@@ -58,8 +62,9 @@ async function advance(
   const before = toJobRecord(row);
   const seen = await endItems(sql, row.no, before);
   const counted = await countFailedAgain(sql, row.no, seen.job);
-  const decision = decide(counted.job);
-  const given = await dispatchJobItems(sql, row.no, counted.job, decision.handOut, worker);
+  const { job, isDone } = await reviewPaused(sql, row.no, counted.job);
+  const decision = decide(isDone ? { ...job, state: "done" } : job);
+  const given = await dispatchJobItems(sql, row.no, job, decision.handOut, worker);
   await writeJob(sql, row.no, given.job, decision, {
     handedOut: given.handedOut,
     sources: seen.sources,
@@ -68,7 +73,8 @@ async function advance(
     await appendAudit(sql, [changeAudit(given.job, decision)]);
   }
   const { handedOut, claimed } = given;
-  if (seen.ended + counted.failed + handedOut > 0 || decision.state !== before.state) {
+  const skipped = given.job.counts.skipped - before.counts.skipped;
+  if (seen.ended + counted.failed + skipped + handedOut > 0 || decision.state !== before.state) {
     await sql.query("wake workers", NOTIFY, [handedOut > claimed.length ? before.project : null]);
   }
   const advanced = {

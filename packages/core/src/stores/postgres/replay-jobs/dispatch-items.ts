@@ -6,6 +6,7 @@ import type { ShardFence } from "../../../ports/step-commit.ts";
 import { COMMAND_LEASE_MS, fenceOf } from "../operations/claim-commands.ts";
 import type { Sql } from "../sql.ts";
 import { releaseNextItems, type Turn } from "./pass-turns.ts";
+import { reviewSkipped } from "./review-items.ts";
 
 /**
  * Selects the job's next ready dead letters. Any that was resolved or deleted meanwhile is skipped (`is_open` is
@@ -57,7 +58,7 @@ const dispatchText = (pick: string): string => `
     SET state = CASE WHEN p.is_open THEN 'open' ELSE 'skipped' END, command_id = p.command_id
     FROM picked p WHERE i.ctid = p.address
   )
-  SELECT lane, turn, is_open AS "isOpen", is_claimed AS "isClaimed", command_id AS id, target, parameters,
+  SELECT ordinal, lane, turn, is_open AS "isOpen", is_claimed AS "isClaimed", command_id AS id, target, parameters,
          machine_id AS "machineId", subject, ${fenceOf("$4", "picked.shard", "$11")} AS fence
   FROM picked ORDER BY ordinal`;
 
@@ -71,6 +72,7 @@ export interface Claimant {
 }
 
 interface PickedRow extends Turn, Pick<CommandRecord, "id" | "target" | "parameters"> {
+  readonly ordinal: number;
   readonly isOpen: boolean;
   readonly isClaimed: boolean;
   readonly machineId: string;
@@ -113,7 +115,8 @@ export async function dispatchJobItems(
   await releaseNextItems(sql, jobNo, skipped);
   const handedOut = picked.length - skipped.length;
   const claimed = picked.filter(({ isClaimed }) => isClaimed).map((row) => commandOf(job, row));
-  return { job: withDispatchedItems(job, handedOut, skipped.length), handedOut, claimed };
+  const counted = withDispatchedItems(job, handedOut, skipped.length);
+  return { job: await reviewSkipped(sql, jobNo, counted, skipped), handedOut, claimed };
 }
 
 function commandOf(job: ReplayJobRecord, row: PickedRow): CommandRecord {

@@ -9,6 +9,7 @@ import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { JUDGES } from "./judge-commands.ts";
 import { holdBack, releaseNextItems } from "./pass-turns.ts";
+import { reviewEnded } from "./review-items.ts";
 import { updateItems } from "./update-items.ts";
 
 /**
@@ -58,7 +59,8 @@ export async function endItems(
     job.counts.open === 0
       ? []
       : await sql.query<EndedRow>("list finished items of job", LIST_ENDED, [jobNo]);
-  const { ended: rows, isWaiting } = await withOutcomes(sql, job, found);
+  const { ended: judged, isWaiting } = await withOutcomes(sql, job, found);
+  const rows = await reviewEnded(sql, jobNo, job, judged);
   if (rows.length === 0)
     return { job, ended: 0, sources: [], isWaiting: isWaiting && found.length === job.counts.open };
   const ended = rows.map((row) => ({

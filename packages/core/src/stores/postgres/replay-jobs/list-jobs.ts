@@ -18,7 +18,7 @@ const VIEW_COLUMNS = `
   j.letters - j.open - j.succeeded - j.failed - j.held - j.skipped AS waiting, j.outcomes,
   j.handed_out AS "handedOut", j.created_at AS "createdAt", j.finished_at AS "finishedAt", s.id AS "selectionId", s.hash, s.filter,
   s.cut_off_at AS "cutOffAt", s.subjects, s.left_out AS "leftOut", s.machine_id AS "machineId", s.action,
-  ${SEND_COLUMNS}`;
+  j.resumed_at AS "resumedAt", ${SEND_COLUMNS}`;
 const FROM =
   "FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no";
 
@@ -40,7 +40,7 @@ const WHY_OF_INSTANCE = `
        WHEN i.outcome = 'old_key' THEN NULL
        WHEN i.state = 'skipped' THEN 'the instance changed or was deleted after it was selected'
        WHEN i.outcome = 'ignored' THEN c.result -> 'warnings' ->> 0
-       WHEN i.outcome = 'failed_again' THEN (
+       WHEN i.outcome IN ('failed_again', 'became_unknown') THEN (
          SELECT 'latest failure, at ' || f.step || ': ' || f.error FROM sagascope.saga_failure f
          WHERE f.subject = i.subject AND f.machine_id = c.target ->> 'machineId')
        WHEN i.outcome = 'dead_lettered' THEN (
@@ -71,10 +71,11 @@ const itemsText = (condition: string) => `
          l.event_type AS "eventType", l.cause_title AS "causeTitle", i.state, i.outcome, i.command_id AS "commandId",
          l.reason, l.source, (${NOTES}) AS notes, i.sent_at AS "sentAt",
          ${HAS_FAILED_AGAIN} AS "hasFailedAgain", ${WITHOUT_CONSUMER} AS "withoutConsumer",
-         coalesce(c.result -> 'error' ->> 'message', c.result -> 'refusals' ->> 0, ${WHY_OF_INSTANCE}, (
+         CASE WHEN i.outcome IS DISTINCT FROM 'repaired_elsewhere' THEN coalesce(c.result -> 'error' ->> 'message',
+           CASE WHEN i.outcome IS DISTINCT FROM 'dead_lettered' THEN c.result -> 'refusals' ->> 0 END, ${WHY_OF_INSTANCE}, (
            SELECT o.errors -> -1 ->> 'message' FROM sagascope.dead_letter_occurrence o
            WHERE (i.outcome = 'dead_lettered' OR ${HAS_FAILED_AGAIN}) AND o.letter_id = i.letter_id AND o.at >= c.requested_at
-           ORDER BY o.number LIMIT 1)) AS why
+           ORDER BY o.number LIMIT 1)) END AS why
   FROM sagascope.replay_item i
   LEFT JOIN sagascope.dead_letter l ON l.id = i.letter_id
   LEFT JOIN sagascope.operator_command c ON c.id = i.command_id
@@ -127,6 +128,8 @@ export interface ReplayJobView extends JobSends {
   readonly handedOut: number;
   readonly outcomes: Readonly<Record<string, number>>;
   readonly createdAt: Date;
+  /** Absent from a console before 0.7. */
+  readonly resumedAt?: Date | null;
   readonly finishedAt: Date | null;
   readonly selectionId: string;
   readonly hash: string;

@@ -29,7 +29,7 @@ export async function writeJob(
   await sql.query("write replay job", WRITE_JOB, [
     jobNo,
     decision.state,
-    decision.why ?? job.why ?? null,
+    decision.state === "done" ? null : (decision.why ?? job.why ?? null),
     decision.canaryPassed,
     counts.open,
     counts.succeeded,
