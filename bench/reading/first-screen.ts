@@ -1,6 +1,6 @@
 /**
  * Counts the buffers that the open Incidents page reads during a large incident; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/reading/first-screen.ts [--keep] [--statements] [--refreshes 15] [CASE…]`
+ * `DATABASE_URL=… npx tsx bench/reading/first-screen.ts [--keep] [--statements] [--refreshes 10] [CASE…]`
  */
 import { parseArgs } from "node:util";
 import pg from "pg";
@@ -43,7 +43,7 @@ const { values, positionals: asked } = parseArgs({
   allowPositionals: true,
   options: { keep: flag, statements: flag, refreshes: { type: "string" } },
 });
-const refreshes = Number(values.refreshes ?? 15);
+const refreshes = Number(values.refreshes ?? 10);
 if (!(refreshes >= 1)) throw new Error("--refreshes must be at least 1");
 const unknown = asked.find((name) => !(name in CASES));
 if (unknown) throw new Error(`there is no case '${unknown}'; use ${Object.keys(CASES).join(", ")}`);

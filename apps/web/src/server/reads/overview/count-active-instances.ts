@@ -21,7 +21,8 @@ export async function countActiveInstances(prisma: PrismaClient): Promise<Active
       // Leaves out the calls in a limit's queue, and a forEach that only waits for its items.
       where: {
         status: "pending",
-        OR: [{ queue: "", dueAt: { lt: PAUSED_DUE_AT } }, { leasedBy: { not: null } }],
+        dueAt: { lt: PAUSED_DUE_AT },
+        OR: [{ queue: "" }, { leasedBy: { not: null } }],
       },
       orderBy: { machineId: "asc" },
       take: CALLS_MAX,

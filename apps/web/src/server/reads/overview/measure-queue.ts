@@ -1,4 +1,4 @@
-import { CALL_AWAITS_LIMIT, CALL_IS_IN_FLIGHT } from "@sagascope/core/internal";
+import { CALL_AWAITS_LIMIT, CALL_IS_IN_FLIGHT, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** The current backlog. */
@@ -15,22 +15,22 @@ export interface QueueState {
   readonly callsAwaitingLimit: number;
 }
 
-/** Measure the backlog by the database's clock. The tables hold only pending work, so they are small. */
+/** Measure the backlog by the database's clock. Parked calls have no lease, so they are only counted, in `effect_open_idx`. */
 export async function measureQueue(prisma: PrismaClient): Promise<QueueState> {
   const rows = await prisma.$queryRawUnsafe<QueueState[]>(`
     SELECT d.waiting, d."oldestMs", d.retrying,
       (SELECT count(*)::int FROM sagascope.timer
        WHERE due_at < clock_timestamp() + interval '5 minutes') AS "timersDueSoon",
-      c."callsUnderWay", c."callsInFlight", c."callsAwaitingLimit"
+      (SELECT count(*)::int FROM sagascope.effect WHERE status = 'pending') AS "callsUnderWay",
+      c."callsInFlight", c."callsAwaitingLimit"
     FROM (
       SELECT count(*)::int AS waiting,
         (extract(epoch FROM clock_timestamp() - min(event_at)) * 1000)::float8 AS "oldestMs",
         (count(*) FILTER (WHERE attempts > 0))::int AS retrying
       FROM sagascope.delivery) AS d, (
-      SELECT count(*)::int AS "callsUnderWay",
-        (count(*) FILTER (WHERE ${CALL_IS_IN_FLIGHT}))::int AS "callsInFlight",
+      SELECT (count(*) FILTER (WHERE ${CALL_IS_IN_FLIGHT}))::int AS "callsInFlight",
         (count(*) FILTER (WHERE ${CALL_AWAITS_LIMIT}))::int AS "callsAwaitingLimit"
-      FROM sagascope.effect WHERE status = 'pending') AS c`);
+      FROM sagascope.effect WHERE status = 'pending' AND due_at < '${PAUSED_DUE_AT}') AS c`);
   return (
     rows[0] ?? {
       waiting: 0,
