@@ -58,7 +58,7 @@ export function instancePage(page: Page) {
       kind: (name: string) =>
         page.getByRole("group", { name: "Action" }).getByRole("button", { name }),
       answer: page.getByLabel(/^Result/),
-      dryRun: page.getByRole("button", { name: /^Dry run/ }),
+      dryRun: page.getByRole("dialog").getByRole("button", { name: "Run again" }),
       step: page.getByLabel("Rewind to after"),
       event: page.getByLabel("Event", { exact: true }),
       reason: page.getByLabel(/^Reason/),

@@ -3,7 +3,6 @@ import type { Page } from "@playwright/test";
 /** One dead letter, with its dry run and its replay. */
 export function letterPage(page: Page) {
   const card = page.getByRole("region", { name: "Replay", exact: true });
-  const form = card.getByRole("region", { name: "Replay or resolve" });
   const envelope = page.getByRole("region", { name: "Envelope" });
   return {
     open: (id: string) => page.goto(`/dead-letters/${id}`),
@@ -18,10 +17,11 @@ export function letterPage(page: Page) {
       await card.getByRole("button", { name: "Run again" }).click();
       await answered;
     },
-    form,
-    reason: form.getByLabel(/^Reason/),
+    /** The dry run, and then the result of the command. */
+    outcome: card.getByRole("region", { name: "Dry run" }),
+    reason: card.getByLabel(/^Reason/),
     /** The confirm button. For a call, it follows the choice of the same name. */
-    replay: form.getByRole("button", { name: /^(Replay 1 dead letter|Retry the call)$/ }).last(),
+    replay: card.getByRole("button", { name: /^(Replay 1 dead letter|Retry the call)$/ }).last(),
     resolved: page.getByRole("main").getByText("resolved", { exact: true }),
     history: page.getByRole("region", { name: "History" }),
   };

@@ -168,7 +168,7 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   await world.release("card");
   await letter.reason.fill("the card company is back");
   await letter.replay.click();
-  await expect(letter.form).toContainText("Processed.");
+  await expect(letter.outcome).toContainText("Processed.");
   await audit.open();
   await expect(audit.row("the card company is back").first()).toBeVisible();
   await take("audit");

@@ -45,8 +45,8 @@ test.describe("keyboard-only use", () => {
       await expect(letter.verdict).toContainText("Would be retried");
       await keys.write(letter.reason, "by keys");
       await keys.press(letter.replay);
-      await expect(letter.form).toContainText("Processed.");
-      await expect(letter.form).toBeFocused();
+      await expect(letter.outcome).toContainText("Processed.");
+      await expect(letter.outcome).toBeFocused();
       await letters.open(`?q=${SUBJECT_PREFIX}`);
     });
     await test.step("another dead letter is edited and replayed", async () => {

@@ -26,7 +26,7 @@ async function act(
   await fillIn();
   await keys.press(dryRun);
   await expect(outcome).toBeFocused();
-  await expect(outcome).toContainText(name === "Resume" ? "Would retry the call" : "Would succeed");
+  await expect(outcome).toContainText(name === "Resume" ? "Would be retried" : "Would succeed");
   await keys.write(reason, "agreed on the phone");
   await keys.press(submit);
   await expect(outcome).toContainText("Done");

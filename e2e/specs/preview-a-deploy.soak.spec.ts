@@ -103,7 +103,7 @@ test("a saved deploy preview opens as a list of the affected instances, ready fo
   await dialogs.open.click();
   await dialogs.action("Terminate").click();
   await dialogs.dryRun.click();
-  await expect(dialogs.title).toContainText("2 instances");
+  await expect(dialogs.apply).toHaveText("Terminate 2 instances");
 
   await instances.open("?machine=order&preview=expired");
   await expect(page.getByText("Deploy preview not found.")).toBeVisible();

@@ -69,7 +69,7 @@ test.describe("replaying a dead letter", () => {
     await test.step("the replay is processed and the dead letter is resolved", async () => {
       await letter.reason.fill(REASON);
       await letter.replay.click();
-      await expect(letter.form).toContainText("Processed.");
+      await expect(letter.outcome).toContainText("Processed.");
       await expect(letter.resolved).toBeVisible();
       await expect(letter.history).toContainText(REASON);
       expect((await commandLine.showLetter(id)).resolvedAt).not.toBeNull();

@@ -19,10 +19,8 @@ test("an operator resumes the listed instances in bulk, after running a dry run 
   await bulk.open.click();
   await bulk.action("Resume").click();
   await bulk.dryRun.click();
-  await expect(bulk.title).toHaveText("Dry run: Resume 3 instances");
-  await expect(bulk.rows.filter({ hasText: "would" })).toHaveCount(ORDERS.length);
+  await expect(bulk.dryRunReport).toContainText(`would be resumed${ORDERS.length}`);
 
-  await bulk.review.click();
   await expect(bulk.apply).toBeDisabled();
   await bulk.advanced.click();
   await bulk.canary.fill("1");

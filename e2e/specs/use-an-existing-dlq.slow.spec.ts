@@ -96,7 +96,7 @@ test("the console imports the example's RabbitMQ dead-letter queue, and an opera
     await letter.replay.click();
     await fixed.prints("billed order 42");
     await expect(letter.verdict).toContainText(/^(Sent|Not seen again)/);
-    await expect(letter.history).toContainText("replayed it: sent");
+    await expect(letter.history).toContainText("chose “Replay”: sent");
     await expect(letter.history).toContainText("billing accepts francs now");
   } finally {
     await Promise.all(stops.map((stop) => stop()));

@@ -5,7 +5,7 @@ export function MissingPermission(props: {
   readonly roleName: string | undefined;
   /** What the missing controls do, to complete "The role may not …". */
   readonly action: string;
-  readonly className: string;
+  readonly className?: string;
 }) {
   const { roleName, action, className } = props;
   const role = roleName === undefined ? "Your role" : `The role ${roleName}`;

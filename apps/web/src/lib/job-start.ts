@@ -35,3 +35,10 @@ export function parseJobPacing(pace: {
     ...(rate === undefined ? {} : { ratePerSecond: rate }),
   };
 }
+
+/** The number of a job's items that have finished, with any outcome. */
+export function countFinishedItems(
+  job: Readonly<Record<"letters" | "open" | "waiting", number>>,
+): number {
+  return job.letters - job.open - job.waiting;
+}

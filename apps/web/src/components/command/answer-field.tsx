@@ -1,26 +1,17 @@
 import type { Answer } from "@sagascope/core";
+import { ANSWER_WORDS } from "@sagascope/core/internal/words";
 import { sentence } from "@/lib/sentence.ts";
 import { RadioGroup } from "@/ui/radio-group.tsx";
 
-/** The answers to "Did it take effect?". */
-export const ANSWER_LABELS = {
-  kept: "Yes, keep it",
-  undone: "Yes, and it was undone by hand",
-  "no-effect": "No, it had no effect",
-} as const satisfies Record<Answer, string>;
-
-/** An answer's label where that question is not asked: `Keep it`. */
+/** An answer's label where "Did it take effect?" is not asked: `Keep it`. */
 export function withoutYes(label: string): string {
   return sentence(label.replace(/^Yes, (and )?/, ""));
 }
 
-const OPTIONS = [
-  ...(Object.keys(ANSWER_LABELS) as Answer[]).map((value) => ({
-    value,
-    label: ANSWER_LABELS[value],
-  })),
-  { value: "none", label: "Do not record an answer" } as const,
-];
+export const ANSWERS = (Object.keys(ANSWER_WORDS) as Answer[]).map((value) => ({
+  value,
+  label: ANSWER_WORDS[value].label,
+}));
 
 /** The optional answer of a resolution or a skipped compensation. */
 export function AnswerField(props: {
@@ -28,10 +19,10 @@ export function AnswerField(props: {
   readonly onChange: (answer: Answer | undefined) => void;
 }) {
   return (
-    <RadioGroup
+    <RadioGroup<Answer | "none">
       label="Did the step take effect?"
       value={props.value ?? "none"}
-      options={OPTIONS}
+      options={[...ANSWERS, { value: "none", label: "Do not record an answer" }]}
       onChange={(value) => props.onChange(value === "none" ? undefined : value)}
     />
   );

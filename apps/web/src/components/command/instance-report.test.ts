@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { factLines } from "./report-facts.ts";
 import { checksOf, type Report } from "./report-format.ts";
-import { instanceVerdict } from "./verdict.ts";
+import { verdictOf } from "./verdict.ts";
 
 const report = (more: Partial<Report> = {}): Report => ({
   kind: "send",
@@ -26,28 +26,28 @@ const report = (more: Partial<Report> = {}): Report => ({
   ...more,
 });
 
-describe("instanceVerdict", () => {
+describe("verdictOf", () => {
   it("describes what would happen for a dry run, and what happened for a real run", () => {
     const move = {
       before: { revision: 1, states: ["a"] },
       after: { states: ["b"], status: "done" as const },
     };
-    expect(instanceVerdict(report(move))).toMatchObject({
+    expect(verdictOf(report(move))).toMatchObject({
       title: "Would succeed",
       detail: "From a to b, and is done.",
     });
-    expect(instanceVerdict(report({ ...move, dryRun: false })).title).toBe("Done");
+    expect(verdictOf(report({ ...move, dryRun: false })).title).toBe("Done");
     const ended = {
       ...move,
       kind: "cancel" as const,
       after: { states: ["a"], status: "cancelled" as const },
     };
-    expect(instanceVerdict(report(ended)).detail).toBe("It ends in a, without compensation.");
+    expect(verdictOf(report(ended)).detail).toBe("It ends in a, without compensation.");
   });
 
   it("gives the reason for a refusal", () => {
     const refused = report({ outcome: "refused", refusals: ["nothing has failed"] });
-    expect(instanceVerdict(refused)).toMatchObject({ detail: "Nothing has failed", tone: "red" });
+    expect(verdictOf(refused)).toMatchObject({ detail: "Nothing has failed", tone: "red" });
   });
 });
 

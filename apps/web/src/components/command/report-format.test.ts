@@ -7,7 +7,7 @@ import {
   type Report,
   stateChangeOf,
 } from "./report-format.ts";
-import { letterVerdict } from "./verdict.ts";
+import { verdictOf } from "./verdict.ts";
 
 const REPORT: Report = {
   letterId: "l-1",
@@ -26,7 +26,7 @@ const REPORT: Report = {
   branches: [],
 };
 
-describe("letterVerdict", () => {
+describe("verdictOf", () => {
   it.each([
     ["processed", "Would be processed", "Processed", "green"],
     ["retrying", "Would be retried", "Retrying", "teal"],
@@ -37,18 +37,18 @@ describe("letterVerdict", () => {
   ] as const)(
     "gives the outcome %s one title for a dry run and another for a real replay",
     (outcome, dry, real, tone) => {
-      expect(letterVerdict({ ...REPORT, outcome })).toMatchObject({ title: dry, tone });
-      expect(letterVerdict({ ...REPORT, outcome, dryRun: false }).title).toBe(real);
+      expect(verdictOf({ ...REPORT, outcome })).toMatchObject({ title: dry, tone });
+      expect(verdictOf({ ...REPORT, outcome, dryRun: false }).title).toBe(real);
     },
   );
 
   it("shows the error of a step that would fail again, and the reasons for a refusal", () => {
     const error = { name: "TypeError", message: "x is undefined" };
-    expect(letterVerdict({ ...REPORT, outcome: "dead_lettered", error }).detail).toBe(
+    expect(verdictOf({ ...REPORT, outcome: "dead_lettered", error }).detail).toBe(
       "TypeError: x is undefined",
     );
     const refusals = ["a reason is required", "the original was not kept"];
-    expect(letterVerdict({ ...REPORT, outcome: "refused", refusals }).detail).toBe(
+    expect(verdictOf({ ...REPORT, outcome: "refused", refusals }).detail).toBe(
       "A reason is required; the original was not kept",
     );
   });

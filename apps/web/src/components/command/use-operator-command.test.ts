@@ -22,9 +22,9 @@ describe.each([REPLAY, RESUME])("confirming a $kind", (order) => {
 
   it.each([
     ["Choose a step.", { order: "Choose a step." }],
-    ["Run a dry run first.", { dry: IDLE }],
+    ["Waiting for the dry run.", { dry: IDLE }],
     ["Run a dry run first.", { dry: { ...IDLE, order } }],
-    ["Run a dry run first.", { dry: ran({ ...REPLAY, force: true }) }],
+    ["Waiting for the dry run.", { dry: ran({ ...REPLAY, force: true }) }],
     ["The dry run was refused.", { dry: ran(order, "refused") }],
     ["Waiting for the dry run.", { dry: { ...ran(order), isRunning: true } }],
     ["Enter a reason.", { reason: " \n" }],

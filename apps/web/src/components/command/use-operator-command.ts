@@ -2,43 +2,32 @@ import type { Chart } from "@sagascope/core/charts";
 import type { Seen } from "@sagascope/core/internal";
 import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useState } from "react";
-import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
-import type { Verdict } from "@/ui/verdict-banner.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
 import { labelReport } from "./label-report.ts";
 import { isInstanceOrder, needsDryRun, type Order, type OrderRequest } from "./order.ts";
-import type { Report } from "./report-format.ts";
 import { type Run, useRun } from "./use-run.ts";
 
 interface CommandOptions {
-  readonly verdictOf: (report: Report) => Verdict;
   /** The target's chart. If it is a saga's, reports name its steps instead of its generated states. */
   readonly chart: Chart | undefined;
   /** Submits the real run in place of the form, if its outcome has to outlive the form. */
   readonly submit?: (request: OrderRequest) => void;
-  /** Why the order cannot be confirmed while it differs from that of the last dry run. */
-  readonly staleHint?: string;
   /** Holds the reason in place of the form, if it has to outlive the form. */
   readonly draft?: Pick<OperatorCommand, "reason" | "setReason">;
 }
 
-export interface OperatorCommand extends Pick<CommandOptions, "verdictOf"> {
+export interface OperatorCommand {
   readonly dry: Run;
   readonly real: Run;
-  /** Whether the last dry run was of the current order. */
-  readonly isFresh: boolean;
   readonly reason: string;
   readonly setReason: (reason: string) => void;
   /** Why the order cannot be confirmed; undefined if it can. */
   readonly obstacle: string | undefined;
-  /** Starts a dry run, by default of the current order. */
-  readonly dryRun: (order?: Order | string) => void;
+  readonly dryRun: (order: Order) => void;
   readonly confirm: () => void;
   /** Forgets a real run that has ended, together with the dry run that it has used up. */
   readonly clear: () => void;
-  /** Props of the element that shows the outcome. It takes the focus when the confirm button is disabled. */
-  readonly outcomeProps: ReturnType<typeof useFocusFallback<HTMLElement>>[0];
-  readonly focusOutcome: () => void;
+  readonly forgetDryRun: () => void;
 }
 
 /**
@@ -48,7 +37,7 @@ export interface OperatorCommand extends Pick<CommandOptions, "verdictOf"> {
  */
 export function useOperatorCommand(
   order: Order | string,
-  { verdictOf, chart: own, staleHint, submit, draft }: CommandOptions,
+  { chart: own, submit, draft }: CommandOptions,
 ): OperatorCommand {
   const dry = useRun();
   const real = useRun();
@@ -57,8 +46,7 @@ export function useOperatorCommand(
   const chart = cause ? ofCause : own;
   const [typed, setTyped] = useState("");
   const { reason, setReason } = draft ?? { reason: typed, setReason: setTyped };
-  const [outcomeProps, focusOutcome] = useFocusFallback();
-  const obstacle = obstacleOf({ order, dry, real, reason, staleHint });
+  const obstacle = obstacleOf({ order, dry, real, reason });
   const clear = (): void => {
     if (real.isRunning) return;
     if (real.answer) dry.reset();
@@ -67,22 +55,14 @@ export function useOperatorCommand(
   return {
     dry: labelled(dry, chart),
     real: labelled(real, chart),
-    isFresh: isRunOf(dry, order),
     reason,
     setReason,
     obstacle,
-    verdictOf,
-    outcomeProps,
-    focusOutcome,
     clear,
-    dryRun: (wanted = order) => {
-      if (typeof wanted === "string" || !needsDryRun(wanted)) return;
-      if (isInstanceOrder(wanted) || seenBy(dry, wanted)) clear();
-      dry.submit({ order: wanted, dryRun: true });
-    },
+    forgetDryRun: dry.reset,
+    dryRun: (wanted) => dry.submit({ order: wanted, dryRun: true }),
     confirm: () => {
       if (typeof order === "string" || obstacle !== undefined) return;
-      focusOutcome();
       (submit ?? real.submit)({
         order,
         dryRun: false,
@@ -101,16 +81,15 @@ export function obstacleOf(form: {
   readonly dry: Run;
   readonly real: Run;
   readonly reason: string;
-  readonly staleHint?: string | undefined;
 }): string | undefined {
-  const { order, dry, real, reason, staleHint } = form;
+  const { order, dry, real, reason } = form;
   if (real.isRunning) return "In progress.";
   if (typeof order === "string") return order;
   // The real run has changed the facts that the dry run saw, or has found them changed.
   if (seenBy(dry, order) && real.answer) return "Run a dry run first.";
   if (needsDryRun(order)) {
-    if (dry.isRunning) return "Waiting for the dry run.";
-    if (!isRunOf(dry, order)) return staleHint ?? "Run a dry run first.";
+    if (dry.isRunning || !isRunOf(dry, order))
+      return real.order ? "Run a dry run first." : "Waiting for the dry run.";
     const outcome = dry.answer?.report?.outcome;
     // An action is bound to the revision that its dry run saw, so repeating it takes a new dry run.
     const isUsed = isInstanceOrder(order) && real.answer !== undefined;

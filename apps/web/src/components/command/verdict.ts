@@ -1,5 +1,5 @@
-import { checkCodeOf, isLookupOutcome, LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
-import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
+import { checkCodeOf } from "@sagascope/core/internal/reasons";
+import { type OperatorAction, outcomeWords, type Standing } from "@sagascope/core/internal/words";
 import { sentence } from "@/lib/sentence.ts";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
 import {
@@ -30,120 +30,30 @@ export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "re
   return verdict;
 }
 
-const LOOKUP_VERDICTS = {
-  found_applied: { title: "It took effect", tone: "green", glyph: "st-done" },
-  found_refused: { title: "It had no effect", tone: "green", glyph: "st-done" },
-  found_pending: { title: "Not settled yet", tone: "amber", glyph: "alert" },
-  found_nothing: { title: "Not found", tone: "amber", glyph: "alert" },
-} as const satisfies Record<keyof typeof LOOKUP_TEXTS, Omit<Verdict, "detail">>;
+export const STANDING_STYLES = {
+  success: { tone: "green", glyph: "st-done" },
+  progress: { tone: "teal", glyph: "call" },
+  neutral: { tone: "plain", glyph: "info" },
+  warning: { tone: "amber", glyph: "alert" },
+  failure: { tone: "red", glyph: "st-failed" },
+} as const satisfies Record<Standing, Partial<Verdict>>;
 
-/** Summarizes a report by what becomes of the dead letter. */
-export function letterVerdict(report: Report): Verdict {
-  const { dryRun, outcome } = report;
-  const pick = (dry: string, real: string) => (dryRun ? dry : real);
-  if (isLookupOutcome(outcome))
-    return { ...LOOKUP_VERDICTS[outcome], detail: `${sentence(LOOKUP_TEXTS[outcome])}.` };
-  const isAnswer = report.checks.some((check) => checkCodeOf(check) === "answer");
-  // The answer about an expired key comes with a call.
-  if (outcome === "processed" && isAnswer && report.effects.length === 0)
-    return {
-      title: pick("Would record the answer", "Answer recorded"),
-      detail: "No service is called.",
-      tone: "green",
-      glyph: "st-done",
-    };
-  if (outcome === "processed" && report.delivery) return sentVerdict(dryRun, report.delivery);
-  if (runsCompensation(report) && (outcome === "retrying" || outcome === "processed"))
-    return compensationVerdict(report);
-  switch (outcome) {
-    case "processed":
-      return {
-        title: pick("Would be processed", "Processed"),
-        detail: pick(
-          report.machineId === undefined
-            ? "It can be delivered. The dry run does not predict what its consumer will do."
-            : "Checked against the current chart and snapshot. Services were not called.",
-          "The dead letter is resolved.",
-        ),
-        tone: "green",
-        glyph: "st-done",
-      };
-    case "retrying":
-      return {
-        title: pick("Would be retried", "Retrying"),
-        detail: pick(
-          `${calledServices(report)} would be called. The next step depends on its result.`,
-          `${calledServices(report)} is being called. The outcome appears here.`,
-        ),
-        tone: "teal",
-        glyph: "call",
-      };
-    case "requested":
-      return {
-        title: pick("Would request the compensation", "Compensation requested"),
-        detail: `${report.publications[0]?.type} ${pick("would be", "was")} published to undo the step. If it has a success reply, the dead letter stays open until that arrives.`,
-        tone: "teal",
-        glyph: "call",
-      };
-    case "pending":
-      return {
-        title: "Pending at its provider",
-        detail:
-          "The provider has accepted the call, and will finish it later. Its lookup is asked until it decides.",
-        tone: "teal",
-        glyph: "st-waiting",
-      };
-    case "duplicate":
-      return {
-        title: pick("Would change nothing", "Changed nothing"),
-        detail: "This envelope was processed before.",
-        tone: "plain",
-        glyph: "info",
-      };
-    case "ignored":
-      return {
-        title: pick("Would be ignored", "Ignored"),
-        detail: "The chart has no transition for it in this state. The dead letter stays open.",
-        tone: "amber",
-        glyph: "alert",
-      };
-    case "failed":
-    case "dead_lettered":
-      return {
-        title: pick("Would fail again", "Failed again"),
-        detail: report.error
-          ? `${report.error.name}: ${report.error.message}`
-          : pick("The dead letter would stay open.", "The dead letter stays open."),
-        tone: "red",
-        glyph: "st-failed",
-      };
-    case "cancelled":
-      return {
-        title: "Cancelled",
-        detail:
-          "The call was cancelled before the service responded: the instance left the state, or an operator cancelled it.",
-        tone: "amber",
-        glyph: "alert",
-      };
-    case "unknown":
-      return {
-        title: "Outcome unknown",
-        detail: sentence(report.error?.message ?? "the message may have arrived"),
-        tone: "amber",
-        glyph: "alert",
-      };
-    case "old_key":
-    case "refused":
-      return (
-        // A dialog's dry run names no facts, so its `target` check can fail only for another reason.
-        (dryRun ? undefined : changedVerdict(report)) ?? {
-          title: pick("Would be refused", "Refused"),
-          detail: sentence(report.refusals.join("; ")) || "No reason was given.",
-          tone: "red",
-          glyph: "st-unreachable",
-        }
-      );
-  }
+/** Summarizes a report by what becomes of its instance or dead letter. */
+export function verdictOf(report: Report): Verdict {
+  const { dryRun, kind, error, refusals } = report;
+  // A dialog's dry run names no facts, so its `target` check can fail only for another reason.
+  const changed = dryRun || refusals.length === 0 ? undefined : changedVerdict(report);
+  if (changed) return changed;
+  const action = actionOf(report);
+  // The end of a backoff only starts an attempt.
+  const isAttempt = kind === "retry" && action === "instance" && report.outcome === "processed";
+  const outcome = isAttempt ? "retrying" : report.outcome;
+  const { text, standing, explanation } = outcomeWords(outcome, action, dryRun);
+  const detail =
+    sentence(refusals.join("; ")) ||
+    (error && `${error.name}: ${error.message}`) ||
+    (explanation ? `${sentence(explanation)}.` : detailOf({ ...report, outcome }, action));
+  return { title: sentence(text), detail, ...STANDING_STYLES[standing] };
 }
 
 /** The verdict for a command that named facts which have changed since; undefined for any other. */
@@ -154,120 +64,37 @@ export function changedVerdict(report: Report): Verdict | undefined {
   return { title, detail: `${sentence(change)}.`, tone: "amber", glyph: "alert" };
 }
 
-function compensationVerdict(report: Report): Verdict {
-  if (report.outcome === "processed") {
-    return {
-      title: "Undone",
-      detail: "The compensation succeeded. The dead letter is resolved.",
-      tone: "green",
-      glyph: "st-done",
-    };
-  }
-  return {
-    title: report.dryRun ? "Would undo the step" : "Undoing the step",
-    detail: `${calledServices(report)} ${report.dryRun ? "would be" : "is being"} called to undo the step. The step itself is not retried.`,
-    tone: "teal",
-    glyph: "call",
-  };
+function actionOf(report: Report): OperatorAction | "instance" {
+  const { kind, delivery, checks, effects } = report;
+  if (kind !== undefined) return asksOnly(report) ? "ask-now" : "instance";
+  if (delivery) return delivery.kind === "put-back" ? "put-back" : "resend";
+  // The answer about an expired key comes with a call.
+  if (effects.length === 0 && checks.some((one) => checkCodeOf(one) === "answer")) return "answer";
+  return runsCompensation(report) ? "undo" : "replay";
 }
 
-/**
- * The verdict for sending an imported message. It says only that the message was sent, because the broker's
- * confirmation does not mean that the other service handled it.
- */
-function sentVerdict(
-  dryRun: boolean,
-  { kind, destination }: NonNullable<Report["delivery"]>,
-): Verdict {
-  const sent = { tone: "green", glyph: "st-done" } as const;
-  if (kind === "put-back")
-    return { ...sent, title: "Put back", detail: `The message is in ${destination} again.` };
-  return dryRun
-    ? {
-        ...sent,
-        title: "Would be sent",
-        detail: "The dry run cannot predict what the other service’s handler will do.",
-      }
-    : {
-        ...SEND_STATUS_STYLES.sent,
-        title: "Sent",
-        detail: `The broker confirmed the message for ${destination}. If it fails again, it is imported again.`,
-      };
-}
-
-function calledServices({ effects }: Report): string {
-  return effects.map(({ src }) => src).join(", ") || "The service";
-}
-
-/** Summarizes a report by what becomes of the instance. */
-export function instanceVerdict(report: Report): Verdict {
-  const { dryRun, outcome } = report;
-  const say = (dry: string, real: string) => (dryRun ? dry : real);
-  const unchanged = say("Nothing would be changed.", "Nothing was changed.");
-  if (outcome === "processed" && asksOnly(report))
-    return {
-      title: say("Would ask the provider", "Asked the provider"),
-      detail: "The call stays pending unless the provider has finished it.",
-      tone: "green",
-      glyph: "search",
-    };
-  if (report.kind === "retry" && report.outcome === "processed")
-    return {
-      title: say("Would retry", "Retrying"),
-      detail: "The backoff ends. Whether the attempt succeeds depends on the service.",
-      tone: "teal",
-      glyph: "replay",
-    };
-  switch (outcome) {
-    case "processed":
-      return {
-        title: say("Would succeed", "Done"),
-        detail: describeTransition(report),
-        tone: "green",
-        glyph: "st-done",
-      };
-    case "retrying":
-      return {
-        title: say("Would retry the call", "Retrying the call"),
-        detail: `${calledServices(report)} ${say("would be called; the next step depends on its result.", "is being called; the outcome appears here.")}`,
-        tone: "teal",
-        glyph: "call",
-      };
-    case "ignored":
-      return {
-        title: say("Would change nothing", "Changed nothing"),
-        detail: "The chart has no transition for it in this state.",
-        tone: "amber",
-        glyph: "alert",
-      };
-    case "dead_lettered":
-      return {
-        title: say("Would fail", "Failed"),
-        // The report does not say whether the dead letter is new or has reopened.
-        detail:
-          describeError(report) ??
-          say("It would have an open dead letter.", "Its dead letter is open."),
-        tone: "red",
-        glyph: "st-dead",
-      };
-    case "cancelled":
-      return {
-        title: "Call cancelled",
-        detail:
-          "The instance left the state, or an operator cancelled the call, before the service responded.",
-        tone: "amber",
-        glyph: "alert",
-      };
-    case "failed":
-      return {
-        title: say("Would fail", "Failed"),
-        detail: describeError(report) ?? unchanged,
-        tone: "red",
-        glyph: "st-failed",
-      };
-    default:
-      return letterVerdict(report);
-  }
+function detailOf(report: Report, action: ReturnType<typeof actionOf>): string {
+  const { dryRun, outcome, delivery, effects, publications } = report;
+  const called = `${effects.map(({ src }) => src).join(", ") || "The service"} ${dryRun ? "would be" : "is being"} called`;
+  if (outcome === "retrying")
+    return action === "undo"
+      ? `${called} to undo the step. The step itself is not retried.`
+      : `${called}. The next step depends on its result.`;
+  if (outcome === "requested")
+    return `${publications[0]?.type} ${dryRun ? "would be" : "was"} published to undo the step. If it has a success reply, the dead letter stays open until that arrives.`;
+  if (outcome !== "processed") return `Its dead letter ${dryRun ? "would be" : "is"} open.`;
+  if (action === "instance") return describeTransition(report);
+  if (action === "ask-now") return "The call stays pending unless the provider has finished it.";
+  if (action === "answer") return "No service is called.";
+  if (action === "put-back") return `The message is in ${delivery?.destination} again.`;
+  if (!dryRun)
+    return delivery
+      ? `The broker confirmed the message for ${delivery.destination}. If it fails again, it is imported again.`
+      : "The dead letter is resolved.";
+  if (delivery) return "The dry run cannot predict what the other service’s handler will do.";
+  return report.machineId === undefined
+    ? "It can be delivered. The dry run does not predict what its consumer will do."
+    : "Checked against the current chart and snapshot. Services were not called.";
 }
 
 function describeTransition({ kind, checks, before, after }: Report): string {
@@ -291,8 +118,4 @@ function describeTransition({ kind, checks, before, after }: Report): string {
 /** Quotes labels of several words, which would otherwise read as part of the sentence. */
 function statesText(states: readonly string[]): string {
   return states.map((state) => (state.includes(" ") ? `“${state}”` : state)).join(", ");
-}
-
-function describeError({ error }: Report): string | undefined {
-  return error && `${error.name}: ${error.message}`;
 }

@@ -143,7 +143,7 @@ it("withdraws the dry run of a paused pivot when its result changes, and runs it
   const prediction = /Would continue as if ship had returned this result/;
   await screen.findByText(prediction);
   fireEvent.change(screen.getByLabelText(/^Result/), { target: { value: '{"id":' } });
-  screen.getByText("Needs a valid result.");
+  expect(screen.getByRole("region", { name: "Dry run" }).textContent).toContain("not valid JSON");
   fireEvent.change(screen.getByLabelText(/^Result/), { target: { value: '{"id":7}' } });
   expect(screen.queryByText(prediction)).toBeNull();
   await screen.findByText(prediction, {}, { timeout: 30_000 });

@@ -6,9 +6,13 @@ import type {
   RemainingEffect,
   SuggestedAction,
 } from "@sagascope/core/internal";
-import { FINDINGS } from "@/lib/answer-words.ts";
-import { ANSWER_LABELS, withoutYes } from "../command/answer-field.tsx";
-import type { Confirmation } from "../command/command-panel.tsx";
+import {
+  ANSWER_WORDS,
+  actionWords,
+  type OperatorAction,
+  stepPhrases,
+} from "@sagascope/core/internal/words";
+import { withoutYes } from "../command/answer-field.tsx";
 import type { Order } from "../command/order.ts";
 import { stepName } from "./cause-words.ts";
 
@@ -20,9 +24,7 @@ export interface Choice {
   readonly effect: string;
   /** What it is, with its step and item, to follow "Succeeded:". */
   readonly action: string;
-  /** Whether it calls a compensation, which can take effect although it fails. */
-  readonly isUndo?: boolean | undefined;
-  readonly confirmation: Confirmation;
+  readonly kind: OperatorAction;
   readonly order: Order;
   readonly permission: "operate" | "replay" | "resolve";
   /** Whether it may be preselected. A finding of the operator, a cancellation and a retry that was refused may not. */
@@ -30,19 +32,12 @@ export interface Choice {
   readonly needsResult: boolean;
 }
 
-type Words = Pick<Choice, "label" | "effect" | "action" | "isUndo" | "confirmation">;
-
 /** Undefined for an answer that the engine does not accept for a step that is passed over. */
 const PASS_OVER_LABELS = {
   kept: "Partly: keep that, and continue",
   undone: undefined,
   "no-effect": "No, continue without it",
 } as const satisfies Record<Answer, string | undefined>;
-
-const DUPLICATE_LABELS = {
-  ...ANSWER_LABELS,
-  kept: "Yes, keep the duplicate",
-} as const satisfies Record<Answer, string>;
 
 /**
  * The choices for a cause, best first. While a dead letter lacks its answer, they are only about that one.
@@ -71,18 +66,22 @@ export function choicesOf(
     .sort((one, other) => rank(one) - rank(other))
     .flatMap(({ action, answer }) => {
       const { kind, onlyIf, needsResult } = action;
-      const words = wordsOf(
-        action,
-        answer,
-        cause,
-        stepName(targetOf(cause, inEffect)) || "the step",
-      );
+      const words = wordsOf(action, answer, cause);
       if (words === undefined) return [];
+      const label = words[1] || actionWords(words[0]).verb;
+      const step = stepName(targetOf(cause, inEffect)) || "the step";
+      const [effect, doing] = stepPhrases(
+        words[0],
+        step,
+        answer ?? (action.isKeyExpired && "no-effect"),
+      );
       const isFinding =
         Boolean(answer ?? onlyIf ?? action.isKeyExpired) || isKnownToHaveSucceeded(cause);
       return {
-        ...words,
-        label: isKnownToHaveSucceeded(cause) ? withoutYes(words.label) : words.label,
+        kind: words[0],
+        effect,
+        action: doing,
+        label: isKnownToHaveSucceeded(cause) ? withoutYes(label) : label,
         value: `${kind} ${answer}`,
         order: orderOf(action, answer),
         permission: permissionOf(action),
@@ -165,138 +164,59 @@ function orderOf({ request, isKeyExpired }: SuggestedAction, answer: Answer | un
     : { kind: "replay", id, force: false, seen, ...(isKeyExpired && { answer: "no-effect" }) };
 }
 
-/** Undefined for an action that the repair form does not offer. */
+/** What an action is, and its label if that answers a question. Undefined for an action that the form does not offer. */
 function wordsOf(
   { kind, onlyIf, isKeyExpired }: SuggestedAction,
   answer: Answer | undefined,
   cause: DiagnosedCause,
-  step: string,
-): Words | undefined {
+): readonly [action: OperatorAction, label?: string | false] | undefined {
   const { problem } = cause;
   const unknown = problem.kind === "unknown-outcome" ? problem : undefined;
   const isQuestion = asksForFinding(cause);
-  const button = (verb: string, glyph: Confirmation["glyph"]): Confirmation => ({
-    verb,
-    glyph,
-    kind: kind === "resolve" || kind === "lookup" ? "solid" : "danger",
-  });
-  const undo = `the compensation of ${step}`;
-  const skip = button("Skip the compensation", "right");
   if (answer !== undefined) {
-    const finding = FINDINGS[answer];
-    if (kind === "pass-over") {
-      const outcome = answer === "kept" ? "stays partly done" : finding;
-      return {
-        label: (isQuestion && PASS_OVER_LABELS[answer]) || `Pass over it: the step ${outcome}`,
-        effect: `continue without ${step}, and record that the step ${outcome}`,
-        action: `passing over ${step}, which ${outcome}`,
-        confirmation: button("Pass over the step", "right"),
-      };
-    }
-    const labels = unknown?.isDuplicate ? DUPLICATE_LABELS : ANSWER_LABELS;
-    return kind === "skip"
-      ? {
-          label: `Skip it: the step ${finding}`,
-          effect: `skip ${undo}, and record that the step ${finding}`,
-          action: `skipping ${undo}, which ${finding}`,
-          confirmation: skip,
-        }
-      : {
-          label: isQuestion ? labels[answer] : `Resolve it: the step ${finding}`,
-          effect: `record that ${step} ${finding}`,
-          action: `the answer that ${step} ${finding}`,
-          confirmation: button("Record the answer", "check"),
-        };
+    const { label, finding } = ANSWER_WORDS[answer];
+    const outcome = answer === "kept" ? "stays partly done" : finding;
+    if (kind === "pass-over")
+      return [
+        kind,
+        (isQuestion && PASS_OVER_LABELS[answer]) || `Pass over it: the step ${outcome}`,
+      ];
+    if (kind === "skip") return ["skip-undo", `Skip it: the step ${finding}`];
+    if (!isQuestion) return ["answer", `Resolve it: the step ${finding}`];
+    return [
+      "answer",
+      unknown?.isDuplicate && answer === "kept" ? "Yes, keep the duplicate" : label,
+    ];
   }
-  if (kind === "skip" && problem.kind === "compensation-failed")
-    return {
-      label: skip.verb,
-      effect: `skip ${undo}`,
-      action: `skipping ${undo}`,
-      confirmation: skip,
-    };
-  if (isKeyExpired) {
-    const isUndo = problem.isCompensation === true || unknown !== undefined;
-    const what = isUndo ? undo : step;
-    return {
-      label: isUndo
-        ? "The service has no record of the compensation: send its expired key again"
-        : "No, send its expired key again",
-      effect: `record that ${what} had no effect, and retry it`,
-      action: `retrying ${what}`,
-      isUndo,
-      confirmation: button(`Retry the ${isUndo ? "compensation" : "step"}`, "replay"),
-    };
-  }
-  const cancel = button("Cancel and compensate", "st-compensated");
-  const isChosen = onlyIf !== undefined || unknown?.replayError === undefined;
+  if (kind === "skip" && problem.kind === "compensation-failed") return ["skip-undo"];
+  if (isKeyExpired)
+    return problem.isCompensation || unknown
+      ? ["retry-undo", "The service has no record of the compensation: send its expired key again"]
+      : ["retry-step", "No, send its expired key again"];
   switch (kind) {
     case "replay":
-      return unknown
-        ? {
-            label: isChosen ? undoLabelOf(unknown) : "Retry the compensation",
-            effect: isChosen ? `undo ${step}` : `retry ${undo}`,
-            action: isChosen ? `undoing ${step}` : `retrying ${undo}`,
-            isUndo: true,
-            confirmation: button(isChosen ? "Undo the step" : "Retry the compensation", "replay"),
-          }
-        : {
-            label: "Replay the dead letter",
-            effect: `replay the dead letter of ${step}`,
-            action: `replaying the dead letter of ${step}`,
-            confirmation: button("Replay the dead letter", "replay"),
-          };
-    case "lookup":
-      return {
-        label: "Ask the provider",
-        effect: `ask the provider about ${step}`,
-        action: `asking the provider about ${step}`,
-        confirmation: button("Ask the provider", "search"),
-      };
+      if (!unknown) return [kind, "Replay the dead letter"];
+      return onlyIf || unknown.replayError === undefined
+        ? ["undo", undoLabelOf(unknown)]
+        : ["retry-undo"];
     case "resolve":
-      return {
-        label: "Resolve the dead letter",
-        effect: `resolve the dead letter of ${step}`,
-        action: `the resolution of the dead letter of ${step}`,
-        confirmation: button("Resolve the dead letter", "check"),
-      };
+      return [kind, "Resolve the dead letter"];
+    case "lookup":
+    case "compensate":
+      return [kind];
     case "skip":
     case "send-reply":
-      return {
-        label: onlyIf
-          ? `${isQuestion ? "Yes," : "It was done by hand:"} continue with its result`
-          : "Continue with its result",
-        effect: `continue as if ${step} had returned this result`,
-        action: `supplying the result of ${step}`,
-        confirmation: button("Continue with its result", "right"),
-      };
+      return [
+        "supply-result",
+        onlyIf && `${isQuestion ? "Yes," : "It was done by hand:"} continue with its result`,
+      ];
     case "abandon-pivot":
-      return {
-        label: "No, cancel and compensate",
-        effect: `undo the steps before ${step}`,
-        action: `cancelling the saga at ${step}`,
-        confirmation: cancel,
-      };
-    case "compensate":
-      return {
-        label: cancel.verb,
-        effect: "cancel the saga",
-        action: "cancelling the saga",
-        confirmation: cancel,
-      };
-    case "resume": {
-      const { isCompensation } = problem;
-      const verb = `Retry the ${isCompensation ? "compensation" : "step"}`;
-      const label = isQuestion ? "Not sure: retry with the same key" : verb;
-      const what = isCompensation ? undo : step;
-      return {
-        label,
-        effect: `retry ${what}`,
-        action: `retrying ${what}`,
-        isUndo: isCompensation,
-        confirmation: button(verb, "replay"),
-      };
-    }
+      return [kind, "No, cancel and compensate"];
+    case "resume":
+      return [
+        problem.isCompensation ? "retry-undo" : "retry-step",
+        isQuestion && "Not sure: retry with the same key",
+      ];
     default:
       kind satisfies "restart" | "retry" | "ask-now" | "send" | "pass-over";
       return undefined;

@@ -1,27 +1,15 @@
 import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
-import { useEffect, useEffectEvent, useRef, useState } from "react";
-import { useKeys } from "@/lib/keys/use-keys.ts";
+import { useEffect } from "react";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
-import { useOnceFor } from "@/lib/use-once-for.ts";
 import { useMe } from "@/trpc/use-me.ts";
-import { Button } from "@/ui/button.tsx";
-import { CheckItem } from "@/ui/check-item.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { RadioGroup } from "@/ui/radio-group.tsx";
-import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { readJson } from "../command/action-form.ts";
-import { CommandPanel } from "../command/command-panel.tsx";
-import { needsDryRun, type Order } from "../command/order.ts";
-import { changeOf, checksOf, type Report } from "../command/report-format.ts";
-import { ReportView } from "../command/report-view.tsx";
-import { RunView } from "../command/run-view.tsx";
-import {
-  isRunOf,
-  type OperatorCommand,
-  useOperatorCommand,
-} from "../command/use-operator-command.ts";
-import { changedVerdict, instanceVerdict } from "../command/verdict.ts";
+import { CommandForm } from "../command/command-form.tsx";
+import type { Order } from "../command/order.ts";
+import { changeOf } from "../command/report-format.ts";
+import { useOperatorCommand } from "../command/use-operator-command.ts";
 import { MissingPermission } from "../missing-permission.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
 import { pathText, stepName } from "./cause-words.ts";
@@ -47,9 +35,6 @@ import {
 } from "./repair-draft.ts";
 import { RepairOutcome } from "./repair-outcome.tsx";
 import type { Repair } from "./use-repair.ts";
-
-/** Every dry run is recorded, so a typed result gets its own only after this long without a keystroke. */
-const TYPING_PAUSE_MS = 700;
 
 interface RepairFormProps extends Pick<Diagnosis, "inEffect"> {
   /** Undefined once nothing is left to repair. */
@@ -118,7 +103,6 @@ function Choices(
 ) {
   const { offer, draft, setDraft, isOnLetterPage = false, submit } = props;
   const { value, result = "" } = draft;
-  const reason = useRef<HTMLTextAreaElement>(null);
   const chosen = offer?.choices.find((choice) => choice.value === value);
   const predicted = chosen ?? (isOnLetterPage ? offer?.choices[0] : undefined);
   const json = readJson(result);
@@ -132,37 +116,24 @@ function Choices(
     return chosen ? orderOf(chosen) : "Choose an answer.";
   };
   const command = useOperatorCommand(wantedOrder(), {
-    verdictOf: instanceVerdict,
     chart: useSagaChart(offer?.cause.at),
-    staleHint: "Waiting for the dry run.",
     draft: { ...draft, setReason: (text) => setDraft(withReason(draft, text, offer)) },
     submit: (request) => {
-      if (offer && chosen)
-        submit(request, { action: chosen.action, place: offer.place, isUndo: chosen.isUndo });
+      if (offer && chosen) submit(request, { ...chosen, place: offer.place });
     },
   });
-  const dryRun = (): void => predicted && command.dryRun(orderOf(predicted));
-  useOnceFor(`${offer?.facts} ${predicted?.value}`, dryRun);
-  const isStale = chosen?.needsResult === true && !isRunOf(command.dry, orderOf(chosen));
-  const catchUp = useEffectEvent(() => isStale && dryRun());
-  // biome-ignore lint/correctness/useExhaustiveDependencies: every keystroke restarts the pause
-  useEffect(() => {
-    const timer = setTimeout(() => catchUp(), TYPING_PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [result]);
-  useKeys(
-    isOnLetterPage
-      ? [
-          { keys: "d", label: "dry run", group: "Dead letter", run: dryRun },
-          { keys: "r", label: "repair…", group: "Dead letter", run: () => reason.current?.focus() },
-        ]
-      : [],
-  );
   // A lone choice needs no control, unless the operator has to select it.
   const isImplied =
     offer?.choices.length === 1 && chosen?.mayBeDefault && !hasChanged(draft, offer);
   return (
-    <>
+    <CommandForm
+      command={command}
+      action={chosen?.kind}
+      predicted={predicted && orderOf(predicted)}
+      predictedLabel={chosen ? undefined : predicted?.label}
+      effect={predicted?.effect}
+      hasShortcuts={isOnLetterPage}
+    >
       {offer && <Target offer={offer} />}
       {offer && !isImplied && (
         <RadioGroup
@@ -183,40 +154,7 @@ function Choices(
           onChange={(event) => setDraft({ ...draft, result: event.target.value })}
         />
       )}
-      {predicted && (
-        <section
-          aria-label="Dry run of the repair"
-          className="overflow-hidden rounded-2 border border-line bg-surface"
-        >
-          <div className="flex items-center justify-between gap-2 border-b border-line pr-1 pl-3 text-12">
-            <h3 className="font-strong text-ink-2">
-              Dry run{chosen ? "" : ` of “${predicted.label}”`}
-            </h3>
-            <Button
-              size="sm"
-              kind="ghost"
-              glyph="flask"
-              onClick={dryRun}
-              disabled={command.dry.isRunning && !command.dry.answer}
-            >
-              Run again
-            </Button>
-          </div>
-          {isStale ? (
-            <Pending>
-              {json.kind === "json" ? "Running the dry run…" : "Needs a valid result."}
-            </Pending>
-          ) : (
-            <Prediction command={command} choice={predicted} />
-          )}
-        </section>
-      )}
-      <CommandPanel
-        command={command}
-        confirmation={(chosen ?? UNANSWERED).confirmation}
-        reasonRef={reason}
-      />
-    </>
+    </CommandForm>
   );
 }
 
@@ -248,64 +186,6 @@ function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
           </>
         )}
       </span>
-    </>
-  );
-}
-
-const UNANSWERED = { confirmation: { verb: "Confirm", glyph: "check" } } as const;
-
-/** A key's age and what its lookup does are shown even if they are no warning. */
-function isAboutKey({ code }: Report["checks"][number]): boolean {
-  return code === "key_age" || code === "lookup";
-}
-
-function Pending({ children }: { readonly children: string }) {
-  return <div className="px-3 py-4.5 text-12 text-ink-3">{children}</div>;
-}
-
-function Prediction({
-  command,
-  choice,
-}: {
-  readonly command: OperatorCommand;
-  readonly choice: Choice;
-}) {
-  const [isOpen, setIsOpen] = useState(false);
-  const { dry } = command;
-  const report = dry.answer?.report;
-  if (!needsDryRun(choice.order)) return <Pending>Nothing to predict.</Pending>;
-  if (dry.order === undefined || (dry.isRunning && !dry.answer))
-    return <Pending>{dry.order ? "Running the dry run…" : "Nothing to predict."}</Pending>;
-  if (report === undefined) return <RunView command={command} run="dry" />;
-  const verdict = changedVerdict(report) ?? instanceVerdict(report);
-  const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");
-  const first = calls ? `Calls ${calls}.` : "Makes no call of its own.";
-  // The report covers one transition of one saga.
-  const movesSaga = "kind" in report && report.kind !== "retry";
-  const next = movesSaga
-    ? " The remaining steps or compensations follow, also in a parent saga."
-    : "";
-  const detail = choice.order.kind === "lookup" ? "Sends nothing but the question." : first + next;
-  const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
-  const checks = report.checks.filter((check) => !check.ok || isAboutKey(check));
-  const warnings = checksOf({ ...report, checks }).filter(({ kind }) => kind !== "refusal");
-  return (
-    <>
-      <VerdictBanner
-        className="px-3 py-1.5!"
-        verdict={isAccepted ? { ...verdict, title: `Would ${choice.effect}`, detail } : verdict}
-      />
-      {warnings.length > 0 && !isOpen && (
-        <ul className="px-3 pt-1.5 text-12 wrap-anywhere">
-          {warnings.map((line) => (
-            <CheckItem key={line.text} line={line} />
-          ))}
-        </ul>
-      )}
-      <details open={isOpen} onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
-        <summary className="cursor-pointer px-3 py-1 text-12 text-ink-2">Full report</summary>
-        {isOpen && <ReportView report={report} />}
-      </details>
     </>
   );
 }

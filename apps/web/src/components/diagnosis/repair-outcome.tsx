@@ -2,9 +2,9 @@ import type { PathLevel } from "@sagascope/core/internal";
 import { isLookupOutcome } from "@sagascope/core/internal/reasons";
 import { Note } from "@/ui/note.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
-import { CommandResult } from "../command/command-panel.tsx";
+import { CommandResult } from "../command/command-result.tsx";
 import type { Report } from "../command/report-format.ts";
-import { instanceVerdict } from "../command/verdict.ts";
+import { verdictOf } from "../command/verdict.ts";
 import { stepName } from "./cause-words.ts";
 import type { Repair } from "./use-repair.ts";
 
@@ -25,17 +25,19 @@ export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Re
   return (
     <>
       <CommandResult
-        command={{ real: run, verdictOf: outcomeVerdict }}
+        run={run}
+        verdictOf={outcomeVerdict}
         action={isLookupOutcome(run.answer?.report?.outcome ?? "") ? undefined : intent?.action}
-        resolvedTitle={`Recorded: ${intent?.action}.`}
       />
-      {status === "failed" && intent?.isUndo && hasCalled && (
-        <p className="text-12 text-ink-2">
-          The service may have undone the step despite this error. A retry has the same key, which
-          protects it while the service remembers that key. Check the service before you undo the
-          step by hand.
-        </p>
-      )}
+      {status === "failed" &&
+        (intent?.kind === "undo" || intent?.kind === "retry-undo") &&
+        hasCalled && (
+          <p className="text-12 text-ink-2">
+            The service may have undone the step despite this error. A retry has the same key, which
+            protects it while the service remembers that key. Check the service before you undo the
+            step by hand.
+          </p>
+        )}
     </>
   );
 }
@@ -50,7 +52,7 @@ function isSameStep(place: PathLevel): (other: PathLevel) => boolean {
 }
 
 function outcomeVerdict(report: Report): Verdict {
-  const verdict = instanceVerdict(report);
+  const verdict = verdictOf(report);
   if (isLookupOutcome(report.outcome) || report.outcome === "pending") return verdict;
   if (report.outcome === "dead_lettered") return { ...verdict, title: "Did not succeed" };
   if (verdict.tone === "green") return { ...verdict, title: "Succeeded", detail: "" };

@@ -20,7 +20,7 @@ export interface Repair {
 }
 
 /** What a repair was for. */
-export interface RepairIntent extends Pick<Choice, "action" | "isUndo"> {
+export interface RepairIntent extends Pick<Choice, "action" | "kind"> {
   readonly place: PathLevel;
 }
 

@@ -37,6 +37,7 @@ describe("BulkDryRunPane", () => {
     renderWithMockServer(
       <BulkDryRunPane selection={SELECTION} dryRunJob={job} error={undefined} onAgain={() => {}} />,
       {
+        "replayJobs.wouldSucceed": () => 0,
         "replayJobs.summary": () => ({ letters: 3, warnings, moreWarnings: 0, covered: 1 }),
       },
     );

@@ -1,18 +1,16 @@
 import { useQuery } from "@tanstack/react-query";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { countFinishedItems } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
-import { countFinishedItems } from "@/lib/replay-outcomes.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { Button, ButtonLink } from "@/ui/button.tsx";
+import { ButtonLink } from "@/ui/button.tsx";
 import { DryRunWarnings } from "@/ui/dry-run-warnings.tsx";
-import { Glyph } from "@/ui/glyph.tsx";
-import { Distribution } from "@/ui/meter.tsx";
 import { Note } from "@/ui/note.tsx";
-import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Time } from "@/ui/time.tsx";
+import { DryRunSection } from "../command/form-frame.tsx";
 import {
   type Job,
   type JobSelection,
@@ -24,7 +22,8 @@ import { ImportedNote } from "./imported-note.tsx";
 import { itemNoun } from "./instance-job-format.ts";
 import { itemDetails } from "./job-format.ts";
 import { actionOf } from "./job-words.ts";
-import { ReplaySucceeded } from "./replay-succeeded.tsx";
+import { SucceededOffer } from "./next-job.tsx";
+import { ShareList } from "./share-list.tsx";
 
 const REASONS_SHOWN = 5;
 const ITEMS_SAMPLED = 100;
@@ -41,48 +40,40 @@ export function BulkDryRunPane(props: {
   const isReplay = selection.kind === "replay";
   const deliveryWarning = isReplay && relayDeliveryWarning(selection);
   return (
-    <section
-      aria-label="Dry run"
-      className="min-w-0 border-line bg-surface-2 px-5 py-4 max-narrow:border-t narrow:border-l"
+    <DryRunSection
+      heading={
+        <>Dry run {dryRunJob && <Time at={dryRunJob.createdAt} className="font-normal" />}</>
+      }
+      onAgain={error || (dryRunJob && dryRunJob.state !== "running") ? onAgain : undefined}
     >
-      <header className="mb-2.5 flex items-center gap-2">
-        <Glyph name="flask" size="sm" className="text-ink-2" />
-        <h3 className="text-13 font-semibold">Dry run</h3>
-        <span className="ml-auto text-12 text-ink-3">
-          {dryRunJob && <Time at={dryRunJob.createdAt} />}
-        </span>
-        {dryRunJob && (
-          <Button size="sm" onClick={onAgain} disabled={dryRunJob.state === "running"}>
-            Run again
-          </Button>
-        )}
-      </header>
-      {error !== null && error !== undefined && (
-        <Note kind="bad" className="mb-2.5" title="The dry run could not be started.">
-          {sentence(messageOf(error))}. Nothing was changed.
-        </Note>
-      )}
-      {dryRunJob ? (
-        <Outcomes job={dryRunJob} reasons={selection.reasons} />
-      ) : (
-        <p className="text-12 text-ink-3">
-          {selection.letters === 0 ? "The selection is empty." : "Waiting for a worker…"}
-        </p>
-      )}
-      {isReplay &&
-        actionOf(selection) !== "undo" &&
-        reasonWarnings(selection).map((warning) => (
-          <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
-            {warning}
+      <div className="px-3.5 py-2.5">
+        {error !== null && error !== undefined && (
+          <Note kind="bad" className="mb-2.5" title="The dry run could not be started.">
+            {sentence(messageOf(error))}. Nothing was changed.
           </Note>
-        ))}
-      {deliveryWarning && (
-        <Note kind="info" className="mt-3">
-          {deliveryWarning}
-        </Note>
-      )}
-      {isReplay && <ImportedNote kinds={selection.kinds} />}
-    </section>
+        )}
+        {dryRunJob ? (
+          <Outcomes job={dryRunJob} reasons={selection.reasons} />
+        ) : (
+          <p className="text-12 text-ink-3">
+            {selection.letters === 0 ? "The selection is empty." : "Waiting for a worker…"}
+          </p>
+        )}
+        {isReplay &&
+          actionOf(selection) !== "undo" &&
+          reasonWarnings(selection).map((warning) => (
+            <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
+              {warning}
+            </Note>
+          ))}
+        {deliveryWarning && (
+          <Note kind="info" className="mt-3">
+            {deliveryWarning}
+          </Note>
+        )}
+        {isReplay && <ImportedNote kinds={selection.kinds} />}
+      </div>
+    </DryRunSection>
   );
 }
 
@@ -92,33 +83,16 @@ function Outcomes({ job, reasons }: { readonly job: Job } & Pick<JobSelection, "
   const failed = job.failed + job.held + job.skipped;
   return (
     <>
-      <Distribution
-        shares={[
-          ...lines.map(({ label, count, tone }) => ({ label, count, tone })),
-          { label: "not checked yet", count: job.letters - ended, tone: "faint" },
-        ]}
-      />
-      <p role="status" className="mt-1.5 text-12 text-ink-3">
+      <p role="status" className="text-12 text-ink-3">
         {ended < job.letters
           ? `${formatCount(ended)} of ${formatPlural(job.letters, itemNoun(job))} checked${job.state === "running" ? "…" : ""}`
           : `${formatPlural(ended, itemNoun(job))} checked; nothing was changed`}
       </p>
-      <ul className="mt-2 text-12">
-        {lines.map(({ outcome, label, count, tone }) => (
-          <li
-            key={outcome}
-            className="flex items-center gap-2 border-line py-1.5 not-first:border-t"
-          >
-            <span className={TONE_TEXT[tone]} aria-hidden>
-              ■
-            </span>
-            <span className="font-strong">{label}</span>
-            <b className="ml-auto font-strong">{formatCount(count)}</b>
-          </li>
-        ))}
-      </ul>
+      <ShareList
+        shares={[...lines, { label: "not checked yet", count: job.letters - ended, tone: "faint" }]}
+      />
       {failed > 0 && <FailureReasons job={job} count={failed} />}
-      <ReplaySucceeded job={job} className="mt-3" />
+      <SucceededOffer job={job} className="mt-3" />
       {job.state === "done" && <Summary job={job} />}
     </>
   );

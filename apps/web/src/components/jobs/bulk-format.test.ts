@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import {
-  bulkDialogTitle,
   bulkDisabledReason,
   describeLeftOut,
   outcomeLines,
@@ -65,11 +64,7 @@ describe("bulkDisabledReason", () => {
 });
 
 describe("bulk action texts", () => {
-  it("name the action, the count and the excluded dead letters", () => {
-    expect(bulkDialogTitle({ purpose: "replay", letters: 1 })).toBe("Replay 1 dead letter");
-    expect(bulkDialogTitle({ purpose: "resolve", letters: 2 })).toBe(
-      "Resolve 2 dead letters without a replay",
-    );
+  it("name the excluded dead letters", () => {
     expect(describeLeftOut({ state: 3 })).toEqual([
       "3 captured from chart states: resume their instances instead",
     ]);
@@ -89,11 +84,12 @@ describe("bulk action texts", () => {
       outcomes: { refused: 2, odd: 1, processed: 5 },
       skipped: 1,
     });
-    expect(lines.map(({ label, count }) => [label, count])).toContainEqual(["odd", 1]);
-    expect(lines.map(({ outcome }) => outcome).slice(-1)).toEqual(["skipped"]);
-    expect(lines.findIndex(({ outcome }) => outcome === "processed")).toBeLessThan(
-      lines.findIndex(({ outcome }) => outcome === "refused"),
-    );
+    expect(lines.map(({ label, count }) => `${count} ${label}`)).toEqual([
+      "5 would be processed",
+      "1 odd",
+      "1 already resolved",
+      "2 would be refused",
+    ]);
   });
 });
 
@@ -115,6 +111,6 @@ it("reasonWarnings warns that a replay runs the compensation when a saga step's 
   ]);
   expect(
     outcomeLines({ kind: "replay", outcomes: { retrying: 2 }, skipped: 0 }, reasons),
-  ).toMatchObject([{ label: "would run a compensation" }]);
+  ).toMatchObject([{ label: "would undo the step" }]);
   expect(reasonWarnings({ reasons: { max_attempts: 2 } })).toEqual([]);
 });

@@ -1,12 +1,12 @@
 import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
+import { type OperatorAction, STANDINGS } from "@sagascope/core/internal/words";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
-import { DRY_RUN_ITEMS_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
-import { countFinishedItems, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
-import { sentence } from "@/lib/sentence.ts";
+import { countFinishedItems, DRY_RUN_ITEMS_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import type { Tone } from "@/ui/state-table.ts";
+import type { Share } from "@/ui/meter.tsx";
+import { STANDING_STYLES } from "../command/verdict.ts";
 import { isInstanceJob } from "./instance-job-format.ts";
-import { actionOf, actionTitle, doneLabel, type Worded } from "./job-words.ts";
+import { itemOutcome, type Worded } from "./job-words.ts";
 
 /** A frozen set of dead letters. */
 export type Selection = RouterOutputs["replayJobs"]["selection"];
@@ -18,12 +18,6 @@ export interface JobSelection
     Pick<Selection, "id" | "hash" | "reasons">,
     Partial<Pick<Selection, "kinds" | "moreKinds">> {}
 
-/** @param selection - frozen for a replay, a resolution or a lookup */
-export function ofLetters(selection: Selection): JobSelection {
-  const { purpose } = selection;
-  return { ...selection, kind: purpose === "resolve" || purpose === "lookup" ? purpose : "replay" };
-}
-
 /** Instances have none of the kinds and reasons of dead letters. */
 export function ofInstances(selection: Worded & Pick<Selection, "id" | "hash">): JobSelection {
   return { ...selection, kinds: [], reasons: {} };
@@ -31,24 +25,6 @@ export function ofInstances(selection: Worded & Pick<Selection, "id" | "hash">):
 
 /** The most dead letters archived at once. Limited because each dead letter gets its own audit entry. */
 export const ARCHIVED_MAX = 10_000;
-
-type Titled = Pick<Selection, "purpose" | "letters" | "action">;
-
-/** For example, `Retry 209 charge calls`. */
-export function bulkDialogTitle(selection: Titled): string {
-  const { purpose, letters, action } = selection;
-  if (purpose === "assign") return `Assign the causes of ${formatPlural(letters, "dead letter")}`;
-  const isBare = purpose === "resolve" && action?.answer === undefined;
-  return `${bulkButtonLabel(selection)}${isBare ? " without a replay" : ""}`;
-}
-
-/** The confirm button's label, which repeats the action and the count. */
-export function bulkButtonLabel({ purpose, letters, action }: Titled): string {
-  if (purpose === "assign") return "Assign causes";
-  if (purpose === "replay" || purpose === "resolve" || purpose === "lookup")
-    return actionTitle({ kind: purpose, letters, action });
-  return `${sentence(purpose)} ${formatPlural(letters, "dead letter")}`;
-}
 
 const SOURCES: Readonly<Record<string, string>> = {
   state: "captured from chart states: resume their instances instead",
@@ -96,73 +72,40 @@ export function describeLeftOut(leftOut: Readonly<Record<string, number>>): read
   );
 }
 
-/** One outcome of a bulk dry run. */
-export interface OutcomeLine {
-  readonly outcome: string;
-  readonly label: string;
-  readonly count: number;
-  readonly tone: Tone;
-}
-
-const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone: Tone }>> = {
-  processed: { label: REPLAY_OUTCOMES.processed.dry, tone: "green" },
-  sent: { label: "would be sent", tone: "teal" },
-  retrying: { label: REPLAY_OUTCOMES.retrying.dry, tone: "teal" },
-  requested: { label: REPLAY_OUTCOMES.requested.dry, tone: "teal" },
-  duplicate: { label: REPLAY_OUTCOMES.duplicate.dry, tone: "faint" },
-  ignored: { label: `${REPLAY_OUTCOMES.ignored.dry}, and stay open`, tone: "amber" },
-  old_key: { label: REPLAY_OUTCOMES.old_key.dry, tone: "amber" },
-  dead_lettered: { label: REPLAY_OUTCOMES.dead_lettered.dry, tone: "red" },
-  refused: { label: `${REPLAY_OUTCOMES.refused.dry}, and stay open`, tone: "red" },
-  failed: { label: "could not be attempted", tone: "red" },
-  lost: { label: "unknown: the command was deleted", tone: "amber" },
-};
-
 /** A bulk dry run's outcomes so far, successes first. */
 export function outcomeLines(
   job: Pick<Job, "outcomes" | "skipped" | "sent"> & Omit<Worded, "letters">,
   reasons: Selection["reasons"] = {},
-): OutcomeLine[] {
+): Share[] {
   const { outcomes, sent = 0 } = job;
-  const unasked = job.kind === "lookup" ? (outcomes.refused ?? 0) : 0;
-  const skipped = job.skipped - (outcomes.old_key ?? 0) - unasked;
-  const order = Object.keys(OUTCOMES);
-  const isMixed = actionOf(job) === "replay";
-  // The stored outcomes count a sent imported message as processed, so separate the two here.
-  const { processed = 0 } = outcomes;
-  const counts = { ...outcomes, processed: processed - sent, sent: Math.min(sent, processed) };
-  const lines = Object.entries(counts)
-    .filter(([, count]) => count > 0)
-    .map(([outcome, count]) => ({
-      outcome,
+  const { processed = 0, old_key = 0, repaired_elsewhere = 0, refused = 0, ignored = 0 } = outcomes;
+  const line = (outcome: string, count: number, action?: OperatorAction) => ({
+    ...itemOutcome({ ...job, dryRun: true }, outcome, action),
+    count,
+  });
+  const undoes = "unknown_outcome" in reasons;
+  const isMixed = undoes && job.kind === "replay" && Object.keys(reasons).length > 1;
+  const unchanged = job.kind === "lookup" ? refused : job.kind === "retry" ? ignored : 0;
+  const lines = [
+    // The stored outcomes count a sent imported message as processed.
+    ...Object.entries({ ...outcomes, processed: processed - sent }).map(([outcome, count]) => ({
+      ...line(outcome, count, undoes && !isMixed ? "undo" : undefined),
+      ...(isMixed && outcome === "retrying" && { text: "would be undone or retried" }),
+    })),
+    line("processed", Math.min(sent, processed), "resend"),
+    line(
+      isInstanceJob(job) ? "changed since, and skipped" : "already resolved",
+      job.skipped - old_key - repaired_elsewhere - unchanged,
+    ),
+  ];
+  return lines
+    .filter(({ count }) => count > 0)
+    .sort((one, other) => STANDINGS.indexOf(one.standing) - STANDINGS.indexOf(other.standing))
+    .map(({ text, count, standing }) => ({
+      label: text,
       count,
-      ...(OUTCOMES[outcome] ?? { label: outcome, tone: "plain" as const }),
-      ...(outcome === "retrying" &&
-        "unknown_outcome" in reasons && { label: compensationLabel(reasons) }),
-      ...(!isMixed &&
-        ["processed", "retrying"].includes(outcome) && {
-          label: doneLabel({ ...job, dryRun: true }),
-        }),
-      ...(unasked > 0 && outcome === "refused" && { label: "cannot be looked up" }),
-      ...(isInstanceJob(job) && outcome === "refused" && { label: REPLAY_OUTCOMES.refused.dry }),
-    }))
-    .sort((one, other) => order.indexOf(one.outcome) - order.indexOf(other.outcome));
-  return skipped === 0
-    ? lines
-    : [
-        ...lines,
-        {
-          outcome: "skipped",
-          label: isInstanceJob(job) ? "changed since, and skipped" : "already resolved",
-          count: skipped,
-          tone: "faint",
-        },
-      ];
-}
-
-function compensationLabel(reasons: NonNullable<Selection["reasons"]>): string {
-  const isMixed = Object.keys(reasons).length > 1;
-  return isMixed ? "would run a compensation or call a service again" : "would run a compensation";
+      tone: STANDING_STYLES[standing].tone,
+    }));
 }
 
 /** Why the confirm button is disabled, or undefined if it is enabled. */
@@ -212,7 +155,7 @@ export function bulkDisabledReason(form: {
 
 /** The CLI command that starts the same job. */
 export function bulkReplayCliCommand(
-  { kind, id, hash }: Pick<JobSelection, "kind" | "id" | "hash">,
+  { id, hash }: Pick<JobSelection, "id" | "hash">,
   pace: {
     readonly canary: string;
     readonly rate: string;
@@ -220,8 +163,7 @@ export function bulkReplayCliCommand(
     readonly canaryWait?: string;
   },
   includeOldKeys = false,
-): string | undefined {
-  if (kind === "resolve") return undefined;
+): string {
   const rate = pace.rate === "" ? "" : ` --rate ${pace.rate}`;
   const wait = pace.canaryWait === undefined ? "" : ` --canary-wait ${pace.canaryWait}s`;
   const old = includeOldKeys ? " --include-old-keys" : "";

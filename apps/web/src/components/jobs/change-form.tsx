@@ -1,8 +1,10 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { formatCount } from "@/lib/format-number.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
+import { Checkbox } from "@/ui/field.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { isInstanceJob } from "./instance-job-format.ts";
 import type { Job } from "./job-format.ts";
@@ -33,6 +35,8 @@ export function ChangeForm(props: {
   const trpc = useTRPC();
   const queryClient = useQueryClient();
   const [reason, setReason] = useState("");
+  const [retryFailed, setRetryFailed] = useState(true);
+  const offersRetry = change === "resume" && !job.dryRun && job.failed > 0;
   const act = useMutation(
     (isInstanceJob(job) ? trpc.instanceJobs : trpc.replayJobs).change.mutationOptions({
       onSuccess: (changed) => {
@@ -46,13 +50,28 @@ export function ChangeForm(props: {
   return (
     <section aria-label={label} className="mt-3 border-t border-line pt-2.5">
       <p className="mb-2 text-12 text-ink-2">{description}</p>
+      {offersRetry && (
+        <Checkbox
+          className="mb-2"
+          label={`Also retry the ${formatCount(job.failed)} that failed, unless they have changed since`}
+          checked={retryFailed}
+          onChange={({ target }) => setRetryFailed(target.checked)}
+        />
+      )}
       {needsReason && <ReasonField value={reason} autoFocus onChange={setReason} />}
       <div className="mt-2 flex gap-2">
         <Button
           size="sm"
           kind={change === "cancel" ? "danger" : "solid"}
           disabled={act.isPending || (needsReason && reason.trim() === "")}
-          onClick={() => act.mutate({ id: job.id, change, reason: reason || undefined })}
+          onClick={() =>
+            act.mutate({
+              id: job.id,
+              change,
+              reason: reason || undefined,
+              ...(offersRetry && { retryFailed }),
+            })
+          }
         >
           {change === "cancel" ? "Cancel permanently" : `${label} now`}
         </Button>

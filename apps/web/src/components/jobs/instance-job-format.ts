@@ -1,26 +1,21 @@
+import { actionWords } from "@sagascope/core/internal/words";
 import type { RouterOutputs } from "@/trpc/react.tsx";
+import { BULK_ACTION_KINDS } from "../command/actions.ts";
 
 type Job = RouterOutputs["replayJobs"]["get"];
 
-const VERBS: Readonly<Partial<Record<Job["kind"], string>>> = {
-  send: "Send",
-  retry: "Retry now",
-  resume: "Resume",
-  compensate: "Cancel and compensate",
-  restart: "Restart",
-  cancel: "Terminate",
-  migrate: "Migrate",
-};
-
 /** Whether a job acts on instances, not on dead letters. */
-export function isInstanceJob({ kind }: Pick<Job, "kind">): boolean {
-  return VERBS[kind] !== undefined;
+export function isInstanceJob({ kind }: { readonly kind: string }): boolean {
+  return BULK_ACTION_KINDS.some((one) => one === kind);
 }
 
 /** Describes an instance job's action: `Send SHIPPED`, `Migrate to version 2`. */
-export function describeJobAction({ kind, action }: Pick<Job, "kind" | "action">): string {
-  const verb = VERBS[kind] ?? kind;
-  if (kind === "send") return `${verb} ${String(action?.event)}`;
+export function describeJobAction({
+  kind,
+  action,
+}: Pick<Job, "action"> & { readonly kind: string }): string {
+  const verb = actionWords(kind).label;
+  if (kind === "send") return `Send ${String(action?.event)}`;
   if (kind === "cancel") return `${verb} without compensation`;
   if (kind !== "migrate") return verb;
   return `${verb} to ${action?.version === undefined ? "the current version" : `version ${String(action.version)}`}`;

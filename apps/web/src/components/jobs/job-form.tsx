@@ -1,13 +1,16 @@
+import { actionWords } from "@sagascope/core/internal/words";
 import { skipToken, useMutation, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type ReactNode, useState } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
-import { parseJobPacing } from "@/lib/job-start.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { parseJobPacing, TYPED_ABOVE } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { useApproval } from "@/trpc/use-approval.ts";
 import { type Permission, useHasPermission } from "@/trpc/use-me.ts";
-import { Button } from "@/ui/button.tsx";
 import { KeyValues } from "@/ui/card.tsx";
 import { CommandBlock } from "@/ui/command-block.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
@@ -15,21 +18,25 @@ import { IdText } from "@/ui/id-text.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Note } from "@/ui/note.tsx";
 import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
+import { Confirmation, FormFrame } from "../command/form-frame.tsx";
 import { BulkDryRunPane } from "./bulk-dry-run-pane.tsx";
 import {
   bulkDisabledReason,
   bulkReplayCliCommand,
   type Job,
   type JobSelection,
+  resolveWarning,
 } from "./bulk-format.ts";
-import { ConsentFields } from "./consent-fields.tsx";
-import { DialogFoot } from "./dialog-foot.tsx";
 import { isInstanceJob } from "./instance-job-format.ts";
-import { actionTitle } from "./job-words.ts";
+import { actionOf, actionTitle, doneLabel, type Worded } from "./job-words.ts";
 import { useBulkDryRun } from "./use-bulk-dry-run.ts";
-import { useConsent } from "./use-consent.tsx";
 
 const SECOND_MS = 1_000;
+const NAME_MAX = 200;
+
+type Consent = Partial<
+  Record<"typed" | "assignee", string> & Record<"force" | "includeOldKeys", boolean>
+>;
 
 interface JobFormProps {
   readonly selection: JobSelection;
@@ -38,24 +45,37 @@ interface JobFormProps {
   readonly onClose: () => void;
   /** By default, the job's page opens. */
   readonly onStarted?: (job: Job) => void;
+  /** Called once an action that needs no job has been applied. */
+  readonly onApplied?: () => void;
+  /** Whether the focus stays where it is, as in a radio group whose choice has opened the form. */
+  readonly leavesFocus?: boolean;
   /** What is selected. */
   readonly children?: ReactNode;
 }
 
-/** The permissions for a job's dry run and for its start. */
-export function permissionsOf({ kind }: Pick<Job, "kind">): readonly [Permission, Permission] {
+/** The permissions for a bulk action's dry run and for its start. */
+export function permissionsOf({
+  kind,
+}: Pick<JobSelection, "kind">): readonly [Permission, Permission] {
   if (isInstanceJob({ kind })) return ["operate", "operate"];
-  return ["dryRun", kind === "resolve" ? "resolve" : "replay"];
+  return ["dryRun", kind === "replay" || kind === "lookup" ? "replay" : "resolve"];
 }
 
-/** Starts a job on a frozen selection of dead letters or instances. The form is always shown beside its dry run. */
-export function JobForm({ selection, typedAbove, onClose, onStarted, children }: JobFormProps) {
+/** Whether a bulk action can reach a saga or a service, and so is confirmed beside its dry run. */
+export function hasDryRun(selection: Worded): boolean {
+  return !["resolve", "assign", "archive", "restore"].includes(actionOf(selection));
+}
+
+/** The form of every bulk action, on a frozen selection of dead letters or instances. A new selection keeps the typed reason. */
+export function JobForm(props: JobFormProps) {
+  const { selection, typedAbove = TYPED_ABOVE, onClose, onStarted, onApplied, children } = props;
   const { id: selectionId, hash, letters, kind } = selection;
   const trpc = useTRPC();
   const client = useTRPCClient();
   const router = useRouter();
   const [toDryRun, toStart] = permissionsOf(selection);
-  const mayDryRun = useHasPermission(toDryRun);
+  const needsDryRun = hasDryRun(selection);
+  const mayDryRun = useHasPermission(toDryRun) && needsDryRun;
   const mayStart = useHasPermission(toStart);
   const [typedPace, setPace] = useState(DEFAULT_PACE);
   const [canaryWait, setCanaryWait] = useState("30");
@@ -71,136 +91,188 @@ export function JobForm({ selection, typedAbove, onClose, onStarted, children }:
       typeof succeededIn === "string" ? { id: succeededIn } : skipToken,
     ),
   );
-  const [chosenForce, setForce] = useState<boolean>();
-  const force = chosenForce ?? origin.data?.force ?? false;
-  const [consent, setConsent] = useConsent();
-  const [includeOldKeys, setIncludeOldKeys] = useState(false);
-  const { dryRunJob, running, error, rehearse } = useBulkDryRun(selection, {
-    force,
-    includeOldKeys,
-    isWanted: mayDryRun && !origin.isLoading,
-  });
+  const [reason, setReason] = useState("");
+  // The count and the options confirm one selection, so another never inherits them.
+  const [given, setGiven] = useState<Consent & { readonly selectionId?: string }>({});
+  const consent = given.selectionId === selectionId ? given : {};
+  const give = (more: Consent): void => setGiven({ ...consent, ...more, selectionId });
+  const {
+    typed = "",
+    assignee = "",
+    force = origin.data?.force ?? false,
+    includeOldKeys = false,
+  } = consent;
+  const options = { force, includeOldKeys };
+  const { dryRunJob, running, error, rehearse } = useBulkDryRun(
+    selection,
+    options,
+    mayDryRun && !origin.isLoading,
+  );
   const approval = useApproval();
   const numbers = parseJobPacing(pace);
+  const refresh = useReadAgain(trpc.deadLetters.pathFilter());
   const start = useMutation({
-    mutationFn: () => {
-      const input = { selectionId, hash, reason: consent.reason, ...approval.input };
+    /** @returns the job, or what an action without one has done */
+    async mutationFn(name: string): Promise<Job | string> {
+      const frozen = { selectionId, hash, reason };
+      if (kind === "assign") {
+        const { length } = await client.deadLetters.assignSelection.mutate({
+          ...frozen,
+          assignee: name || undefined,
+        });
+        return `${formatPlural(length, "cause")} now ${name ? `assigned to ${name}` : "unassigned"}.`;
+      }
+      if (kind === "archive" || kind === "restore") {
+        const { length } = await client.deadLetters[kind].mutate(frozen);
+        onApplied?.();
+        const rest =
+          length < letters ? " The others already had that status, or have reopened." : "";
+        return `${formatPlural(length, "dead letter")} ${doneLabel({ kind, dryRun: false })}.${rest}`;
+      }
+      const input = { ...frozen, ...approval.input };
       if (kind === "resolve") return client.replayJobs.resolve.mutate(input);
       return isInstanceJob(selection)
         ? client.instanceJobs.start.mutate({ ...input, ...numbers, includeOldKeys })
-        : client.replayJobs.start.mutate({ ...input, ...numbers, force, includeOldKeys });
+        : client.replayJobs.start.mutate({ ...input, ...numbers, ...options });
     },
-    onSuccess: (job) => (onStarted ? onStarted(job) : router.push(paths.replayJob(job.id))),
+    onSuccess(job) {
+      if (typeof job === "string") return refresh();
+      return onStarted ? onStarted(job) : router.push(paths.replayJob(job.id));
+    },
     onError: approval.onError,
   });
+  const result = typeof start.data === "string" && start.data;
   const obstacle =
-    running !== undefined
-      ? "A job is already running on this selection."
-      : bulkDisabledReason({
-          selection: { purpose: kind, letters },
-          needsDryRun: true,
-          typedAbove,
-          ...consent,
-          dryRunJob,
-          numbersFit: numbers !== undefined,
-          isPending: start.isPending || start.isSuccess,
-        });
-  const acted = { ...selection, letters: letters - (dryRunJob?.outcomes.old_key ?? 0) };
+    (running && "A job is already running on this selection.") ??
+    (result && start.variables === assignee.trim() ? "Done." : undefined) ??
+    bulkDisabledReason({
+      ...{ needsDryRun, typedAbove, reason, typed, dryRunJob },
+      selection: { purpose: kind, letters },
+      numbersFit: numbers !== undefined,
+      isPending: start.isPending || (start.isSuccess && !result),
+    });
+  const title = actionTitle({
+    ...selection,
+    letters: letters - (dryRunJob?.outcomes.old_key ?? 0),
+  });
+  const isJob = needsDryRun || kind === "resolve";
+  const failure = approval.failureOf(start.error);
+  const warning = actionOf(selection) === "resolve" && resolveWarning(selection);
   const command = bulkReplayCliCommand(selection, pace, includeOldKeys);
-  return (
-    <>
-      <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
-        <div className="min-w-0 px-5 py-4">
-          {running && <Running job={running} />}
-          {children}
-          {(includeOldKeys || dryRunJob?.outcomes.old_key !== undefined) && (
-            <Checkbox
-              className="mt-3"
-              label="Also repeat keys that are more than 24 hours old. A provider that has forgotten one applies its call twice. A key past its declared lifetime is still left out."
-              checked={includeOldKeys}
-              onChange={(event) => setIncludeOldKeys(event.target.checked)}
-            />
-          )}
-          {mayStart ? (
-            <ConsentFields
-              count={letters}
-              typedAbove={typedAbove}
-              value={consent}
-              onChange={setConsent}
-            />
-          ) : (
-            <Note kind="info" className="mt-3" title="You can only run a dry run.">
-              Your role may not {permissionsOf(selection)[1]} dead letters.
-            </Note>
-          )}
-          <details className="mt-3">
-            <summary className="w-fit cursor-pointer py-1 text-12 text-ink-2">Advanced</summary>
-            {kind !== "resolve" && (
-              <>
-                <div className="mt-2 grid items-end gap-2.5 drawer:grid-cols-3">
-                  <PaceFields value={typedPace} onChange={setPace} />
-                </div>
-                <p className="mt-1.5 text-12 text-ink-3">
-                  {numbers?.ratePerSecond &&
-                    `About ${formatDuration((letters / numbers.ratePerSecond) * SECOND_MS)}. `}
-                  The canary runs first, and the job pauses if it fails. Whatever is settled
-                  meanwhile is skipped.
-                </p>
-              </>
-            )}
-            {kind === "replay" && mayHaveImported && (
-              <div className="mt-2.5 grid items-end gap-2.5 narrow:grid-cols-3">
-                <TextField
-                  inputMode="decimal"
-                  autoComplete="off"
-                  label="Canary wait"
-                  hint="seconds"
-                  value={canaryWait}
-                  onChange={(event) => setCanaryWait(event.target.value)}
-                />
-                <p className="text-12 text-ink-3 narrow:col-span-2">
-                  Time for imported messages to fail again before the rest is sent. 0 turns it off.
-                </p>
-              </div>
-            )}
-            {kind === "replay" && (
-              <Checkbox
-                className="mt-2"
-                label="Force: replay even if the chart changed or only the redacted data remains"
-                checked={force}
-                onChange={(event) => setForce(event.target.checked)}
-              />
-            )}
-            <KeyValues className="my-2" entries={[["hash", <IdText key="hash" id={hash} />]]} />
-            {command && <CommandBlock label="Copy the command" command={command} />}
-          </details>
-        </div>
-        <BulkDryRunPane
-          selection={selection}
-          dryRunJob={dryRunJob}
-          error={error}
-          onAgain={rehearse}
+  const footer = mayStart ? (
+    <Confirmation
+      action={kind}
+      verb={(isJob && approval.label) || `${title}${force ? ", forced" : ""}`}
+      // `autoFocus` works if the form mounts after its dialog has opened, and `data-first` if both mount together.
+      reason={{
+        value: reason,
+        onChange: setReason,
+        autoFocus: !props.leavesFocus,
+        "data-first": true,
+      }}
+      obstacle={obstacle}
+      onConfirm={() => start.mutate(assignee.trim())}
+      onClose={onClose}
+    >
+      {letters > typedAbove && (
+        <TextField
+          label={`Type ${letters} to confirm`}
+          className="w-56"
+          inputMode="numeric"
+          autoComplete="off"
+          value={typed}
+          onChange={({ target }) => give({ typed: target.value })}
         />
-      </div>
-      <DialogFoot obstacle={obstacle} error={approval.failureOf(start.error)} onClose={onClose}>
-        {mayStart && (
-          <Button
-            kind="danger"
-            wraps
-            disabled={obstacle !== undefined}
-            onClick={() => start.mutate()}
-          >
-            {approval.label ?? `${actionTitle(acted)}${force ? ", forced" : ""}`}
-          </Button>
-        )}
-      </DialogFoot>
-    </>
+      )}
+      {failure !== null && <MutationErrorNote title="The request was rejected." error={failure} />}
+    </Confirmation>
+  ) : (
+    <Note kind="info" title={mayDryRun ? "You can only run a dry run." : undefined}>
+      Your role lacks the {toStart} permission.
+    </Note>
+  );
+  return (
+    <FormFrame
+      isWide
+      footer={footer}
+      dryRun={
+        needsDryRun && (
+          <BulkDryRunPane
+            selection={selection}
+            dryRunJob={dryRunJob}
+            error={error}
+            onAgain={rehearse}
+          />
+        )
+      }
+    >
+      {running && <Running job={running} />}
+      {result && <Note kind="good" title={result} />}
+      <p>{actionWords(actionOf(selection)).description}</p>
+      {children}
+      {warning && <Note kind={selection.reasons ? "warn" : "info"}>{warning}</Note>}
+      {kind === "assign" && (
+        <TextField
+          label="Assignee"
+          hint="leave empty to unassign"
+          value={assignee}
+          maxLength={NAME_MAX}
+          onChange={({ target }) => give({ assignee: target.value })}
+        />
+      )}
+      {(includeOldKeys || dryRunJob?.outcomes.old_key !== undefined) && (
+        <Checkbox
+          label="Also repeat keys that are more than 24 hours old. A provider that has forgotten one applies its call twice. A key past its declared lifetime is still left out."
+          checked={includeOldKeys}
+          onChange={(event) => give({ includeOldKeys: event.target.checked })}
+        />
+      )}
+      {needsDryRun && kind !== "resolve" && (
+        <details>
+          <summary className="w-fit cursor-pointer py-1 text-12 text-ink-2">Advanced</summary>
+          <div className="mt-2 grid items-end gap-2.5 drawer:grid-cols-3">
+            <PaceFields value={typedPace} onChange={setPace} />
+          </div>
+          <p className="mt-1.5 text-12 text-ink-3">
+            {numbers?.ratePerSecond &&
+              `About ${formatDuration((letters / numbers.ratePerSecond) * SECOND_MS)}. `}
+            The canary runs first, and the job pauses if it fails. Whatever is settled meanwhile is
+            skipped.
+          </p>
+          {kind === "replay" && mayHaveImported && (
+            <div className="mt-2.5 grid items-end gap-2.5 narrow:grid-cols-3">
+              <TextField
+                inputMode="decimal"
+                autoComplete="off"
+                label="Canary wait"
+                hint="seconds"
+                value={canaryWait}
+                onChange={(event) => setCanaryWait(event.target.value)}
+              />
+              <p className="text-12 text-ink-3 narrow:col-span-2">
+                Time for imported messages to fail again before the rest is sent. 0 turns it off.
+              </p>
+            </div>
+          )}
+          {kind === "replay" && (
+            <Checkbox
+              className="mt-2"
+              label="Force: replay even if the chart changed or only the redacted data remains"
+              checked={force}
+              onChange={(event) => give({ force: event.target.checked })}
+            />
+          )}
+          <KeyValues className="my-2" entries={[["hash", <IdText key="hash" id={hash} />]]} />
+          <CommandBlock label="Copy the command" command={command} />
+        </details>
+      )}
+    </FormFrame>
   );
 }
 
 function Running({ job }: { readonly job: Job }) {
   return (
-    <Note kind="warn" className="mb-3" title={`${job.actor} has started this job already.`}>
+    <Note kind="warn" title={`${job.actor} has started this job already.`}>
       <Link href={paths.replayJob(job.id)} className="link">
         Open the job
       </Link>

@@ -1,14 +1,13 @@
-import { LOOKUP_TEXTS } from "@sagascope/core/internal/reasons";
 import { workLabel } from "@sagascope/core/internal/sagas";
+import { outcomeWords, replayActionOf } from "@sagascope/core/internal/words";
 import { formatCount } from "@/lib/format-number.ts";
-import { LOOKUP_OUTCOMES, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Share } from "@/ui/meter.tsx";
 import type { Tone } from "@/ui/state-table.ts";
-import { actionOf, actionTitle, doneLabel, type Worded } from "./job-words.ts";
+import { actionTitle, itemOutcome, type Worded } from "./job-words.ts";
 
 /** A bulk operation on dead letters or instances, or a dry run of one. */
 export type Job = RouterOutputs["replayJobs"]["get"];
@@ -102,6 +101,7 @@ export function sharesOf(job: Job): readonly Share[] {
     failedAgain = 0,
     replay,
   } = job;
+  const { became_unknown: unknown = 0 } = job.outcomes;
   const sends: readonly Share[] = [
     {
       label: replay?.label.toLowerCase() ?? "would be sent",
@@ -113,7 +113,8 @@ export function sharesOf(job: Job): readonly Share[] {
   return [
     { label: jobSucceededLabel(job), count: succeeded - sent, tone: "green" },
     ...(sent > 0 ? sends : []),
-    { label: failedLabel(job), count: failed, tone: "red" },
+    { label: failedLabel(job), count: failed - unknown, tone: "red" },
+    { label: `with the ${outcomeWords("became_unknown").text}`, count: unknown, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
     { label: job.kind === "lookup" ? "not settled" : "skipped", count: skipped, tone: "plain" },
     { label: inFlightLabel(job), count: open, tone: "blue" },
@@ -132,7 +133,7 @@ export function jobSucceededLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">
  * The label for this job's in-flight items. A restarted saga counts as in flight until it fails again or gets past the
  * step that had failed.
  */
-function inFlightLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
+function inFlightLabel({ kind, dryRun }: Pick<Worded, "kind"> & Pick<Job, "dryRun">): string {
   return (kind === "restart" || kind === "retry") && !dryRun ? "awaiting outcome" : "in flight";
 }
 
@@ -202,13 +203,6 @@ const ITEM_STATES: Readonly<Record<string, { readonly label: string; readonly to
   skipped: { label: "skipped", tone: "plain" },
 };
 
-const OUTCOMES: Readonly<Record<string, { readonly dry: string; readonly real: string }>> = {
-  ...REPLAY_OUTCOMES,
-  past_failed_step: { dry: "unknown", real: "past the failed step" },
-  failed_again: REPLAY_OUTCOMES.dead_lettered,
-  lost: { dry: "unknown", real: "unknown" },
-};
-
 /** An item's status label and tone. */
 export function jobItemBadge(
   {
@@ -224,34 +218,11 @@ export function jobItemBadge(
   const appearance = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
   if (state === "open") return { ...appearance, label: inFlightLabel({ kind, dryRun }) };
   if (outcome === null) return appearance;
-  if (outcome in LOOKUP_OUTCOMES)
-    return { ...appearance, label: LOOKUP_OUTCOMES[outcome] ?? outcome };
-  if (kind === "lookup" && outcome === "refused")
-    return { ...appearance, label: "cannot be looked up" };
-  if (outcome === "unknown") return { label: "unknown", tone: "amber" };
   if (replay)
     return { label: replay.label.toLowerCase(), tone: SEND_STATUS_STYLES[replay.state].tone };
-  if (sentAt) return { label: "would be sent", tone: "teal" };
-  if (kind === "compensate" && outcome === "processed")
-    return { ...appearance, label: dryRun ? "would be cancelled" : "cancellation accepted" };
-  if (kind === "retry" && outcome === "ignored")
-    return { label: "nothing to retry", tone: "plain" };
-  if (kind === "retry" && outcome === "processed")
-    return { ...appearance, label: dryRun ? "would be retried" : "attempt succeeded" };
-  if (
-    actionOf(job) !== "replay" &&
-    state === "succeeded" &&
-    ["processed", "retrying"].includes(outcome)
-  )
-    return { ...appearance, label: doneLabel(job) };
-  if (
-    reason === "unknown_outcome" &&
-    state === "succeeded" &&
-    !["requested", "pending"].includes(outcome)
-  )
-    return { ...appearance, label: dryRun ? "would be undone" : "undone" };
-  const words = OUTCOMES[outcome];
-  return { ...appearance, label: words ? words[dryRun ? "dry" : "real"] : outcome };
+  if (sentAt) return { label: itemOutcome(job, "processed", "resend").text, tone: "teal" };
+  const { text } = itemOutcome(job, outcome, replayActionOf({ reason }));
+  return { label: text, tone: outcome === "unknown" ? "amber" : appearance.tone };
 }
 
 /** Describes the filter that selected the job's dead letters. */
@@ -277,17 +248,8 @@ export function describeReplayJobFilter(filter: Readonly<Record<string, unknown>
 }
 
 const EXPLANATIONS: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(
-    Object.entries(LOOKUP_TEXTS).map(([outcome, text]) => [outcome, `${sentence(text)}.`]),
-  ),
-  old_key:
-    "Its idempotency key is old, and may have taken effect. Open it, and check its provider.",
   held: "An earlier dead letter of this subject failed.",
   skipped: "Already resolved or deleted.",
-  ignored: "The chart has no transition for it in the current state.",
-  lost: "The command or its instance was deleted before the result was recorded.",
-  failed_again: "See the instance for its error.",
-  cancelled: "It was cancelled before its outcome was known.",
   failed: "No error was recorded; see the dead letter’s history.",
 };
 
@@ -298,5 +260,11 @@ export function itemDetails(item: {
   readonly why: string | null;
   readonly notes?: string | null;
 }): string | undefined {
-  return item.why ?? item.notes ?? EXPLANATIONS[item.outcome ?? ""] ?? EXPLANATIONS[item.state];
+  const { explanation } = outcomeWords(item.outcome ?? "");
+  return (
+    item.why ??
+    item.notes ??
+    (explanation && `${sentence(explanation)}.`) ??
+    EXPLANATIONS[item.state]
+  );
 }

@@ -29,6 +29,8 @@ it.each<[Omit<Worded, "letters">, string, string]>([
     "Record 200 charge calls as having no effect",
     "recorded",
   ],
+  [{ kind: "resolve" }, "Resolve 200 dead letters", "resolved"],
+  [{ kind: "send", action: { event: "{saga} $&" } }, "Send {saga} $& to 200 instances", "sent"],
   [{ kind: "replay", action: null }, "Replay 200 dead letters", "processed"],
 ])("a job is named after what it does (%#)", (job, title, done) => {
   expect(actionTitle({ ...job, letters: 200 })).toBe(title);

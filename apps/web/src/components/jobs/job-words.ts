@@ -1,94 +1,67 @@
-import type { Answer } from "@sagascope/core";
 import type { LetterAction, LetterWork } from "@sagascope/core/internal";
+import {
+  ANSWER_WORDS,
+  actionWords,
+  type OperatorAction,
+  type OutcomeWords,
+  outcomeWords,
+  replayActionOf,
+} from "@sagascope/core/internal/words";
+import type { SelectionPurpose } from "@sagascope/core/postgres";
 import { formatPlural } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
 type Job = RouterOutputs["replayJobs"]["get"];
+type StoredAction = NonNullable<Job["action"]> & LetterAction;
 
 /** What decides a job's words. A job has these fields, and so has a selection or a choice before its job exists. */
 export interface Worded {
-  readonly kind: Job["kind"];
+  readonly kind: Job["kind"] | SelectionPurpose;
   /** The number of dead letters or instances. */
   readonly letters: number;
   readonly action?: Job["action"] | LetterAction;
   readonly filter?: Job["filter"];
 }
 
-interface Facts {
-  /** The count with a noun: `3 instances`. */
-  readonly count: (noun: string) => string;
-  /** The same with the step, if there is only one: `3 charge calls`. */
-  readonly ofStep: (noun: string) => string;
-  readonly action: NonNullable<Job["action"]> & LetterAction;
-}
-
-interface Words {
-  /** The text of the choice, the button and the job. */
-  readonly title: (facts: Facts) => string;
-  /** What became of an item that succeeded. It also follows "would be". */
-  readonly done: string;
-}
-
-const RECORDED_AS = {
-  kept: "kept",
-  undone: "undone by hand",
-  "no-effect": "having no effect",
-} as const satisfies Record<Answer, string>;
-
-/** The words of every bulk action. A replay has its own row for each thing that it can do; see {@link actionOf}. */
-const WORDS = {
-  "retry-call": { title: ({ ofStep }) => `Retry ${ofStep("call")}`, done: "retried" },
-  "retry-undo": { title: ({ ofStep }) => `Retry ${ofStep("compensation")}`, done: "retried" },
-  undo: { title: ({ ofStep }) => `Undo ${ofStep("call")}`, done: "undone" },
-  replay: { title: ({ count }) => `Replay ${count("dead letter")}`, done: "processed" },
-  resolve: { title: ({ count }) => `Resolve ${count("dead letter")}`, done: "resolved" },
-  lookup: { title: ({ ofStep }) => `Ask the provider about ${ofStep("call")}`, done: "looked up" },
-  answer: {
-    title: ({ ofStep, action: { answer = "kept" } }) =>
-      `Record ${ofStep("call")} as ${RECORDED_AS[answer]}`,
-    done: "recorded",
-  },
-  send: {
-    title: ({ count, action }) => `Send ${String(action.event)} to ${count("instance")}`,
-    done: "sent",
-  },
-  retry: { title: ({ count }) => `Retry ${count("instance")} now`, done: "retried" },
-  resume: { title: ({ count }) => `Resume ${count("instance")}`, done: "resumed" },
-  compensate: {
-    title: ({ count }) => `Cancel and compensate ${count("instance")}`,
-    done: "cancelled",
-  },
-  cancel: { title: ({ count }) => `Terminate ${count("instance")}`, done: "terminated" },
-  restart: { title: ({ count }) => `Restart ${count("saga")}`, done: "restarted" },
-  migrate: { title: ({ count }) => `Migrate ${count("instance")}`, done: "migrated" },
-} as const satisfies Record<string, Words> & Record<Job["kind"], Words>;
-
-export type JobAction = keyof typeof WORDS;
-
 /** What a job does to its items. */
-export function actionOf(job: Omit<Worded, "letters">): JobAction {
+export function actionOf(job: Omit<Worded, "letters">): OperatorAction {
   const { work, answer } = parametersOf(job);
   if (job.kind === "resolve" && answer !== undefined) return "answer";
   if (job.kind === "resume" && job.filter?.failedCompensation !== undefined) return "retry-undo";
   if (job.kind !== "replay" || work?.source !== "effect") return job.kind;
-  if (work.step?.isCompensation) return "retry-undo";
-  return work.reason === "unknown_outcome" ? "undo" : "retry-call";
+  return work.step?.isCompensation ? "retry-undo" : replayActionOf(work);
 }
 
 /** `Retry 200 charge calls`. */
 export function actionTitle(job: Worded): string {
   const { name } = placeOf(job);
-  return WORDS[actionOf(job)].title({
-    count: (noun) => formatPlural(job.letters, noun),
-    ofStep: (noun) => formatPlural(job.letters, name ? `${name} ${noun}` : noun),
-    action: parametersOf(job),
+  const { event, answer = "kept" } = parametersOf(job);
+  const { label, inBulk = [label] } = actionWords(actionOf(job));
+  return inBulk[0].replace(/\{(.+?)\}/g, (_, noun: string) => {
+    if (noun === "event") return String(event);
+    if (noun === "answer") return ANSWER_WORDS[answer].state;
+    const isOfStep = name !== "" && (noun === "call" || noun === "compensation");
+    return formatPlural(job.letters, isOfStep ? `${name} ${noun}` : noun);
   });
 }
 
 /** `retried`, or for a dry run `would be retried`. */
 export function doneLabel(job: Omit<Worded, "letters"> & { readonly dryRun: boolean }): string {
   if (job.kind === "lookup" && !job.dryRun) return "found";
-  return `${job.dryRun ? "would be " : ""}${WORDS[actionOf(job)].done}`;
+  return `${job.dryRun ? "would be " : ""}${actionWords(actionOf(job)).inBulk?.[1]}`;
+}
+
+/** @param action - what the job did to this item, if its items are of several kinds */
+export function itemOutcome(
+  job: Omit<Worded, "letters"> & { readonly dryRun: boolean },
+  outcome: string,
+  action: OperatorAction = "replay",
+): OutcomeWords {
+  const own = actionOf(job);
+  const words = outcomeWords(outcome, own === "replay" ? action : own, job.dryRun);
+  const isDone =
+    own !== "replay" && (outcome === "processed" || (job.dryRun && outcome === "retrying"));
+  return isDone ? { ...words, text: doneLabel(job) } : words;
 }
 
 /** `bank answered 503 at order › charge`; undefined if the job's items were not selected for one cause or step. */
@@ -119,6 +92,6 @@ function placeOf(job: Omit<Worded, "letters">): Place {
 }
 
 /** A job's stored action. */
-export function parametersOf({ action }: Pick<Worded, "action">): Facts["action"] {
-  return (action ?? {}) as Facts["action"];
+export function parametersOf({ action }: Pick<Worded, "action">): StoredAction {
+  return (action ?? {}) as StoredAction;
 }

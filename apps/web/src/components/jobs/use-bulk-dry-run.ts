@@ -1,5 +1,5 @@
 import { useMutation } from "@tanstack/react-query";
-import { useEffect, useRef } from "react";
+import { useOnceFor } from "@/lib/use-once-for.ts";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -23,45 +23,29 @@ export interface SelectionJobs {
  */
 export function useBulkDryRun(
   selection: JobSelection,
-  {
-    force,
-    includeOldKeys,
-    isWanted,
-  }: Readonly<Record<"force" | "includeOldKeys" | "isWanted", boolean>>,
+  options: Readonly<Record<"force" | "includeOldKeys", boolean>>,
+  isWanted: boolean,
 ): SelectionJobs {
   const trpc = useTRPC();
   const client = useTRPCClient();
   const input = { selectionId: selection.id, limit: JOBS_MAX };
   const jobs = useLiveQuery(trpc.replayJobs.list.queryOptions(input), { deadLetters: true });
   const refresh = useReadAgain(trpc.replayJobs.list.queryFilter(input));
+  const request = { selectionId: selection.id, hash: selection.hash, ...options };
   const { mutate, error } = useMutation({
-    mutationFn: ({
-      force: forced,
-      ...frozen
-    }: {
-      selectionId: string;
-      hash: string;
-      force: boolean;
-      includeOldKeys: boolean;
-    }) =>
-      isInstanceJob(selection)
-        ? client.instanceJobs.dryRun.mutate(frozen)
-        : client.replayJobs.rehearse.mutate({ ...frozen, force: forced }),
+    mutationFn: () =>
+      (isInstanceJob(selection) ? client.instanceJobs.dryRun : client.replayJobs.rehearse).mutate(
+        request,
+      ),
     onSuccess: refresh,
   });
-  const { id: selectionId, hash, letters } = selection;
-  const rehearse = (): void => mutate({ selectionId, hash, force, includeOldKeys });
+  const rehearse = (): void => mutate();
   const dryRunJob = jobs.data?.find(
-    (job) => job.dryRun && job.force === force && (job.includeOldKeys ?? false) === includeOldKeys,
+    ({ dryRun, force, includeOldKeys = false }) =>
+      dryRun && force === options.force && includeOldKeys === options.includeOldKeys,
   );
-  const isMissing = jobs.data !== undefined && dryRunJob === undefined && letters > 0;
-  const startedFor = useRef<string>(undefined);
-  useEffect(() => {
-    const key = `${selectionId} ${force} ${includeOldKeys}`;
-    if (!isWanted || !isMissing || startedFor.current === key) return;
-    startedFor.current = key; // prevents a second dry run, since React may run an effect twice
-    mutate({ selectionId, hash, force, includeOldKeys });
-  }, [isWanted, isMissing, selectionId, hash, force, includeOldKeys, mutate]);
+  const isMissing = jobs.data !== undefined && dryRunJob === undefined && selection.letters > 0;
+  useOnceFor(isWanted && isMissing ? JSON.stringify(request) : undefined, rehearse);
   const running = jobs.data?.find(
     ({ dryRun, state }) => !dryRun && (state === "running" || state === "paused"),
   );

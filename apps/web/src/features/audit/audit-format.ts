@@ -1,12 +1,15 @@
+import { actionWords, outcomeWords } from "@sagascope/core/internal/words";
+import { STANDING_STYLES } from "@/components/command/verdict.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { LOOKUP_OUTCOMES } from "@/lib/replay-outcomes.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
+import type { Tone } from "@/ui/state-table.ts";
 
 export type AuditRow = RouterOutputs["audit"]["list"]["rows"][number];
 /** The result of verifying the audit log's hash chain. */
 export type Verification = RouterOutputs["audit"]["verification"];
 
+/** The entries that record no operator command. */
 const ACTIONS: Readonly<Record<string, string>> = {
   "alerts.channel": "edit an alert channel",
   "alerts.rule": "edit an alert rule",
@@ -16,21 +19,16 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "asyncapi.import": "import a document",
   "asyncapi.public": "change document visibility",
   "audit.check": "verify the audit log",
-  cancel: "terminate",
   "client.cancel": "cancel through the client API",
   "client.send": "send an event through the client API",
   "client.start": "start through the client API",
   "client.wake": "wake through the client API",
-  compensate: "cancel and compensate",
   erase: "erase a customer",
   "feed forget": "delete a feed",
   "feed move": "move a feed",
-  lookup: "ask the provider",
-  replay: "replay",
   "replay-job": "run a bulk job",
   reseal: "reseal",
   "accept-key-loss": "accept the loss of a seal key",
-  resolve: "resolve",
   "role.remove": "remove a role",
   "role.save": "save a role",
   "schedule pause": "pause a schedule",
@@ -65,7 +63,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
 
 /** Falls back to the raw name for an action that this version does not know. */
 export function auditActionLabel(action: string): string {
-  return ACTIONS[action] ?? action;
+  return ACTIONS[action] ?? actionWords(action).label.toLowerCase();
 }
 
 const LETTER_TARGET = /^dead letter (.+)$/;
@@ -100,44 +98,26 @@ export function describeAuditTarget(row: Pick<AuditRow, "target" | "targetEmail"
   return { kind: `dead letter${subject}`, name: letterId, href: paths.deadLetter(letterId) };
 }
 
+type AuditOutcome = { readonly words: string; readonly tone: Tone };
+
+const OUTCOMES: Readonly<Record<string, AuditOutcome>> = {
+  resolved: { words: "resolved", tone: "green" },
+  whole: { words: "intact", tone: "green" },
+  broken: { words: "broken", tone: "red" },
+  "limit reached": { words: "limit reached", tone: "amber" },
+  // A request for approval or for an erasure has the stored name of a replay's outcome.
+  requested: { words: "requested", tone: "plain" },
+};
+
 /** An outcome's label and colour. */
 export function describeAuditOutcome(
   outcome: string,
   row?: Pick<AuditRow, "action" | "detail">,
-): {
-  readonly words: string;
-  readonly tone: "green" | "red" | "amber" | "plain";
-} {
-  // Whether the entry records sending an imported message. Only such entries hold a digest of the sent message.
-  const isDelivery =
-    (row?.detail.value as { readonly sha256?: unknown } | null)?.sha256 !== undefined;
-  if (outcome === "processed" && isDelivery)
-    return { words: row?.action === "put-back" ? "put back" : "sent", tone: "plain" };
-  switch (outcome) {
-    case "processed":
-    case "resolved":
-      return { words: outcome, tone: "green" };
-    case "whole":
-      return { words: "intact", tone: "green" };
-    case "dead_lettered":
-      return { words: "failed again", tone: "red" };
-    case "broken":
-      return { words: "broken", tone: "red" };
-    case "refused":
-    case "failed":
-      return { words: outcome, tone: "red" };
-    case "unknown":
-    case "limit reached":
-      return { words: outcome, tone: "amber" };
-    case "retrying":
-      return { words: "retrying", tone: "plain" };
-    case "ignored":
-      return { words: "ignored", tone: "amber" };
-    case "duplicate":
-      return { words: "changed nothing", tone: "plain" };
-    default:
-      return { words: LOOKUP_OUTCOMES[outcome] ?? outcome, tone: "plain" };
-  }
+): AuditOutcome {
+  // Only an entry that records sending an imported message holds a digest of that message.
+  const isSend = row?.action !== "put-back" && Object(row?.detail.value).sha256 !== undefined;
+  const { text, standing } = outcomeWords(outcome, isSend ? "resend" : row?.action);
+  return OUTCOMES[outcome] ?? { words: text, tone: STANDING_STYLES[standing].tone };
 }
 
 /** For example, `4,812 records, intact`. */

@@ -50,8 +50,8 @@ describe("historyLines", () => {
         undefined,
         "Captured after attempt 5: all attempts failed. The original is sealed with key k3.",
       ],
-      ["mara", "ran a dry run: would be processed"],
-      ["mara", "replayed it: failed again"],
+      ["mara", "ran a dry run of “Replay”: would be processed"],
+      ["mara", "chose “Replay”: failed again"],
       [undefined, "Failed again after attempt 1: all attempts failed."],
     ]);
   });
@@ -65,10 +65,10 @@ describe("historyLines", () => {
       command(2),
     ];
     expect(textsOf({ commands })).toEqual([
-      ["mara", "ran a dry run: would be processed"],
-      ["mara", "ran a dry run: would be refused"],
-      ["jonas", "ran a dry run: would be processed"],
-      ["mara", "ran 2 dry runs: would be processed"],
+      ["mara", "ran a dry run of “Replay”: would be processed"],
+      ["mara", "ran a dry run of “Replay”: would be refused"],
+      ["jonas", "ran a dry run of “Replay”: would be processed"],
+      ["mara", "ran 2 dry runs of “Replay”: would be processed"],
     ]);
   });
 
@@ -79,9 +79,9 @@ describe("historyLines", () => {
       command(2, { kind: "resolve", dryRun: false, outcome: "processed" }),
     ];
     expect(textsOf({ commands }).map(([, text]) => text)).toEqual([
-      "resolved it without a replay: done",
-      "ran a dry run: waiting for a worker",
-      "replayed it: retrying",
+      "chose “Resolve”: resolved",
+      "ran a dry run of “Replay”: waiting for a worker",
+      "chose “Replay”: retrying",
     ]);
   });
 
@@ -107,7 +107,7 @@ describe("historyLines", () => {
       },
     ];
     expect(textsOf({ audit, commands: [command(2, { dryRun: false })] })).toEqual([
-      ["mara", "replayed it: processed"],
+      ["mara", "chose “Replay”: processed"],
       ["cli", "replay: refused"],
     ]);
   });

@@ -1,4 +1,9 @@
-import { LOOKUP_OUTCOMES } from "@/lib/replay-outcomes.ts";
+import {
+  actionWords,
+  type OperatorAction,
+  outcomeWords,
+  replayActionOf,
+} from "@sagascope/core/internal/words";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { deadLetterReasonLabel } from "./letter-format.ts";
@@ -29,11 +34,7 @@ export function historyLines(
         ? { ...captureLine(occurrence, ""), text: "Imported again after it was put back." }
         : captureLine(occurrence, describeOriginal(letter)),
     ),
-    ...foldDryRuns(history.commands).map((command) =>
-      letter.source === "external" && command.kind === "replay" && command.outcome === "processed"
-        ? sentLine(command)
-        : commandLine(command, letter.reason === "unknown_outcome"),
-    ),
+    ...foldDryRuns(history.commands).map((command) => commandLine(command, replayActionOf(letter))),
     ...history.audit
       .filter(({ commandId }) => commandId === null || !known.has(commandId))
       .map((row) => ({
@@ -58,15 +59,6 @@ function followsPutBack(
     ({ dryRun, status, requestedAt }) => !dryRun && status === "done" && requestedAt <= at,
   );
   return last?.kind === "put-back" && previous !== undefined && last.requestedAt >= previous.at;
-}
-
-/**
- * The history line for sending an imported message. It uses the command's request time, because the message may fail
- * again before the command finishes.
- */
-function sentLine(command: Folded): HistoryLine {
-  const text = `${describeCommand(command)}: ${command.dryRun ? "would be sent" : "sent"}`;
-  return { ...commandLine(command, false), at: command.requestedAt, text };
 }
 
 function describeOriginal(letter: {
@@ -117,6 +109,7 @@ function foldDryRuns(newestFirst: readonly Command[]): Folded[] {
       last?.dryRun === true &&
       command.dryRun &&
       last.kind === command.kind &&
+      last.force === command.force &&
       last.actor === command.actor &&
       last.outcome === command.outcome &&
       last.status === command.status;
@@ -128,57 +121,21 @@ function foldDryRuns(newestFirst: readonly Command[]): Folded[] {
 
 const GLYPHS: Readonly<Record<string, GlyphName>> = { resolve: "check", replay: "replay" };
 
-function commandLine(command: Folded, compensates: boolean): HistoryLine {
-  const { id, kind, dryRun, actor, reason, requestedAt, finishedAt } = command;
+function commandLine(command: Folded, replay: OperatorAction): HistoryLine {
+  const { id, kind, dryRun, force, times, actor, reason, status, outcome, requestedAt } = command;
+  const action = kind === "replay" ? replay : kind;
+  const chosen = `“${actionWords(action).label}”${force ? ", forced" : ""}`;
+  const what = dryRun ? `ran ${times === 1 ? "a dry run" : `${times} dry runs`} of` : "chose";
+  const state = { waiting: "waiting for a worker", running: "in flight" }[status] ?? status;
+  const end = outcome && status !== "failed" ? outcomeWords(outcome, action, dryRun).text : state;
   return {
     id: `command ${id}`,
-    at: finishedAt ?? requestedAt,
+    // An imported message may fail again before the command that sent it has finished.
+    at: (action !== "resend" && command.finishedAt) || requestedAt,
     glyph: dryRun ? "flask" : (GLYPHS[kind] ?? "audit"),
     isBad: false,
     actor,
-    text: `${describeCommand(command)}: ${endWords(command, compensates)}`,
+    text: `${what} ${chosen}: ${end}`,
     reason: reason ?? undefined,
   };
-}
-
-function describeCommand({ kind, dryRun, force, times }: Folded): string {
-  if (kind === "put-back") return dryRun ? "ran a dry run of a put-back" : "put it back";
-  if (kind === "lookup") return dryRun ? "ran a dry run of a lookup" : "asked the provider";
-  if (dryRun) return times === 1 ? "ran a dry run" : `ran ${times} dry runs`;
-  if (kind === "resolve") return "resolved it without a replay";
-  return force ? "replayed it, forced" : "replayed it";
-}
-
-const DRY_ENDS: Readonly<Record<string, string>> = {
-  processed: "would be processed",
-  retrying: "would be retried",
-  requested: "would request the compensation",
-  duplicate: "would change nothing",
-  ignored: "would be ignored",
-  dead_lettered: "would fail again",
-  refused: "would be refused",
-};
-const REAL_ENDS: Readonly<Record<string, string>> = {
-  processed: "processed",
-  retrying: "retrying",
-  requested: "compensation requested",
-  pending: "pending at its provider",
-  duplicate: "changed nothing",
-  ignored: "ignored",
-  dead_lettered: "failed again",
-  refused: "refused",
-};
-
-function endWords({ kind, status, outcome, dryRun }: Command, compensates: boolean): string {
-  if (status === "waiting") return "waiting for a worker";
-  if (status === "failed") return "failed";
-  if (outcome === "unknown") return "not confirmed, may have arrived";
-  if (kind === "resolve" || kind === "put-back") return status === "done" ? "done" : status;
-  if (status === "running" && outcome === null) return "in flight";
-  if (kind === "lookup" && outcome !== "refused")
-    return dryRun ? "would ask" : (LOOKUP_OUTCOMES[outcome ?? ""] ?? "no answer");
-  if (compensates && outcome === "retrying")
-    return dryRun ? "would run the compensation" : "compensating";
-  if (compensates && outcome === "processed") return "compensated";
-  return (dryRun ? DRY_ENDS : REAL_ENDS)[outcome ?? ""] ?? outcome ?? status;
 }

@@ -1,7 +1,6 @@
 "use client";
 
 import type { UseQueryResult } from "@tanstack/react-query";
-import { ReasonScope } from "@/components/jobs/use-consent.tsx";
 import { cx } from "@/lib/cx.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
@@ -96,14 +95,12 @@ export function LettersPage() {
         />
       </div>
       {selectionId && (
-        <ReasonScope>
-          <BulkDialog
-            key={selectionId}
-            id={selectionId}
-            onDone={ticks.clear}
-            onClose={() => url.set({ selection: undefined })}
-          />
-        </ReasonScope>
+        <BulkDialog
+          key={selectionId}
+          id={selectionId}
+          onDone={ticks.clear}
+          onClose={() => url.set({ selection: undefined })}
+        />
       )}
     </>
   );

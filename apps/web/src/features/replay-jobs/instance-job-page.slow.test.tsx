@@ -37,6 +37,7 @@ const JOB = {
   finishedAt: AT,
   reason: null,
   why: null,
+  outcomes: {},
 };
 const ITEM = {
   ordinal: 1,

@@ -8,7 +8,7 @@ import {
   jobTitle,
 } from "@/components/jobs/job-format.ts";
 import { actionTitle, causeText } from "@/components/jobs/job-words.ts";
-import { ReplaySucceeded } from "@/components/jobs/replay-succeeded.tsx";
+import { SucceededOffer } from "@/components/jobs/next-job.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -109,8 +109,8 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
         </Note>
       )}
       <SendsNote job={job} />
-      <LeftOpenNote job={job} mayRetry={mayChange} />
-      <ReplaySucceeded job={job} />
+      <LeftOpenNote job={job} />
+      <SucceededOffer job={job} />
       <DryRunWarnings job={job} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">

@@ -3,9 +3,9 @@
 import { type Job, jobStatusBadge, jobTitle, sharesOf } from "@/components/jobs/job-format.ts";
 import { causeText } from "@/components/jobs/job-words.ts";
 import { formatCount } from "@/lib/format-number.ts";
+import { countFinishedItems } from "@/lib/job-start.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
-import { countFinishedItems } from "@/lib/replay-outcomes.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { isJobInProgress, type Job } from "@/components/jobs/job-format.ts";
-import { countFinishedItems } from "@/lib/replay-outcomes.ts";
+import { countFinishedItems } from "@/lib/job-start.ts";
 
 /** How many of a job's items had finished at a given time. */
 export interface Sample {

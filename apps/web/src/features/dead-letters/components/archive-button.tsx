@@ -1,6 +1,8 @@
+import { actionWords } from "@sagascope/core/internal/words";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
+import { actionTitle } from "@/components/jobs/job-words.ts";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
@@ -29,8 +31,8 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
       <Button onClick={open}>{letter.archivedAt === null ? "Archive…" : "Restore…"}</Button>
       {isOpen && (
         <FormDialog
-          label={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
-          verb={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
+          label={actionTitle({ kind, letters: 1 })}
+          verb={actionTitle({ kind, letters: 1 })}
           needsReason
           mutations={[act]}
           onSubmit={({ reason }) => act.mutate({ ids: [letter.id], reason })}
@@ -46,11 +48,7 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
             ))
           }
         >
-          <p className="text-12 text-ink-2">
-            {kind === "archive"
-              ? "It is kept and listed under Archived. It reopens if the work fails again."
-              : "It is listed under Resolved again."}
-          </p>
+          <p className="text-12 text-ink-2">{actionWords(kind).description} </p>
         </FormDialog>
       )}
     </>

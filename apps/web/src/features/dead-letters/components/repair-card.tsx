@@ -10,10 +10,9 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { LetterFamily } from "../use-letter-family.ts";
-import type { LetterCardProps } from "./command-card.tsx";
+import type { LetterCardProps } from "./replay-card.tsx";
 import { ReplayCard } from "./replay-card.tsx";
 import { Resolved } from "./replay-notes.tsx";
-import { ResumeCard } from "./resume-card.tsx";
 
 /**
  * What to do about a dead letter: the repair that its saga's diagnosis suggests, or else the general form, which can
@@ -34,8 +33,7 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
   const isWaiting = letter.sagaStep !== undefined && family.isLoading;
   // The general form stays once it is shown, because it may hold a reason or a result.
   if (!isGeneral && !isWaiting && !isInUse && !hidden) setIsGeneral(true);
-  if (isGeneral)
-    return letter.source === "state" ? <ResumeCard {...props} /> : <ReplayCard {...props} />;
+  if (isGeneral) return <ReplayCard {...props} />;
   return (
     <Card
       label="What to do"

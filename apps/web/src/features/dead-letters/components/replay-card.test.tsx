@@ -170,7 +170,7 @@ describe("ReplayCard", () => {
       />,
     );
     expect(screen.getByText("Resolved")).toBeDefined();
-    expect(screen.queryByText("Would be retried")).toBeNull();
+    await waitFor(() => expect(screen.queryByText("Would be retried")).toBeNull());
   });
 
   it("offers a forced replay only when forcing would override the refusal, and runs a forced dry run first", async () => {
@@ -260,11 +260,11 @@ describe("ReplayCard", () => {
       "deadLetters.dryRun": wouldBeProcessed,
       "deadLetters.resolve": () => answer({ kind: "resolve", status: "refused", report: refused }),
     });
-    fireEvent.click(screen.getByText("Resolve without a replay"));
+    fireEvent.click(screen.getByText("Resolve"));
     fireEvent.change(reason(), { target: { value: "handled by phone" } });
     fireEvent.click(screen.getByText("Resolve 1 dead letter"));
     await screen.findByText("Refused.");
-    expect(screen.queryByText("Resolved without a replay.")).toBeNull();
+    expect(screen.queryByText("Resolved.")).toBeNull();
   });
 
   it("shows the server's message when it rejects the replay", async () => {
@@ -292,7 +292,7 @@ describe("ReplayCard", () => {
     fireEvent.change(reason(), { target: { value: "mail v4 is out" } });
     fireEvent.click(replayButton());
     await screen.findByText("Waiting for a worker.");
-    fireEvent.click(screen.getByRole("button", { name: "Resolve without a replay" }));
+    fireEvent.click(screen.getByRole("button", { name: "Resolve" }));
     const resolve = screen.getByRole<HTMLButtonElement>("button", {
       name: "Resolve 1 dead letter",
     });

@@ -1,117 +1,169 @@
 import type { Answer } from "@sagascope/core";
-import { type Ref, useState } from "react";
+import { hasFailedToCompensate, sagaModelOf } from "@sagascope/core/internal/sagas";
+import { actionWords, type OperatorAction, replayActionOf } from "@sagascope/core/internal/words";
+import { useState } from "react";
 import { AnswerField } from "@/components/command/answer-field.tsx";
-import { CommandPanel, CommandResult } from "@/components/command/command-panel.tsx";
+import { CommandForm } from "@/components/command/command-form.tsx";
 import type { Order } from "@/components/command/order.ts";
 import { type CommandAnswer, isForcible } from "@/components/command/report-format.ts";
+import { useOperatorCommand } from "@/components/command/use-operator-command.ts";
 import { MissingPermission } from "@/components/missing-permission.tsx";
-import { Button } from "@/ui/button.tsx";
-import { Checkbox } from "@/ui/field.tsx";
+import { cx } from "@/lib/cx.ts";
+import { paths } from "@/lib/paths.ts";
+import { useOnceFor } from "@/lib/use-once-for.ts";
+import type { RouterOutputs } from "@/trpc/react.tsx";
+import { Button, ButtonLink } from "@/ui/button.tsx";
+import { Card, CardHeader } from "@/ui/card.tsx";
+import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
 import { resolutionWarning } from "../letter-format.ts";
-import { actionsOf, confirmationOf, type LetterAction } from "../replay-actions.ts";
-import { useLetterCommand } from "../use-letter-command.ts";
-import { CommandCard, type LetterCardProps } from "./command-card.tsx";
+import { useLetterChart } from "../use-letter-chart.ts";
+import type { LetterFamily } from "../use-letter-family.ts";
 import { EditDialog } from "./edit-dialog.tsx";
+import { Resolved } from "./replay-notes.tsx";
 
-/** Replays, resolves or puts back a dead letter. */
+/** In one column, the card comes first and fits the screen, so that the verdict and the reason field are both in view. */
+const FIRST_WHEN_STACKED = "max-drawer:order-first max-drawer:max-h-[max(32rem,100dvh-15rem)]";
+
+export interface LetterCardProps {
+  readonly letter: RouterOutputs["deadLetters"]["get"];
+  /** The user's permissions; undefined while they load. */
+  readonly permissions: readonly string[] | undefined;
+  readonly roleName: string | undefined;
+  readonly family?: LetterFamily | undefined;
+}
+
+/** Any action on a dead letter. That of a chart state has no envelope to replay, so its instance is resumed instead. */
 export function ReplayCard({ letter, permissions, roleName, family }: LetterCardProps) {
-  const may = (permission: string) => permissions?.includes(permission) ?? false;
-  const [chosen, setAction] = useState<LetterAction>();
-  const action = chosen ?? (letter.reason === "too_late" && may("resolve") ? "resolve" : "replay");
+  const may = (permission: string): boolean => permissions?.includes(permission) ?? false;
+  const { id, subject, source, reason, instance, resolvedAt } = letter;
+  const machineId = letter.machineId ?? letter.consumer;
+  const isState = source === "state";
+  const main = isState ? "resume" : replayActionOf(letter);
+  const actions: readonly OperatorAction[] =
+    source === "external" ? [main, "resolve", "put-back"] : [main, "resolve"];
+  const [chosen, setAction] = useState<OperatorAction>();
+  const action = chosen ?? (reason === "too_late" && may("resolve") ? "resolve" : main);
   const [force, setForce] = useState(false);
   const [found, setFound] = useState<Answer>();
+  const [revisionText, setRevisionText] = useState("");
   const [isEditing, setIsEditing] = useState(false);
-  const replay = { kind: "replay", id: letter.id, force } satisfies Order;
-  const resolve = { kind: "resolve", id: letter.id, answer: found } satisfies Order;
-  const orders = { replay, resolve, "put-back": { kind: "put-back", id: letter.id } } as const;
-  const command = useLetterCommand(letter, orders[action]);
-  const isAnswering = action === "resolve" && found !== undefined;
+  const [wasOpen] = useState(resolvedAt === null); // so that the card does not move when its replay succeeds
+  const revision = revisionText.trim() === "" ? undefined : Number(revisionText);
+  const resume: Order | string =
+    revision === undefined || (Number.isSafeInteger(revision) && revision >= 1)
+      ? { kind: "resume", machineId, subject, letterId: id, revision }
+      : "The revision must be a whole number from 1.";
+  const again: Order | string = isState ? resume : { kind: "replay", id, force };
+  const other: Order =
+    action === "resolve" ? { kind: action, id, answer: found } : { kind: "put-back", id };
+  const chart = useLetterChart(letter);
+  const command = useOperatorCommand(action === main ? again : other, { chart });
   const report = command.dry.answer?.report;
   const { order, answer } = command.real;
+  // A prediction from before the dead letter was resolved no longer applies.
+  useOnceFor(resolvedAt?.toISOString(), command.forgetDryRun);
   const hasFailedAgain =
     order?.kind === "replay" &&
     answer !== undefined &&
     closesLetter(answer) &&
     letter.replay?.state === "failed-again" &&
     letter.replay.sentAt >= answer.requestedAt;
-  const isOpen = letter.resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
-  const warning = action === "resolve" && !isAnswering && resolutionWarning(letter.reason);
-  const renderForm = (reasonRef: Ref<HTMLTextAreaElement>) => (
-    <>
-      {hasFailedAgain ? (
-        <Note kind="bad" title="Sent, and failed again.">
-          {letter.replay?.detail} <Time at={letter.lastSeenAt} className="text-ink-3" />
-        </Note>
-      ) : (
-        <CommandResult command={command} resolvedTitle="Resolved without a replay." />
-      )}
-      {isOpen && may("resolve") && (
-        <Segmented
-          label="Action"
-          value={action}
-          options={actionsOf(letter)}
-          onChange={setAction}
-          fill
-        />
-      )}
-      {isOpen && (
-        <CommandPanel
-          command={command}
-          confirmation={confirmationOf(action, letter)}
-          reasonRef={reasonRef}
-        >
-          {action === "replay" && (force || (report && isForcible(report))) && (
-            <Checkbox
-              label="Force: replay despite the failed check. The dry run above shows the result."
-              checked={force}
-              onChange={({ target }) => {
-                setForce(target.checked);
-                command.dryRun({ ...replay, force: target.checked });
-              }}
-            />
-          )}
-          {action === "resolve" && letter.reason === "unknown_outcome" && (
-            <AnswerField
-              value={found}
-              onChange={(next) => {
-                setFound(next);
-                command.dryRun({ ...resolve, answer: next });
-              }}
-            />
-          )}
-          {warning && <Note kind="warn">{warning}</Note>}
-        </CommandPanel>
-      )}
-    </>
-  );
+  const isOpen = resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
+  const isAnswering = action === "resolve" && found !== undefined;
+  const warning = action === "resolve" && !isAnswering && resolutionWarning(reason);
+  const mayDryRun = may(isState ? "operate" : "dryRun");
+  const mayConfirm = may(isState ? "operate" : "replay");
+  const canSkip =
+    isState && chart && sagaModelOf(chart) && instance && hasFailedToCompensate(instance);
   return (
-    <>
-      <CommandCard
-        letter={letter}
-        family={family}
-        command={command}
-        verb="replay"
-        predicted={isAnswering ? resolve : may("dryRun") ? replay : undefined}
-        sub={<DryRunSub answer={command.dry.answer} />}
-        denial={
-          permissions &&
-          !may("dryRun") && (
-            <MissingPermission className="m-3.5" roleName={roleName} action={deniedActions(may)} />
-          )
-        }
-        alternative={
-          isEditable(letter) &&
-          may("replayEdited") && (
-            <Button size="sm" kind="ghost" onClick={() => setIsEditing(true)}>
-              Edit and replay…
-            </Button>
-          )
-        }
-        renderForm={may("replay") ? renderForm : undefined}
-      />
+    <Card
+      label="Replay"
+      className={cx("flex min-h-0 flex-col overflow-hidden", wasOpen && FIRST_WHEN_STACKED)}
+    >
+      <CardHeader title="What to do">
+        {isEditable(letter) && may("replayEdited") && (
+          <Button size="sm" kind="ghost" onClick={() => setIsEditing(true)}>
+            Edit and replay…
+          </Button>
+        )}
+        {canSkip && isOpen && mayConfirm && (
+          <ButtonLink
+            size="sm"
+            kind="ghost"
+            href={paths.instance(machineId, subject, { act: "skip" })}
+          >
+            Skip the compensation…
+          </ButtonLink>
+        )}
+      </CardHeader>
+      <Resolved letter={letter} family={family} />
+      <div className="flex min-h-0 flex-1 flex-col gap-2 bg-surface-2 px-3.5 py-3">
+        {permissions && !mayDryRun && (
+          <MissingPermission
+            roleName={roleName}
+            action={isState ? "act on instances" : deniedActions(may)}
+          />
+        )}
+        <CommandForm
+          command={command}
+          action={action}
+          predicted={isAnswering ? other : mayDryRun ? again : undefined}
+          predictedLabel={action === main || isAnswering ? undefined : actionWords(main).label}
+          waiting={letter.waiting}
+          isClosed={!isOpen}
+          mayConfirm={mayConfirm}
+          hasShortcuts
+          result={
+            hasFailedAgain && (
+              <Note kind="bad" title="Sent, and failed again.">
+                {letter.replay?.detail} <Time at={letter.lastSeenAt} className="text-ink-3" />
+              </Note>
+            )
+          }
+        >
+          {isOpen && mayConfirm && (
+            <>
+              {may("resolve") && (
+                <Segmented
+                  label="Action"
+                  value={action}
+                  options={actions.map((value) => ({ value, ...actionWords(value) }))}
+                  onChange={(next) => {
+                    command.clear();
+                    setAction(next);
+                  }}
+                  fill
+                />
+              )}
+              <p className="text-12 text-ink-2">{actionWords(action).description}</p>
+              {action === "resume" && (
+                <TextField
+                  label="From revision"
+                  hint="defaults to just before the failure"
+                  inputMode="numeric"
+                  autoComplete="off"
+                  value={revisionText}
+                  onChange={({ target }) => setRevisionText(target.value)}
+                />
+              )}
+              {action === main && !isState && (force || (report && isForcible(report))) && (
+                <Checkbox
+                  label="Force: replay despite the failed check. The dry run shows the result."
+                  checked={force}
+                  onChange={({ target }) => setForce(target.checked)}
+                />
+              )}
+              {action === "resolve" && main === "undo" && (
+                <AnswerField value={found} onChange={setFound} />
+              )}
+              {warning && <Note kind="warn">{warning}</Note>}
+            </>
+          )}
+        </CommandForm>
+      </div>
       {isEditing && (
         <EditDialog
           letter={letter}
@@ -119,7 +171,7 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
           onClose={() => setIsEditing(false)}
         />
       )}
-    </>
+    </Card>
   );
 }
 
@@ -139,19 +191,6 @@ function closesLetter(answer: CommandAnswer | undefined): boolean {
  */
 function isEditable({ source, envelope, resolvedAt }: LetterCardProps["letter"]): boolean {
   return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
-}
-
-function DryRunSub({ answer }: { readonly answer: CommandAnswer | undefined }) {
-  const report = answer?.report;
-  if (!report) return null;
-  const version = report.machineVersion ? ` v${report.machineVersion}` : "";
-  const on = report.machineId ? ` on ${report.machineId}${version}` : "";
-  return (
-    <>
-      <Time at={new Date(report.at)} />
-      {on}
-    </>
-  );
 }
 
 /** The actions of the card that a role without the `dryRun` permission cannot take. */

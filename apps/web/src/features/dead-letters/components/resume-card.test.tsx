@@ -2,7 +2,7 @@ import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
-import { ResumeCard } from "./resume-card.tsx";
+import { ReplayCard } from "./replay-card.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 type ResumeInput = { readonly dryRun: boolean; readonly revision?: number };
@@ -10,6 +10,7 @@ type ResumeInput = { readonly dryRun: boolean; readonly revision?: number };
 const LETTER = {
   id: "l-1",
   source: "state",
+  reason: "dead_letter_state",
   machineId: "order",
   consumer: "order",
   subject: "order-42",
@@ -19,6 +20,7 @@ const LETTER = {
 } as unknown as Letter;
 
 const report = (dryRun: boolean) => ({
+  kind: "resume",
   dryRun,
   outcome: "processed",
   refusals: [],
@@ -45,15 +47,10 @@ const done = ({ dryRun }: ResumeInput) => answer({ dryRun, report: report(dryRun
 
 function Card({ letter = LETTER }: { readonly letter?: Letter }) {
   const permissions = ["view", "dryRun", "operate", "resolve"];
-  return <ResumeCard letter={letter} permissions={permissions} roleName="responder" />;
+  return <ReplayCard letter={letter} permissions={permissions} roleName="responder" />;
 }
 
-const button = (name: string) => screen.getByRole<HTMLButtonElement>("button", { name });
-/** The confirm button, which follows the choice of the same name. */
-const resume = () =>
-  screen
-    .getAllByRole<HTMLButtonElement>("button", { name: "Resume the instance" })
-    .at(-1) as HTMLButtonElement;
+const resume = () => screen.getByRole<HTMLButtonElement>("button", { name: "Resume the instance" });
 const giveReason = () =>
   fireEvent.change(screen.getByRole("textbox", { name: /Reason/ }), {
     target: { value: "the service is back" },
@@ -63,22 +60,21 @@ afterEach(cleanup);
 
 vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
-describe("ResumeCard", () => {
+describe("the dead letter of a chart state", () => {
   it("requires a new dry run after the user changes the revision to resume from", async () => {
     const { callsOf } = renderWithMockServer(<Card />, { "operations.resume": done });
-    await screen.findByText("Would be processed");
+    await screen.findByText("Would succeed");
     giveReason();
     expect(resume().disabled).toBe(false);
 
     const revision = screen.getByRole("textbox", { name: /From revision/ });
     fireEvent.change(revision, { target: { value: "3" } });
     expect(resume().disabled).toBe(true);
-    expect(screen.getByText("Run the dry run for this revision first.")).toBeDefined();
+    expect(screen.getByText("Waiting for the dry run.")).toBeDefined();
 
-    fireEvent.click(button("Run again"));
     await waitFor(() => expect(resume().disabled).toBe(false));
     fireEvent.click(resume());
-    await screen.findByText("Processed.");
+    await screen.findByText("Done.");
     const [, , real] = callsOf("operations.resume").map(({ input }) => input as ResumeInput);
     expect(real).toMatchObject({ dryRun: false, revision: 3 });
   });
@@ -88,7 +84,7 @@ describe("ResumeCard", () => {
       "operations.resume": ({ dryRun }: ResumeInput) =>
         dryRun ? done({ dryRun }) : answer({ dryRun, status: "failed" }),
     });
-    await screen.findByText("Would be processed");
+    await screen.findByText("Would succeed");
     giveReason();
     fireEvent.click(resume());
     expect(await screen.findByText("The command failed.")).toBeDefined();
@@ -101,7 +97,7 @@ describe("ResumeCard", () => {
 
   it("warns that resolving runs no compensation, and does not call the result final", async () => {
     const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
-    fireEvent.click(await screen.findByText("Resolve without resuming"));
+    fireEvent.click(await screen.findByText("Resolve"));
     expect(screen.getByText(/remaining compensations do not run/)).toBeDefined();
     draw(<Card letter={{ ...LETTER, resolvedAt: new Date(), resolution: "resolved" } as Letter} />);
     expect(screen.getByText(/did not retry or compensate anything/)).toBeDefined();
@@ -109,13 +105,13 @@ describe("ResumeCard", () => {
 
   it("keeps showing the resume's result, and hides the dry run, once the dead letter is resolved", async () => {
     const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
-    await screen.findByText("Would be processed");
+    await screen.findByText("Would succeed");
     giveReason();
     fireEvent.click(resume());
-    await screen.findByText("Processed.");
+    await screen.findByText("Done.");
     draw(<Card letter={{ ...LETTER, resolvedAt: new Date(), resolution: "replayed" } as Letter} />);
-    expect(screen.getByText("Processed.")).toBeDefined();
-    expect(screen.queryByText("Would be processed")).toBeNull();
+    expect(screen.getByText("Done.")).toBeDefined();
+    expect(screen.queryByText("Would succeed")).toBeNull();
     expect(screen.getByText("Resolved")).toBeDefined();
     expect(screen.queryByRole("button", { name: "Resume the instance" })).toBeNull();
   });

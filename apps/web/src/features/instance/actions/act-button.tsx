@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { readActionKind } from "@/components/command/actions.ts";
+import { ACTION_KINDS } from "@/components/command/actions.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -26,7 +26,7 @@ export function ActButton(props: {
   const { moment, pastRevision, renderPreview } = props;
   const url = useUrlParams();
   const me = useMe();
-  const kind = readActionKind(url.get(PARAM));
+  const kind = ACTION_KINDS.find((one) => one === url.get(PARAM));
   const open = () =>
     url.set({ [PARAM]: defaultActionKind({ ...moment, isLive: pastRevision === undefined }) });
   const close = () => url.set({ [PARAM]: undefined, call: undefined });

@@ -33,6 +33,7 @@ const MOMENT: Moment = buildMoment(
 );
 
 const report = (dryRun: boolean) => ({
+  kind: "send",
   dryRun,
   outcome: "processed",
   refusals: [],
@@ -98,12 +99,11 @@ async function sendPayEvent() {
 }
 
 describe("ActionDialog", () => {
-  it("starts a dry run as soon as an event is picked from the list, but for a typed event only when 'Dry run' is clicked", async () => {
+  it("starts a dry run as soon as an event is picked from the list, but for a typed event only after a pause", async () => {
     const sent = renderDialog();
     for (const text of ["O", "OD", "ODD"]) fireEvent.change(typed(), { target: { value: text } });
     await settle();
     expect(sent()).toEqual([]);
-    fireEvent.click(button("Dry run"));
     await waitFor(() => expect(sent()).toHaveLength(1));
     fireEvent.change(listed(), { target: { value: "PAY" } });
     await waitFor(() => expect(sent()).toHaveLength(2));
@@ -158,7 +158,7 @@ describe("ActionDialog", () => {
     await screen.findByText("undo pay for each item");
     fireEvent.change(screen.getByLabelText(/Reason/), { target: { value: "booked by hand" } });
     fireEvent.click(button("Skip the compensation"));
-    await screen.findByText("Done");
+    await screen.findByText("Done.");
     expect(callsOf("operations.skip")[2]?.input).toMatchObject({
       dryRun: false,
       ifRevision: 7,
@@ -190,9 +190,9 @@ describe("ActionDialog", () => {
   it("requires and shows a new dry run before a completed action can be repeated", async () => {
     const sent = renderDialog();
     await sendPayEvent();
-    await screen.findByText("Done");
+    await screen.findByText("Done.");
     expect(button("Send the event").disabled).toBe(true);
-    fireEvent.click(button("Dry run again"));
+    fireEvent.click(button("Run again"));
     await screen.findByText("Would succeed");
     expect(button("Send the event").disabled).toBe(false);
     expect(sent().filter(({ dryRun }) => !dryRun)).toHaveLength(1);
@@ -233,7 +233,7 @@ describe("cancelling a saga with a pivot", () => {
   it("is disabled after the pivot, with the reason", () => {
     renderAt("steps.mail");
     expect(document.body.textContent).toContain("has passed ship, its point of no return");
-    expect(button("Dry run").disabled).toBe(true);
+    expect(button("Run again").disabled).toBe(true);
     expect(screen.queryByRole("checkbox")).toBeNull();
   });
 
@@ -244,7 +244,7 @@ describe("cancelling a saga with a pivot", () => {
 
   it("abandons a paused pivot only if the box is ticked", async () => {
     const sent = renderAt("steps.ship.paused");
-    await screen.findByText("Dry run again");
+    await screen.findByText("Would succeed");
     fireEvent.click(screen.getByRole("checkbox", { name: /ship had no effect/ }));
     await waitFor(() => expect(sent()).toEqual([undefined, true]));
   });

@@ -3,8 +3,7 @@ import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { BulkActionButton } from "./bulk-action-button.tsx";
 
-const push = vi.hoisted(() => vi.fn());
-vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));
+vi.mock("next/navigation", () => ({ useRouter: () => ({}) }));
 
 const FILTER = { machine: "order", state: "open" };
 
@@ -14,7 +13,8 @@ async function startDryRun(instances: number) {
     {
       "session.me": () => ({ permissions: ["operate"] }),
       "instances.versions": () => ({ rows: [] }),
-      "instanceJobs.preview": () => ({ id: "s-1", hash: "h", instances }),
+      "instanceJobs.preview": () => ({ id: "s-1", hash: "h", instances, action: { event: "GO" } }),
+      "replayJobs.list": () => [],
       "instanceJobs.dryRun": () => ({ id: "j-1" }),
     },
   );
@@ -33,9 +33,12 @@ beforeAll(() => {
 afterEach(cleanup);
 
 describe("BulkActionButton", () => {
-  it("saves the filter and action as a fixed selection of instances, and opens the selection's dry run", async () => {
+  it("saves the filter and action as a fixed selection of instances, and starts the selection's dry run", async () => {
     const { callsOf } = await startDryRun(3);
-    await waitFor(() => expect(push).toHaveBeenCalledWith("/replay-jobs/j-1"));
+    await screen.findByText("Send GO to 3 instances");
+    await waitFor(() =>
+      expect(callsOf("instanceJobs.dryRun")).toMatchObject([{ input: { selectionId: "s-1" } }]),
+    );
     expect(callsOf("instanceJobs.preview")[0]?.input).toEqual({
       ...FILTER,
       action: { kind: "send", event: "GO" },

@@ -1,7 +1,11 @@
+import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { ofInstances } from "@/components/jobs/bulk-format.ts";
+import { describeJobAction } from "@/components/jobs/instance-job-format.ts";
+import { JobForm } from "@/components/jobs/job-form.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
-import { useInstanceDryRun } from "@/trpc/use-instance-dry-run.ts";
+import { useTRPC } from "@/trpc/react.tsx";
 import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
@@ -26,7 +30,7 @@ const TITLE = "Bulk action";
 const EMPTY: BulkForm = { kind: "resume", event: "", payload: "", version: "", states: "" };
 
 /**
- * Creates a frozen selection of the listed or checked instances with an action, and opens its dry run. Requires the
+ * Creates a frozen selection of the listed or checked instances with an action, and shows its dry run. Requires the
  * `operate` permission.
  */
 export function BulkActionButton(props: BulkProps) {
@@ -36,22 +40,43 @@ export function BulkActionButton(props: BulkProps) {
   return (
     <>
       <Button onClick={() => setOpen(true)}>{TITLE}…</Button>
-      <Dialog open={open} onClose={close} label={TITLE} className="m-auto w-[660px]">
-        <Form {...props} />
+      <Dialog open={open} onClose={close} label={TITLE} className="m-auto w-[940px]">
+        <Form {...props} onClose={close} />
       </Dialog>
     </>
   );
 }
 
-function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
+function Form({
+  filter,
+  count,
+  chosen,
+  hiddenCount,
+  onClose,
+}: BulkProps & { readonly onClose: () => void }) {
   const [form, setForm] = useState(EMPTY);
-  const dryRun = useInstanceDryRun();
+  const frozen = useMutation(useTRPC().instanceJobs.preview.mutationOptions());
+  if (frozen.data && frozen.data.instances > 0) {
+    const { id, hash, instances: letters, action, machineId } = frozen.data;
+    return (
+      <JobForm
+        selection={ofInstances({ id, hash, letters, kind: form.kind, action })}
+        onClose={onClose}
+      >
+        <p className="wrap-anywhere">
+          <b className="font-strong">{describeJobAction({ kind: form.kind, action })}</b>, for{" "}
+          {formatPlural(letters, "instance")} of {machineId}. One that takes a transition meanwhile
+          is skipped.
+        </p>
+      </JobForm>
+    );
+  }
   const target = targetOf(filter, chosen);
   if (typeof target === "string") return <Note kind="info" className="m-5" title={target} />;
   const action = actionOf(form);
-  const isEmpty = dryRun.isEmpty || (!target.subjects && count === "0");
+  const isEmpty = frozen.isSuccess || (!target.subjects && count === "0");
   const change = (next: BulkForm) => {
-    dryRun.reset();
+    frozen.reset();
     setForm(next);
   };
   return (
@@ -72,8 +97,8 @@ function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
         </p>
         <BulkActionFields machineId={target.machine} form={form} onChange={change} />
         {isEmpty && <Note kind="warn" title="This action applies to none of these instances." />}
-        {dryRun.error && (
-          <MutationErrorNote title="The dry run did not start." error={dryRun.error} />
+        {frozen.error && (
+          <MutationErrorNote title="The dry run did not start." error={frozen.error} />
         )}
       </div>
       <DialogFooter
@@ -82,8 +107,8 @@ function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
         <Button
           kind="solid"
           glyph="flask"
-          disabled={typeof action === "string" || isEmpty || dryRun.isBusy}
-          onClick={() => typeof action !== "string" && dryRun.start({ ...target, action })}
+          disabled={typeof action === "string" || isEmpty || frozen.isPending}
+          onClick={() => typeof action !== "string" && frozen.mutate({ ...target, action })}
         >
           Start dry run
         </Button>

@@ -1,14 +1,15 @@
 import { consumedEventsOf } from "@sagascope/core/charts";
+import { actionWords } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
 import { useId } from "react";
-import { ACTIONS, BULK_ACTION_KINDS } from "@/components/command/actions.ts";
+import { BULK_ACTION_KINDS } from "@/components/command/actions.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useCharts } from "@/trpc/use-charts.ts";
 import { Select, TextArea, TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import type { BulkForm } from "../bulk-form.ts";
 
-const KINDS = BULK_ACTION_KINDS.map((value) => ({ value, label: ACTIONS[value].label }));
+const KINDS = BULK_ACTION_KINDS.map((value) => ({ value, label: actionWords(value).label }));
 
 export function BulkActionFields(props: {
   readonly machineId: string;
@@ -36,7 +37,7 @@ export function BulkActionFields(props: {
           onChange={(kind) => onChange({ ...form, kind })}
         />
       </div>
-      <p className="text-12 text-ink-2">{ACTIONS[form.kind].bulkDescription}</p>
+      <p className="text-12 text-ink-2">{actionWords(form.kind).description}</p>
       {form.kind === "send" && (
         <>
           <TextField label="Event" list={listId} autoComplete="off" {...bind("event")} />

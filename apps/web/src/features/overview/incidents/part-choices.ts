@@ -1,5 +1,4 @@
-import type { Answer } from "@sagascope/core";
-import { ANSWER_LABELS, withoutYes } from "@/components/command/answer-field.tsx";
+import { ANSWERS, withoutYes } from "@/components/command/answer-field.tsx";
 import { actionTitle, type Worded } from "@/components/jobs/job-words.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -109,13 +108,13 @@ export function choicesOf(part: Part): readonly Choice[] {
     ),
     label: step?.isCompensation ? "Yes, retry the compensation" : "Yes, undo it",
   };
-  const answers = (Object.keys(ANSWER_LABELS) as Answer[]).map((answer) => ({
+  const answers = ANSWERS.map(({ value: answer, label }) => ({
     ...choice(
       { kind: "resolve", action: { work, answer } },
       "Records this answer for each of them. No service is called.",
     ),
     value: answer,
-    label: ANSWER_LABELS[answer],
+    label,
   }));
   const findings = [...(step?.hasCompensation ? [undo] : []), ...answers].map((one) => ({
     ...one,

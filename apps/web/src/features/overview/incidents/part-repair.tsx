@@ -1,7 +1,6 @@
 import { useState } from "react";
 import { JobForm, permissionsOf } from "@/components/jobs/job-form.tsx";
 import type { Job } from "@/components/jobs/job-format.ts";
-import { ReasonScope } from "@/components/jobs/use-consent.tsx";
 import { MissingPermission } from "@/components/missing-permission.tsx";
 import { RepeatSteps } from "@/components/repeat-steps.tsx";
 import { formatCount } from "@/lib/format-number.ts";
@@ -64,9 +63,7 @@ export function PartRepair(props: Props) {
           />
         </div>
       )}
-      <ReasonScope>
-        {chosen && <Frozen key={chosen.value} {...props} choice={chosen} />}
-      </ReasonScope>
+      {chosen && <Frozen {...props} choice={chosen} />}
     </>
   );
 }
@@ -84,7 +81,9 @@ function Frozen({ part, choice, onClose, onStarted }: Props & { readonly choice:
   };
   // The form stays while a newer selection is frozen, because it may hold a reason.
   const [selection, setSelection] = useState<typeof frozen.data>();
-  useOnceFor(part.id, () => part.count <= AUTOMATIC_MAX && freeze());
+  useOnceFor(choice.value, () =>
+    part.count <= AUTOMATIC_MAX ? freeze() : setSelection(undefined),
+  );
   if (frozen.error || (selection === undefined && !frozen.isPending && part.count > AUTOMATIC_MAX))
     return (
       <div className="grid justify-items-start gap-2 px-5 pb-3">

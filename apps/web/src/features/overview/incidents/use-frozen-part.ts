@@ -1,5 +1,5 @@
 import { useMutation } from "@tanstack/react-query";
-import { type JobSelection, ofInstances, ofLetters } from "@/components/jobs/bulk-format.ts";
+import { type JobSelection, ofInstances } from "@/components/jobs/bulk-format.ts";
 import { parametersOf } from "@/components/jobs/job-words.ts";
 import { useTRPCClient } from "@/trpc/react.tsx";
 import type { Part } from "../overview.ts";
@@ -31,7 +31,7 @@ export function useFrozenPart() {
         const { id } = answer
           ? await replayJobs.withAnswer.mutate({ selectionId: all.id, answer })
           : all;
-        return ofLetters(await replayJobs.selection.query({ id }));
+        return { ...(await replayJobs.selection.query({ id })), kind };
       }
       const { id, hash, instances } = await instanceJobs.preview.mutate(
         part.kind === "letters"

@@ -6,7 +6,6 @@ import type { Job } from "@/components/jobs/job-format.ts";
 import { actionTitle } from "@/components/jobs/job-words.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
-import { SelectSucceededButton } from "./select-succeeded-button.tsx";
 
 /** Applies an instance dry run for real: asks for a reason, and starts the job. */
 export function ApplyButton({ job }: { readonly job: Job }) {
@@ -19,7 +18,6 @@ export function ApplyButton({ job }: { readonly job: Job }) {
   }
   return (
     <>
-      {isMixed && <SelectSucceededButton job={job} />}
       <Button kind={isMixed ? "plain" : "solid"} onClick={() => setOpen(true)}>
         {title}…
       </Button>

@@ -1,10 +1,10 @@
 import { type Job, jobStatusBadge, sharesOf } from "@/components/jobs/job-format.ts";
+import { ShareList } from "@/components/jobs/share-list.tsx";
 import { cx } from "@/lib/cx.ts";
 import { formatCount } from "@/lib/format-number.ts";
-import { countFinishedItems } from "@/lib/replay-outcomes.ts";
+import { countFinishedItems } from "@/lib/job-start.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
-import { Distribution } from "@/ui/meter.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 
 /** The job's phase (preview, canary, run, done) and its item counts by status. */
@@ -17,20 +17,7 @@ export function JobProgress({ job }: { readonly job: Job }) {
       />
       <div className="px-3.5 py-3">
         <Phases job={job} />
-        <Distribution shares={sharesOf(job)} className="mt-3" />
-        <ul className="mt-2 text-12">
-          {sharesOf(job)
-            .filter(({ count }) => count > 0)
-            .map(({ label, count, tone }) => (
-              <li key={label} className="flex items-center gap-2 py-0.5">
-                <span className={TONE_TEXT[tone]} aria-hidden>
-                  ■
-                </span>
-                <span>{label}</span>
-                <b className="ml-auto font-strong">{formatCount(count)}</b>
-              </li>
-            ))}
-        </ul>
+        <ShareList shares={sharesOf(job)} />{" "}
       </div>
     </Card>
   );

@@ -1,8 +1,13 @@
 import type { Answer } from "@sagascope/core";
 import type { DescribedLetter } from "@sagascope/core/internal";
+import { isLookupOutcome } from "@sagascope/core/internal/reasons";
 import { serviceOfGroup, stepOfCompensation } from "@sagascope/core/internal/sagas";
-import { FINDINGS } from "@/lib/answer-words.ts";
-import { LOOKUP_OUTCOMES, REPLAY_OUTCOMES } from "@/lib/replay-outcomes.ts";
+import {
+  actionWords,
+  outcomeWords,
+  replayActionOf,
+  stepPhrases,
+} from "@sagascope/core/internal/words";
 import { sentence } from "@/lib/sentence.ts";
 
 /** What an operator did, why, and with which result. */
@@ -63,20 +68,8 @@ interface Context {
   readonly mask: (text: string) => string;
 }
 
-const VERBS: Readonly<Record<string, string>> = {
-  compensate: "Cancel and compensate",
-  cancel: "Terminate",
-  "put-back": "Put back the dead letter",
-};
-
-/** The outcomes of a command that did not do its work, for one that has no error to show. */
-const FAILURES: Readonly<Record<string, string>> = {
-  failed: "failed",
-  dead_lettered: "failed again",
-  ignored: "the chart ignored it",
-  cancelled: "the call was cancelled",
-  unknown: "its outcome is unknown",
-};
+/** The outcomes of a command that did not do its work. */
+const FAILURES = ["failed", "dead_lettered", "ignored", "cancelled", "unknown"];
 
 export function subjectOf({ report, target }: StoredAttempt): string | undefined {
   return report?.cause?.subject ?? report?.subject ?? target.subject;
@@ -89,10 +82,10 @@ export function wordAttempt(row: StoredAttempt, context: Context): Attempt {
   const machineId = report?.cause?.machineId ?? report?.machineId ?? target.machineId;
   const failure = failureOf(row, context);
   const isRunning = status === "waiting" || status === "running";
+  const { outcome = "" } = report ?? {};
+  const applied = outcome === "processed" && row.kind === "replay" ? "succeeded" : "applied";
   const success =
-    (report?.outcome === "pending" ? REPLAY_OUTCOMES.pending.real : undefined) ??
-    LOOKUP_OUTCOMES[report?.outcome ?? ""] ??
-    (report?.outcome === "processed" && row.kind === "replay" ? "succeeded" : "applied");
+    outcome === "pending" || isLookupOutcome(outcome) ? outcomeWords(outcome).text : applied;
   return {
     ...{ id, at, actor, machineId, subject, isRunning, letterId: target.letterId },
     action: `${actionOf(row, context.letter)}${subject === context.subject ? "" : ` in ${machineId}`}`,
@@ -110,12 +103,12 @@ function failureOf(row: StoredAttempt, { until }: Context): string | undefined {
   const own = later.filter(
     (one) => one.subject === subjectOf(row) && (until === undefined || new Date(one.at) < until),
   );
-  if (outcome in FAILURES)
-    return `did not succeed (${error?.message ?? own[0]?.error ?? FAILURES[outcome]})`;
+  if (FAILURES.includes(outcome))
+    return `did not succeed (${error?.message ?? own[0]?.error ?? outcomeWords(outcome).text})`;
   // The report of a resume says only that it started a call. A new dead letter of that call says how it ended.
   const types = effects.flatMap(({ ref, src }) => [`error.platform.${ref}`, `invoke.${src}`]);
   const again = row.kind === "resume" ? own.find(({ type }) => types.includes(type)) : undefined;
-  return again && `did not succeed (${again.error ?? FAILURES.dead_lettered})`;
+  return again && `did not succeed (${again.error ?? outcomeWords("dead_lettered").text})`;
 }
 
 function actionOf(
@@ -123,32 +116,17 @@ function actionOf(
   letter: DescribedLetter | undefined,
 ): string {
   const { call, answer, event } = parameters;
-  const [effect] = report?.effects ?? [];
-  const finding = answer === undefined ? "" : `, which ${FINDINGS[answer]}`;
-  const called = effect && callWords(effect.src);
-  switch (kind) {
-    case "replay":
-      if (letter?.source !== "effect") return "Replay the dead letter";
-      return letter.reason === "unknown_outcome"
-        ? `Undo ${letter.name}`
-        : `Retry ${callWords(effect?.src ?? letter.name)}`;
-    case "lookup":
-      return `Ask the provider about ${letter?.name ?? "the step"}`;
-    case "resolve":
-      return answer
-        ? `Record that ${letter?.name ?? "the step"} ${FINDINGS[answer]}`
-        : "Resolve the dead letter";
-    case "resume":
-      return called || call ? `Retry ${called ?? callWords(call ?? "")}` : "Resume";
-    case "skip":
-      return `Skip ${call === undefined ? "the call" : callWords(call)}${finding}`;
-    case "retry":
-      return report?.checks?.some(({ code }) => code === "pending_call") ? "Ask now" : "Retry now";
-    case "send":
-      return `Send ${event}`;
-    default:
-      return VERBS[kind] ?? sentence(kind);
-  }
+  const called = report?.effects?.[0]?.src ?? call;
+  const on = (action: string, step = letter?.name ?? "the step"): string =>
+    sentence(stepPhrases(action, callWords(step), answer)[0]);
+  if (kind === "send") return `Send ${event}`;
+  if (kind === "skip") return on(kind, call ?? "the call");
+  if (kind === "resume" && called) return on("retry-step", called);
+  if (kind === "resolve" || kind === "lookup") return on(answer ? "answer" : kind);
+  const replay = replayActionOf(letter ?? {});
+  if (kind === "replay") return on(replay, replay === "undo" ? undefined : called);
+  const isAsking = kind === "retry" && report?.checks?.some(({ code }) => code === "pending_call");
+  return actionWords(isAsking ? "ask-now" : kind).label;
 }
 
 function callWords(ref: string): string {

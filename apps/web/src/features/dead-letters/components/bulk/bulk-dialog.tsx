@@ -1,15 +1,15 @@
-import { useQuery } from "@tanstack/react-query";
-import { bulkDialogTitle, ofLetters, type Selection } from "@/components/jobs/bulk-format.ts";
-import { JobForm } from "@/components/jobs/job-form.tsx";
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { AnswerField } from "@/components/command/answer-field.tsx";
+import type { Selection } from "@/components/jobs/bulk-format.ts";
+import { hasDryRun, JobForm } from "@/components/jobs/job-form.tsx";
+import { actionTitle } from "@/components/jobs/job-words.ts";
+import { useUrlParams } from "@/lib/use-url-params.ts";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { ArchiveForm } from "./archive-form.tsx";
-import { AssignForm } from "./assign-form.tsx";
-import { ResolveForm } from "./resolve-form.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
-import type { BulkFormProps } from "./selection-form.tsx";
 
 /**
  * Shows a frozen selection and the form for its action. The selection's id is in the URL, so the dialog survives a
@@ -24,19 +24,23 @@ export function BulkDialog(props: {
   const { id, onClose, onDone } = props;
   const trpc = useTRPC();
   const query = useQuery(
-    trpc.replayJobs.selection.queryOptions({ id }, { staleTime: Number.POSITIVE_INFINITY }),
+    trpc.replayJobs.selection.queryOptions(
+      { id },
+      {
+        staleTime: Number.POSITIVE_INFINITY,
+        placeholderData: (old) => old, // the form keeps its reason when an answer replaces the selection
+        select: (found) => ({ ...found, kind: found.purpose }),
+      },
+    ),
   );
-  const title = query.data ? bulkDialogTitle(query.data) : "Selection";
-  const isWide =
-    ["replay", "lookup"].includes(query.data?.purpose ?? "") ||
-    query.data?.action?.answer !== undefined;
+  const { data } = query;
   return (
     <Dialog
       open
       onClose={onClose}
-      label={title}
-      className={isWide ? "m-auto w-[940px]" : "m-auto w-[560px]"}
-      sub={query.data && describeOrigin(query.data)}
+      label={data ? actionTitle(data) : "Selection"}
+      className={data && hasDryRun(data) ? "m-auto w-[940px]" : "m-auto w-[560px]"}
+      sub={data && `frozen by ${data.createdBy}, project ${data.project}`}
     >
       {query.isError && isNotFound(query.error) ? (
         <EmptyState title="Selection not found." because="filtered">
@@ -44,34 +48,39 @@ export function BulkDialog(props: {
         </EmptyState>
       ) : (
         <QueryView query={query} what="the selection" consequence="Nothing was changed." rows={6}>
-          {(selection) => <Form selection={selection} onClose={onClose} onDone={onDone} />}
+          {(selection) => (
+            <JobForm selection={selection} onClose={onClose} onApplied={onDone}>
+              <div className="border-b border-line pb-2.5">
+                <SelectionFacts selection={selection} />
+              </div>
+              <SelectionKinds selection={selection} />
+              {selection.kind === "resolve" &&
+                selection.reasons?.unknown_outcome === selection.letters && (
+                  <Question selection={selection} />
+                )}
+            </JobForm>
+          )}
         </QueryView>
       )}
     </Dialog>
   );
 }
 
-function describeOrigin({ createdBy, project }: Selection): string {
-  return `frozen by ${createdBy}, project ${project}`;
-}
-
-function Form({ onDone, ...props }: BulkFormProps & { readonly onDone: () => void }) {
-  switch (props.selection.purpose) {
-    case "lookup":
-    case "replay":
-      return (
-        <JobForm selection={ofLetters(props.selection)} onClose={props.onClose}>
-          <SelectionFacts selection={props.selection} />
-          <div className="mt-2.5 border-t border-line pt-2.5">
-            <SelectionKinds selection={props.selection} />
-          </div>
-        </JobForm>
-      );
-    case "resolve":
-      return <ResolveForm {...props} />;
-    case "assign":
-      return <AssignForm {...props} />;
-    default:
-      return <ArchiveForm {...props} onDone={onDone} />;
-  }
+/** An answer is part of a selection, so choosing one opens a copy of the selection with that answer. */
+function Question({ selection: { id, action } }: { readonly selection: Selection }) {
+  const url = useUrlParams();
+  const copy = useMutation(
+    useTRPC().replayJobs.withAnswer.mutationOptions({
+      onSuccess: (made) => url.set({ selection: made.id }),
+    }),
+  );
+  return (
+    <>
+      <AnswerField
+        value={copy.isPending ? copy.variables.answer : action?.answer}
+        onChange={(answer) => copy.mutate({ selectionId: id, answer })}
+      />
+      {copy.error && <MutationErrorNote title="The answer was not chosen." error={copy.error} />}
+    </>
+  );
 }
