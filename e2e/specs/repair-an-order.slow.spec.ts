@@ -1,10 +1,10 @@
-import { chmodSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, type Page, test } from "@playwright/test";
 import { seriousViolations } from "../fixtures/axe.ts";
 import type { Faults } from "../fixtures/bank-market.ts";
+import { openBankStack } from "../fixtures/bank-stack.ts";
 import { ADMIN } from "../fixtures/people.ts";
-import { ROOT } from "../fixtures/test-stack.ts";
 import { createFolder } from "../installed/folder.ts";
 
 const ALL = [
@@ -67,24 +67,7 @@ async function confirm(verb: string): Promise<void> {
 
 test.beforeAll(async ({ browser }) => {
   setFaults({});
-  folder.write("data/.keep", "");
-  chmodSync(path.join(folder.dir, "data"), 0o711); // under root, PostgreSQL runs as another user
-  const stack = folder.start(
-    `"${process.execPath}" apps/worker/bin/sagascope.mjs up --json --port 0 --project e2e/fixtures/bank-market.ts --data "${folder.dir}/data"`,
-    { cwd: ROOT, env: { ...process.env, BANK_DIR: path.join(folder.dir, "bank") } },
-  );
-  const { url, welcomeUrl } = JSON.parse(await stack.waitFor(/\{.*welcomeUrl.*\}/));
-  page = await (await browser.newContext({ baseURL: url, storageState: undefined })).newPage();
-  const token = new URL(welcomeUrl).searchParams.get("token");
-  const options = { headers: { origin: url }, failOnStatusCode: true };
-  await page.request.post("/api/trpc/welcome.createAdmin", {
-    ...options,
-    data: { json: { token, ...ADMIN } },
-  });
-  await page.request.post("/api/auth/sign-in/email", {
-    ...options,
-    data: { email: ADMIN.email, password: ADMIN.password },
-  });
+  page = await openBankStack(browser, folder, "bank-market.ts");
 });
 
 test.afterAll(async () => {

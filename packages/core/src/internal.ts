@@ -86,6 +86,11 @@ export {
 } from "./operations/erasure/erasure.ts";
 export { effectFindings } from "./operations/failures/effect-findings.ts";
 export { failurePattern } from "./operations/failures/failure-group.ts";
+export {
+  type CauseGroup,
+  foldCauses,
+  NAMED_CAUSES_MAX,
+} from "./operations/failures/fold-causes.ts";
 export { readName } from "./operations/instances/instance-action.ts";
 export {
   appliesToFailed,
@@ -214,6 +219,12 @@ export { whenReleaseIsRefused } from "./stores/postgres/connections/release-chec
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
 export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
 export {
+  FAILURE_SCOPE,
+  hasCause,
+  LETTER_SCOPE,
+  LETTER_STEP,
+} from "./stores/postgres/dead-letters/cause-sql.ts";
+export {
   assignLetterGroup,
   assignSelection,
   type CauseTriage,
@@ -230,6 +241,7 @@ export {
   describeLetters,
   type LetterWork,
 } from "./stores/postgres/dead-letters/describe-letters.ts";
+export { LETTER_EVIDENCE } from "./stores/postgres/dead-letters/evidence-sql.ts";
 export { getCause } from "./stores/postgres/dead-letters/get-cause.ts";
 export {
   LETTER_STATES,
@@ -289,6 +301,7 @@ export {
   type LimitView,
   listLimits,
 } from "./stores/postgres/effects/list-limits.ts";
+export { readCallErrors } from "./stores/postgres/effects/read-call-errors.ts";
 export { findErasure } from "./stores/postgres/erasure/find-erasure.ts";
 export { planErasure } from "./stores/postgres/erasure/plan-erasure.ts";
 export { type ErasureRequest, runErasure } from "./stores/postgres/erasure/run-erasure.ts";
@@ -317,6 +330,7 @@ export {
   hasKey,
   parentOfRow,
 } from "./stores/postgres/instances/family-sql.ts";
+export { listAncestors } from "./stores/postgres/instances/list-ancestors.ts";
 export {
   type InstanceSummary,
   type ListedInstance,
@@ -377,6 +391,7 @@ export { readDeclaredNames } from "./stores/postgres/projects/read-declared-name
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
 export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
+export { countArrivedSince } from "./stores/postgres/replay-jobs/count-arrived.ts";
 export type { LetterAction } from "./stores/postgres/replay-jobs/describe-selection.ts";
 export { findSelection, type SelectionView } from "./stores/postgres/replay-jobs/find-selection.ts";
 export { freezeAnswer } from "./stores/postgres/replay-jobs/freeze-answer.ts";
@@ -415,7 +430,9 @@ export { listRetention, noteRetention } from "./stores/postgres/retention/policy
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
 export {
+  type FoldedRetries,
   findRetryGroup,
+  listFoldedRetries,
   listRetryGroups,
   type RetryGroups,
 } from "./stores/postgres/retries/list-retry-groups.ts";

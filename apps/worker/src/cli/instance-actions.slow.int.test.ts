@@ -352,10 +352,10 @@ describe("operating on a saga from the CLI", () => {
     const id = await letterOf("t-3");
     for (const argv of [
       ["dlq", "show", id],
-      ["dlq", "replay", id],
       ["replay-job", "preview", "--id", id],
     ])
       expect((await cli(...argv)).stdout).toContain("runs the step's compensation");
+    expect((await cli("dlq", "replay", id)).stdout).toContain("would undo the step");
   });
 
   it("'dlq show' does not present a failed replay's error as the outcome of the step", async () => {

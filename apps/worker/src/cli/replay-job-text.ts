@@ -1,19 +1,24 @@
 import type { ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
 import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
+import { actionWords, replayActionOf } from "@sagascope/core/internal/words";
 import type { LetterSelection } from "@sagascope/core/postgres";
 import { plural } from "../services/plural.ts";
-import { actionName, terminationFields } from "./report-text.ts";
+import { actionName, outcomeName, terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
+type JobMode = Pick<ReplayJobView, "kind" | "dryRun">;
 
 export function selectionText(selection: LetterSelection & { readonly answer?: string }): string {
   const left = countsText(selection.leftOut);
   return fieldsText([
     ["selection", selection.id],
     ["dead letters", `${selection.letters}, across ${plural(selection.subjects, "subject")}`],
-    ...(selection.purpose === "lookup" ? [["action", "ask the provider"] as const] : []),
+    ...(selection.purpose === "lookup"
+      ? [["action", actionWords("lookup").label.toLowerCase()] as const]
+      : []),
     ...answerFields(selection),
+    ...(selection.evidence ? [["evidence", countsText(selection.evidence)] as const] : []),
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
     ...(left === ""
@@ -156,20 +161,19 @@ function leftOpenFields({
   ];
 }
 
-/** The outcomes whose stored names would mislead in a job of lookups. */
-const LOOKUP_LABELS: Readonly<Record<string, string>> = {
-  retrying: "asks the provider",
-  refused: "cannot be looked up",
-};
-
 /**
  * A job's outcome counts without its imported messages. The job stores an imported message as `processed`, or as
  * `duplicate` if another dead letter's replay already sent it.
  */
-function outcomesOf({ kind, outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
+function outcomesOf({
+  kind,
+  dryRun,
+  outcomes,
+  sent = 0,
+}: ReplayJobView): Readonly<Record<string, number>> {
   if (kind === "lookup")
     return Object.fromEntries(
-      Object.entries(outcomes).map(([name, count]) => [LOOKUP_LABELS[name] ?? name, count]),
+      Object.entries(outcomes).map(([name, count]) => [outcomeName(name, kind, dryRun), count]),
     );
   if (sent === 0) return outcomes;
   const { processed = 0, duplicate = 0, ...others } = outcomes;
@@ -243,14 +247,14 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
 }
 
 /** A table of a job's items, followed by each distinct note in full and the number of listed items that have it. */
-export function itemsText(items: readonly ReplayItemView[], kind?: string): string {
+export function itemsText(items: readonly ReplayItemView[], job: JobMode): string {
   const counts = new Map<string, number>();
   for (const { notes } of items) if (notes) counts.set(notes, (counts.get(notes) ?? 0) + 1);
   const lines = [...counts].map(([notes, count]) => `${count} of these: ${notes}`);
-  return [itemTableText(items, kind === "lookup"), ...lines].join("\n");
+  return [itemTableText(items, job), ...lines].join("\n");
 }
 
-function itemTableText(items: readonly ReplayItemView[], isLookup: boolean): string {
+function itemTableText(items: readonly ReplayItemView[], job: JobMode): string {
   if (items[0]?.letterId === "") {
     const rows = items.map(({ subject, state, outcome, why }) => [
       subject ?? "-",
@@ -265,8 +269,8 @@ function itemTableText(items: readonly ReplayItemView[], isLookup: boolean): str
     items.map((item) => [
       item.letterId,
       item.subject ?? "-",
-      ...resultOf(item, isLookup),
-      (isLookup ? item.why : null) ?? item.causeTitle ?? "-",
+      ...resultOf(item, job),
+      (job.kind === "lookup" ? item.why : null) ?? item.causeTitle ?? "-",
     ]),
     "no failures to list",
   );
@@ -274,13 +278,12 @@ function itemTableText(items: readonly ReplayItemView[], isLookup: boolean): str
 
 function resultOf(
   { state, outcome, reason, sentAt, replay }: ReplayItemView,
-  isLookup: boolean,
+  { kind, dryRun }: JobMode,
 ): readonly [state: string, outcome: string] {
   if (replay !== undefined) return ["sent", replay.label.toLowerCase()];
   if (sentAt) return ["passed", "would be sent"];
-  if (isLookup) return [state, LOOKUP_LABELS[outcome ?? ""] ?? outcome ?? "-"];
-  const compensates = reason === "unknown_outcome" && outcome === "retrying";
-  return [state, compensates ? "runs the compensation" : (outcome ?? "-")];
+  const action = kind === "replay" ? replayActionOf({ reason }) : kind;
+  return [state, outcomeName(outcome ?? "-", action, dryRun)];
 }
 
 function countsText(counts: Readonly<Record<string, number>>): string {

@@ -1,12 +1,8 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import {
-  type CheckCode,
-  checkCodeOf,
-  isLookupOutcome,
-  LOOKUP_TEXTS,
-} from "@sagascope/core/internal/reasons";
+import { type CheckCode, checkCodeOf, isLookupOutcome } from "@sagascope/core/internal/reasons";
 import { groupLabel } from "@sagascope/core/internal/sagas";
+import { outcomeWords } from "@sagascope/core/internal/words";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { STORED_NAMES, type StepNames } from "./step-names.ts";
 import { fieldsText, shortened } from "./table-text.ts";
@@ -16,27 +12,24 @@ type Field = readonly [name: string, value: string];
 /** Format the report of a replay or its dry run. */
 export function reportText(kind: string, report: ReplayReport, names = STORED_NAMES): string {
   const isCompensation = report.checks.some((check) => checkCodeOf(check) === "compensation");
-  const started =
-    kind === "lookup" ? "asks the provider" : isCompensation && "runs the step's compensation";
-  const outcome = (report.outcome === "retrying" && started) || outcomeText(report);
+  const replay = report.delivery ? "resend" : isCompensation ? "undo" : kind;
+  const outcome = outcomeText(report.outcome, kind === "replay" ? replay : kind, report.dryRun);
   return fieldsText([...commonFields(kind, report, outcome, names), ...deliveryFields(report)]);
 }
 
-/**
- * Describe a replay's outcome. An imported message is described as sent, because `processed` means only that its broker
- * confirmed it.
- */
-function outcomeText({ outcome, delivery, dryRun }: ReplayReport): string {
-  if (isLookupOutcome(outcome)) return LOOKUP_TEXTS[outcome];
-  if (outcome === "requested") return "publishes the step's compensating command";
-  if (outcome !== "processed" || delivery === undefined) return plainOutcomeText(outcome);
-  return `${dryRun ? "would be " : ""}${delivery.kind === "replay" ? "sent" : "put back"}`;
+/** An outcome's stored name, which scripts may match, unless that name would mislead. */
+export function outcomeName(outcome: string, action: string, isDryRun: boolean): string {
+  const { text, isSpecific } = outcomeWords(outcome, action, isDryRun);
+  const isPlain =
+    outcome === "processed" ? action !== "resend" && action !== "put-back" : action === "retry";
+  return isSpecific && !isPlain ? text : outcome;
 }
 
-function plainOutcomeText(outcome: string): string {
-  return outcome === "pending"
-    ? "pending: the provider has accepted the call, and will finish it later"
-    : outcome;
+function outcomeText(outcome: string, action: string, isDryRun: boolean): string {
+  const { text, explanation = text } = outcomeWords(outcome, action, isDryRun);
+  if (isLookupOutcome(outcome) || outcome === "requested") return explanation;
+  if (outcome === "refused") return outcome;
+  return outcome === "pending" ? `pending: ${explanation}` : outcomeName(outcome, action, isDryRun);
 }
 
 /** The CLI's name for an action. A termination is stored as `cancel`. */
@@ -73,7 +66,12 @@ function deliveryFields({ delivery, dryRun, outcome, letterId }: ReplayReport): 
 export function instanceReportText(report: InstanceReport, names: StepNames): string {
   const { fromRevision, versions, moved, ended, kept, resolves, timers, contextChanges } = report;
   return fieldsText([
-    ...commonFields(actionName(report.kind), report, plainOutcomeText(report.outcome), names),
+    ...commonFields(
+      actionName(report.kind),
+      report,
+      outcomeText(report.outcome, report.kind, report.dryRun),
+      names,
+    ),
     ...(fromRevision === undefined ? [] : [["back to", `revision ${fromRevision}`] as const]),
     ...(versions === undefined ? [] : [["version", `${versions.from} → ${versions.to}`] as const]),
     ...moved

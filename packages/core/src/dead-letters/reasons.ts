@@ -141,5 +141,7 @@ export function adviceOf(reason: string, inDoubt: PauseInDoubt | undefined): Rea
 }
 
 export { type CheckCode, checkCodeOf } from "./check-codes.ts";
+export { EVIDENCE_TEXTS, EVIDENCES, type LetterEvidence, mixedEvidenceText } from "./evidence.ts";
+export { foldId, parseFold } from "./folded-causes.ts";
 export { isLookupOutcome, LOOKUP_TEXTS } from "./lookups.ts";
 export { LATE_COMPENSATION } from "./saga-errors.ts";

@@ -59,6 +59,8 @@ export function isBulkAction(kind: string): kind is BulkActionKind {
 
 /** A frozen set of dead letters, so that exactly the previewed ones are replayed. */
 export interface LetterSelection {
+  /** Its unknown outcomes by what is known of each, such as `not_found`. Only PostgreSQL counts them. */
+  readonly evidence?: Readonly<Record<string, number>>;
   readonly id: string;
   readonly project: string;
   readonly purpose: SelectionPurpose;

@@ -1,3 +1,4 @@
+import { parseFold } from "@sagascope/core/internal/reasons";
 import { actionWords } from "@sagascope/core/internal/words";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { BULK_ACTION_KINDS } from "../command/actions.ts";
@@ -23,7 +24,14 @@ export function describeJobAction({
 
 /** The action's remaining parameters, such as its masked payload, as JSON; undefined if it has none. */
 export function formatJobParameters({ action }: Pick<Job, "action">): string | undefined {
-  const { kind: _kind, event: _event, version: _version, work: _work, ...rest } = action ?? {};
+  const {
+    kind: _kind,
+    event: _event,
+    version: _version,
+    work: _work,
+    evidence: _evidence,
+    ...rest
+  } = action ?? {};
   return Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest);
 }
 
@@ -47,7 +55,10 @@ export function describeInstanceJobFilter(filter: Job["filter"]): string {
     .filter(
       ([name]) => !["failure", "retrying", "cause"].includes(name) || !("failedWith" in filter),
     )
-    .map(([name, value]) => `${FILTER_NAMES[name] ?? name} ${String(value)}`)
+    .map(
+      ([name, value]) =>
+        `${FILTER_NAMES[name] ?? name} ${parseFold(value) ? "with several causes" : String(value)}`,
+    )
     .join(", ");
 }
 

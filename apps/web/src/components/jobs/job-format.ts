@@ -7,7 +7,7 @@ import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Share } from "@/ui/meter.tsx";
 import type { Tone } from "@/ui/state-table.ts";
-import { actionTitle, itemOutcome, type Worded } from "./job-words.ts";
+import { actionTitle, causeFilterText, itemOutcome, type Worded } from "./job-words.ts";
 
 /** A bulk operation on dead letters or instances, or a dry run of one. */
 export type Job = RouterOutputs["replayJobs"]["get"];
@@ -241,7 +241,7 @@ export function describeReplayJobFilter(filter: Readonly<Record<string, unknown>
   };
   const parts = Object.entries(filter).map(([name, value]) =>
     name === "cause"
-      ? "one cause"
+      ? causeFilterText(value)
       : `${names[name] ?? name} ${name === "eventType" ? workLabel(String(value)) : String(value)}`,
   );
   return parts.length === 0 ? "all open dead letters" : parts.join(", ");

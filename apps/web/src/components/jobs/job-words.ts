@@ -1,4 +1,5 @@
 import type { LetterAction, LetterWork } from "@sagascope/core/internal";
+import { parseFold } from "@sagascope/core/internal/reasons";
 import {
   ANSWER_WORDS,
   actionWords,
@@ -94,4 +95,9 @@ function placeOf(job: Omit<Worded, "letters">): Place {
 /** A job's stored action. */
 export function parametersOf({ action }: Pick<Worded, "action">): StoredAction {
   return (action ?? {}) as StoredAction;
+}
+
+/** What a filter by a fingerprint or a fold matches. */
+export function causeFilterText(cause: unknown): string {
+  return parseFold(cause) ? "the small causes of one step" : "one cause";
 }

@@ -1,4 +1,6 @@
+import { EVIDENCE_TEXTS, EVIDENCES } from "@sagascope/core/internal/reasons";
 import { workLabel } from "@sagascope/core/internal/sagas";
+import { causeFilterText } from "@/components/jobs/job-words.ts";
 import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
@@ -30,6 +32,7 @@ export const NO_FILTER = {
   from: undefined,
   before: undefined,
   cause: undefined,
+  evidence: undefined,
   q: undefined,
   after: undefined,
 } as const;
@@ -44,6 +47,7 @@ export function parseLetterFilter(url: UrlParams): LetterFilter & { readonly sta
     since: SINCE.find(({ value }) => value === url.get("since"))?.value,
     ...exactRangeOf(url),
     cause: url.get("cause"),
+    evidence: EVIDENCES.find((one) => one === url.get("evidence")),
     q: url.get("q"),
   };
 }
@@ -67,7 +71,8 @@ export function describeLetterFilter(filter: LetterFilter): string {
     type && `type ${workLabel(type)}`,
     SINCE.find(({ value }) => value === since)?.label.toLowerCase(),
     ...exactRangeWords(filter),
-    cause && "one cause",
+    cause && causeFilterText(cause),
+    filter.evidence && EVIDENCE_TEXTS[filter.evidence],
     q && `subject with “${q}”`,
   ]
     .filter((word) => word !== undefined && word !== "")

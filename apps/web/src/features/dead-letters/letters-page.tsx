@@ -1,6 +1,7 @@
 "use client";
 
 import type { UseQueryResult } from "@tanstack/react-query";
+import { causeFilterText } from "@/components/jobs/job-words.ts";
 import { cx } from "@/lib/cx.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
@@ -117,7 +118,7 @@ function countWords(
   const among = facets.lookedThrough
     ? ` among the newest ${formatCount(facets.lookedThrough)} dead letters`
     : "";
-  if (filter.cause) return `${count} ${which} of one cause${among}`;
+  if (filter.cause) return `${count} ${which} of ${causeFilterText(filter.cause)}${among}`;
   const groups = formatKnownCount(causes.causes.length, causes.more);
   return `${count} ${which} in ${groups} ${causes.causes.length === 1 ? "cause" : "causes"}${among}`;
 }
@@ -171,7 +172,13 @@ function LettersPane(props: {
               {cause ? splitTitle(cause.title).text : "Dead letters"}
             </span>
           }
-          sub={cause ? formatPlural(cause.letters, "dead letter") : "all causes"}
+          sub={
+            cause
+              ? formatPlural(cause.letters, "dead letter")
+              : filter.cause
+                ? causeFilterText(filter.cause)
+                : "all causes"
+          }
         >
           <ExportMenu
             size="sm"

@@ -76,6 +76,7 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
             <IncidentList query={query} rowsOf={listRows} shownMax={ROWS_SHOWN}>
               {(rows) => (
                 <Card label="Needs a person" className="overflow-clip">
+                  <h2 className="sr-only">Needs a person</h2>
                   {rows ?? <EmptyState title={emptyTitle} checkedAt={at} />}
                 </Card>
               )}

@@ -2,7 +2,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 
 export type Overview = Omit<
   RouterOutputs["overview"]["get"],
-  "range" | "hasOnlySources" | "hasInstances"
+  "range" | "totalsAgeMaxMs" | "hasOnlySources" | "hasInstances"
 >;
 
 /** Everything that may need a person. */

@@ -20,8 +20,12 @@ export function useOverview() {
       pollWhile: () => true,
     },
   );
+  const ageMs = query.data?.totalsAgeMaxMs ?? 0;
   const rangeChoice = (
-    <RangeChoice value={chosen ?? query.data?.range} onChange={(range) => url.set({ range })} />
+    <>
+      {ageMs > 0 && <span className="text-12 text-ink-2">Counted every {ageMs / 1_000} s</span>}
+      <RangeChoice value={chosen ?? query.data?.range} onChange={(range) => url.set({ range })} />
+    </>
   );
   return { query, rangeChoice };
 }

@@ -1,5 +1,6 @@
 "use client";
 
+import { ArrivedSince } from "@/components/jobs/arrived-since.tsx";
 import { isInstanceJob, isNothingToApply } from "@/components/jobs/instance-job-format.ts";
 import {
   isJobInProgress,
@@ -108,6 +109,7 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
               : "The job paused automatically. Check the failures before you resume; resuming resets the failure count."}
         </Note>
       )}
+      <ArrivedSince job={job} />
       <SendsNote job={job} />
       <LeftOpenNote job={job} />
       <SucceededOffer job={job} />

@@ -17,6 +17,7 @@ import {
   SELECTED_INSTANCES_MAX,
   startReplayJob,
 } from "@sagascope/core/internal";
+import { parseFold } from "@sagascope/core/internal/reasons";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -26,7 +27,7 @@ import type { DatabaseHandles } from "../access/narrow-database.ts";
 import { isExportTruncated } from "../export/export-instances.ts";
 import { KEYS_MAX } from "../reads/attention/attention-keys.ts";
 import { SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
-import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
+import { causeCondition, type InstanceFilter } from "../reads/instances/instance-filter.ts";
 import { chooseSource, listChartNames } from "../reads/instances/instance-source.ts";
 import { isAmong, matchingInstances } from "../reads/instances/matching-instances.ts";
 import { getJob } from "./replay-job.ts";
@@ -68,16 +69,18 @@ export async function previewInstances(
 /** The step and error of the filter's cause, as `freezeInstances` stores those of a group of failures. */
 async function describeCause(
   { prisma, pool }: DatabaseHandles,
-  { cause: fingerprint, machine: machineId }: TargetFilter,
+  { cause, machine }: TargetFilter,
 ): Promise<Record<string, string>> {
-  if (fingerprint === undefined) return {};
-  const where = { fingerprint, machineId, resolvedAt: null };
-  const sample = await prisma.deadLetter.findFirst({ where, select: { id: true } });
+  if (cause === undefined) return {};
+  const [sample] = await prisma.$queryRaw<{ id: string }[]>`
+    SELECT id FROM sagascope.dead_letter WHERE ${causeCondition(cause)} AND machine_id = ${machine} AND resolved_at IS NULL LIMIT 1`;
   const [letter] = await describeLetters(fromPgPool(pool), sample ? [sample.id] : []);
   if (letter === undefined) return {};
   return {
     [letter.step?.isCompensation ? "failedCompensation" : "failedStep"]: letter.name,
-    failedWith: failurePattern({ reason: "error", error: letter.error }),
+    failedWith: parseFold(cause)
+      ? "Several causes"
+      : failurePattern({ reason: "error", error: letter.error }),
   };
 }
 
@@ -100,7 +103,7 @@ async function listTargets(
     cause === undefined
       ? Prisma.empty
       : Prisma.sql`AND ${isAmong(Prisma.sql`
-        SELECT machine_id, subject FROM sagascope.dead_letter WHERE fingerprint = ${cause} AND resolved_at IS NULL`)}`;
+        SELECT machine_id, subject FROM sagascope.dead_letter WHERE ${causeCondition(cause)} AND resolved_at IS NULL`)}`;
   const condition = Prisma.sql`${source.condition} ${named} ${retrying} ${ofCause} AND ${applies}`;
   const place = source.place && {
     ...source.place,

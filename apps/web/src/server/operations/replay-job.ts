@@ -35,6 +35,7 @@ export interface SelectionInput {
   readonly machine?: string;
   readonly reason?: string;
   readonly cause?: string;
+  readonly evidence?: LetterFilter["evidence"];
   readonly type?: string;
   readonly q?: string;
   readonly subject?: string;

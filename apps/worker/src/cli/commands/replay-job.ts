@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
+import { EVIDENCES, mixedEvidenceText } from "@sagascope/core/internal/reasons";
+import type { LetterSelection } from "@sagascope/core/postgres";
 import { parseDurationOption, parseInstantOption, wholeNumberOf } from "../arguments.ts";
 import { ANSWER, CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
 import { awaitJobItems } from "../await-outcome.ts";
@@ -7,7 +9,7 @@ import type { OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { type Command, defineCommand, type Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
-import { commaList, decimal, flag, parsed, rowLimit, text } from "../options.ts";
+import { choice, commaList, decimal, flag, parsed, rowLimit, text } from "../options.ts";
 import { itemsText, jobsText, jobText, selectionText, shortfallText } from "../replay-job-text.ts";
 import { instanceSelectionText } from "./instances-select.ts";
 
@@ -21,7 +23,7 @@ export const replayJobPreview = defineCommand({
   summary:
     "Freeze a selection of open dead letters that match a filter, and summarize it. Replays nothing.",
   usage:
-    "[--lookup] [--answer no-effect|kept|undone] [--machine ID] [--reason-code R] [--cause FINGERPRINT] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
+    "[--lookup] [--answer no-effect|kept|undone] [--machine ID] [--reason-code R] [--cause FINGERPRINT] [--evidence E] [--type T] [--subject PART] [--id ID,ID] [--except ID,ID] [--succeeded-in JOB] [--captured-from T] [--captured-before T] [--project P]",
   options: {
     ...CLIENT_OPTIONS,
     lookup: flag(
@@ -32,6 +34,10 @@ export const replayJobPreview = defineCommand({
     machine: text("filter by machine"),
     "reason-code": text("filter by reason, such as max_attempts"),
     cause: text("filter by cause fingerprint (see dlq groups)"),
+    evidence: choice(
+      `filter unknown outcomes by what is known: ${EVIDENCES.join(", ")}`,
+      EVIDENCES,
+    ),
     type: text("filter by event type"),
     subject: text("filter by part of the subject"),
     id: commaList("select only these ids"),
@@ -56,6 +62,7 @@ export const replayJobPreview = defineCommand({
       consumer: options.machine,
       reason,
       cause: options.cause,
+      evidence: options.evidence,
       eventType: options.type,
       subject: options.subject,
       ids: options.id,
@@ -66,18 +73,26 @@ export const replayJobPreview = defineCommand({
     };
 
     await withClient(invocation, async (client) => {
+      const preview = async (purpose?: "lookup" | "resolve"): Promise<LetterSelection> => {
+        const frozen = await client.preview(options.project, filter, purpose);
+        // A console before 0.7 neither filters by evidence nor counts it.
+        if ((answer || filter.evidence) && frozen.letters > 0 && frozen.evidence === undefined)
+          throw new UsageError("this console is too old for --answer and --evidence: upgrade it");
+        return frozen;
+      };
       if (answer) {
-        const frozen = await client.preview(options.project, filter, "resolve");
+        const frozen = await preview("resolve");
+        const mixed = mixedEvidenceText(frozen.evidence);
+        if (mixed)
+          throw new UsageError(
+            `no one answer fits these unknown outcomes (${mixed}): add --evidence ${Object.keys(frozen.evidence ?? {}).join("|")}`,
+          );
         const selection = { ...frozen, id: await client.withAnswer(frozen.id, answer), answer };
         return output.result(selection, selectionText(selection));
       }
       const { succeededIn, ...others } = filter;
       if (succeededIn === undefined || !(await client.findJob(succeededIn))?.machineId) {
-        const selection = await client.preview(
-          options.project,
-          filter,
-          lookup ? "lookup" : undefined,
-        );
+        const selection = await preview(lookup ? "lookup" : undefined);
         return output.result(selection, selectionText(selection));
       }
       if (Object.values(others).some((value) => value !== undefined))
@@ -197,7 +212,7 @@ export const replayJobShow = defineCommand({
       if (found === undefined) throw new UsageError(`no replay job with id '${id}'`);
       return [found, await client.listItems(id, options.all, options.limit)] as const;
     });
-    output.result({ ...job, items: letters }, `${jobText(job)}\n${itemsText(letters, job.kind)}`);
+    output.result({ ...job, items: letters }, `${jobText(job)}\n${itemsText(letters, job)}`);
   },
 });
 

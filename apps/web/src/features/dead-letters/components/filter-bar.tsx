@@ -1,3 +1,4 @@
+import { EVIDENCE_TEXTS, EVIDENCES, type LetterEvidence } from "@sagascope/core/internal/reasons";
 import { workLabel } from "@sagascope/core/internal/sagas";
 import { formatCount } from "@/lib/format-number.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
@@ -60,6 +61,16 @@ export function FilterBar(props: {
         {...facetProps(facets?.types, workLabel)}
         onChange={(type) => change({ type })}
       />
+      {(filter.evidence || filter.reason === "unknown_outcome") && (
+        <FilterSelect
+          label="Evidence"
+          any="Any evidence"
+          value={filter.evidence}
+          options={EVIDENCES}
+          labelOf={(one) => EVIDENCE_TEXTS[one as LetterEvidence]}
+          onChange={(evidence) => change({ evidence })}
+        />
+      )}
       <TimeFilter
         label="Captured"
         any="Any time"

@@ -31,7 +31,9 @@ export function IncidentList({ query, rowsOf, shownMax, children }: IncidentList
     hasMore: () => false,
     isSelected: (id) => id === openId,
   });
-  const shown = rows.filter(({ id }, at) => showsAll || at < shownMax || id === openId);
+  const shown = rows.filter(
+    ({ id, isPinned }, at) => showsAll || isPinned || at < shownMax || id === openId,
+  );
   if (rows.length === 0) return children(undefined);
   return children(
     <HeldList hold={hold}>

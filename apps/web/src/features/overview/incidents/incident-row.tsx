@@ -1,8 +1,9 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { permissionsOf } from "@/components/jobs/job-form.tsx";
 import type { Job } from "@/components/jobs/job-format.ts";
 import { placeText } from "@/components/jobs/job-words.ts";
 import { cx } from "@/lib/cx.ts";
+import { formatPlural } from "@/lib/format-number.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
@@ -12,7 +13,7 @@ import { jobsOf } from "../list-rows.ts";
 import type { Incident, Part } from "../overview.ts";
 import { JobLine } from "./job-line.tsx";
 import { buttonText, choicesOf, describePart } from "./part-choices.ts";
-import { PartMembers } from "./part-members.tsx";
+import { PartCauses, PartMembers } from "./part-members.tsx";
 import { PartRepair } from "./part-repair.tsx";
 
 interface IncidentRowProps {
@@ -27,7 +28,7 @@ interface IncidentRowProps {
 
 /** One cause: what it has stopped, since when, its jobs, and its best action. */
 export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: IncidentRowProps) {
-  const { id, error, firstAt, isUrgent } = incident;
+  const { id, error, firstAt, isUrgent, parents = [] } = incident;
   // A dead letter stays open while its call is retried, so the calls of a running replay would be counted twice.
   const isReplaying = incident.parts.some(
     (part) => part.kind === "letters" && jobsOf(part, jobs).some(({ open }) => open > 0),
@@ -45,12 +46,18 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
   const isFree = (part: Part): boolean => !isOver && jobsOf(part, jobs).length === 0;
   const mayRepair = (part: Part): boolean =>
     isFree(part) && choicesOf(part).some((one) => permissions.includes(permissionsOf(one)[0]));
+  // A button that opens, closes or confirms a form disappears, so the focus moves to what stays.
+  const title = useRef<HTMLButtonElement>(null);
   const show = (part: Part | undefined): void => {
+    title.current?.focus({ preventScroll: true });
     setPartId(part?.id);
     setStarted(undefined);
     onToggle(part !== undefined);
   };
   const [first] = parts;
+  const path =
+    parents.map((above) => [...above, incident.consumer].join(" › ")).join(" or ") ||
+    incident.consumer;
   const best = parts.find(mayRepair);
   return (
     <li className={cx("border-line not-last:border-b", isOpen && "bg-surface-2/50")}>
@@ -67,6 +74,7 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
           <div data-row={id} className="min-w-0 flex-1 wrap-anywhere">
             <button
               type="button"
+              ref={title}
               aria-expanded={isOpen}
               onClick={() => show(isOpen ? undefined : (best ?? first))}
               className={cx(
@@ -76,7 +84,7 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
               )}
             >
               <b className={isUrgent ? "font-strong" : "font-medium"}>{error}</b>{" "}
-              <span className="text-ink-2">at {placeText(incident)}</span>
+              <span className="text-ink-2">at {placeText({ ...incident, consumer: path })}</span>
             </button>
             <p
               hidden={isOver}
@@ -87,6 +95,7 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
                   <Link href={describePart(part).href} className="link">
                     {describePart(part).text}
                   </Link>
+                  {part.fold && ` (${formatPlural(part.fold.causeCount, "cause")})`}
                 </span>
               ))}
               {parts.some(isPausedInDoubt) && <span>may have taken effect</span>}
@@ -100,7 +109,7 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
             </p>
           </div>
         </div>
-        {best && !(isOpen && partId === best.id) && (
+        {best && !isOpen && (
           <Button
             wraps
             kind={isUrgent ? "plain" : "ghost"}
@@ -129,19 +138,21 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
                 <h3 className="text-12 font-strong">{describePart(part).text}</h3>
               )}
               <div className="min-w-0 flex-[1_1_16rem]">
-                <PartMembers part={part} />
+                <PartMembers part={part} isOfChildren={parents.flat().length > 0} />
               </div>
-              {part.id !== partId && part !== best && mayRepair(part) && (
+              {part.id !== partId && mayRepair(part) && (
                 <Button wraps onClick={() => show(part)}>
                   {buttonText(part)}
                 </Button>
               )}
             </div>
+            <PartCauses part={part} />
             {part.id === partId && isFree(part) && (
               <PartRepair
                 part={part}
                 onClose={() => show(undefined)}
                 onStarted={(job) => {
+                  title.current?.focus();
                   setPartId(undefined);
                   setStarted(job);
                 }}

@@ -1,10 +1,12 @@
 import { useState } from "react";
+import { ArrivedSince } from "@/components/jobs/arrived-since.tsx";
 import { CHANGES, type Change, ChangeForm } from "@/components/jobs/change-form.tsx";
 import { isInstanceJob } from "@/components/jobs/instance-job-format.ts";
 import { type Job, jobStatusBadge, jobTitle, sharesOf } from "@/components/jobs/job-format.ts";
 import { causeText, doneLabel } from "@/components/jobs/job-words.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { useHasPermission } from "@/trpc/use-me.ts";
@@ -23,6 +25,7 @@ export function JobLine(props: { readonly job: Job; readonly namesCause?: boolea
     { intervalMs: REFRESH_MS },
   );
   const [change, setChange] = useState<Change>();
+  const [lineProps, focusLine] = useFocusFallback();
   const mayChange = useHasPermission(isInstanceJob(job) ? "operate" : "replay");
   const { tone, glyph, label } = jobStatusBadge(job);
   const isPaused = job.state === "paused";
@@ -35,7 +38,11 @@ export function JobLine(props: { readonly job: Job; readonly namesCause?: boolea
     ...others.map((share) => `${formatCount(share.count)} ${share.label}`),
   ];
   return (
-    <section aria-label="Job" className="grid min-w-0 grid-cols-1 gap-1.5 wrap-anywhere">
+    <section
+      {...lineProps}
+      aria-label="Job"
+      className="grid min-w-0 grid-cols-1 gap-1.5 wrap-anywhere"
+    >
       <div className="flex flex-wrap items-center gap-x-2.5 gap-y-1">
         <ToneChip tone={tone} glyph={glyph}>
           {label}
@@ -58,8 +65,17 @@ export function JobLine(props: { readonly job: Job; readonly namesCause?: boolea
         {facts.join(", ")} · started by {job.actor}
         {isPaused && job.why && ` · paused: ${job.why}`}
       </span>
+      <ArrivedSince job={job} />
       {isPaused && change && (
-        <ChangeForm key={change} job={job} change={change} onDone={() => setChange(undefined)} />
+        <ChangeForm
+          key={change}
+          job={job}
+          change={change}
+          onDone={() => {
+            focusLine();
+            setChange(undefined);
+          }}
+        />
       )}
     </section>
   );

@@ -1,3 +1,4 @@
+import { EVIDENCE_TEXTS } from "@sagascope/core/internal/reasons";
 import { ANSWERS, withoutYes } from "@/components/command/answer-field.tsx";
 import { actionTitle, type Worded } from "@/components/jobs/job-words.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -9,8 +10,6 @@ import type { Part } from "../overview.ts";
 export interface Choice extends Worded {
   readonly value: string;
   readonly label: string;
-  /** What it does, and what to check first. */
-  readonly advice: string;
   /** Whether a wrong choice cannot be corrected by choosing again, so that a smaller count has to be typed. */
   readonly isFinal?: boolean;
 }
@@ -18,23 +17,44 @@ export interface Choice extends Worded {
 /** The reasons of an event that its instance can no longer take. */
 const UNREPLAYABLE: readonly string[] = ["instance_done", "too_late", "unused_event"];
 
-/** What a part's sagas or messages are, and the list of exactly those. */
-export function describePart(part: Part): { state: StateName; text: string; href: string } {
+/**
+ * What a part's sagas or messages are, and the list of exactly those.
+ *
+ * @param cause - narrows the list of a fold
+ */
+export function describePart(
+  part: Part,
+  cause?: string,
+): { state: StateName; text: string; href: string } {
   const count = formatCount(part.count);
   if (part.kind !== "letters") {
-    const text =
-      part.kind === "retrying"
-        ? `${count}${part.isLowerBound ? "+" : ""} retrying`
-        : `${formatPlural(part.count, "saga")} ${part.kind}`;
-    return { state: part.kind, text, href: paths.instances(part.filter) };
+    const isRetrying = part.kind === "retrying";
+    const size = part.isLowerBound
+      ? `${count}+`
+      : isRetrying
+        ? count
+        : formatPlural(part.count, "saga");
+    const narrowed = cause && { [isRetrying ? "retrying" : "failure"]: cause };
+    return {
+      state: part.kind,
+      text: `${size} ${part.kind}`,
+      href: paths.instances({ ...part.filter, ...narrowed }),
+    };
   }
-  const href = paths.deadLetters({ ...part.filter });
+  const href = paths.deadLetters({ ...part.filter, ...(cause && { cause }) });
   const { reason, step } = part.work;
+  const { evidence } = part.filter;
   const sagas = formatPlural(part.count, step?.isItem ? "item" : step ? "saga" : "instance");
-  if (part.hasSucceeded)
-    return { state: "dead", text: `${formatPlural(part.count, "call")} still in effect`, href };
-  if (reason === "unknown_outcome")
-    return { state: "dead", text: `${formatPlural(part.count, "outcome")} unknown`, href };
+  if (evidence === "not_asked") {
+    const asked = part.lookup ? `, ${EVIDENCE_TEXTS[evidence]}` : "";
+    return { state: "dead", text: `${formatPlural(part.count, "outcome")} unknown${asked}`, href };
+  }
+  if (evidence)
+    return {
+      state: "dead",
+      text: `${formatPlural(part.count, "call")} ${EVIDENCE_TEXTS[evidence]}`,
+      href,
+    };
   if (reason === "dead_letter_state") return { state: "failed", text: `${sagas} failed`, href };
   if (reason === "paused") return { state: "stuck", text: `${sagas} paused`, href };
   return { state: "dead", text: formatPlural(part.count, "dead letter"), href };
@@ -45,91 +65,77 @@ export function asksForFinding(part: Part): boolean {
   return part.kind === "letters" && part.work.reason === "unknown_outcome" && !part.hasSucceeded;
 }
 
+/** Whether a replay gives the same result until the code or the data changes, because routing and transitions are pure. */
+function failsUnchanged(part: Part): boolean {
+  if (part.kind !== "letters") return false;
+  const { source, reason } = part.work;
+  const dependsOnOthers = ["no_instance", "paused", "unknown_outcome", ...UNREPLAYABLE].includes(
+    reason,
+  );
+  return (
+    reason === "corrupt" || (["envelope", "timer", "intake"].includes(source) && !dependsOnOthers)
+  );
+}
+
+/** What to know before choosing, beyond what each action's description says. */
+export function adviceOf(part: Part): string | undefined {
+  if (part.kind !== "letters") return undefined;
+  const { work, filter, isInDoubt, lookup } = part;
+  if (UNREPLAYABLE.includes(work.reason))
+    return "Their instances can no longer take these events. Handle them another way first.";
+  if (failsUnchanged(part))
+    return "An unchanged replay fails again. Deploy a fix first, open each one to edit its data, or resolve them.";
+  if (filter.evidence === "not_found")
+    return "The provider had no record of these when it was asked. A request may still have arrived since.";
+  if (asksForFinding(part))
+    return "Check in the service. An answer is for every one of them; if they differ, open each.";
+  if (work.reason === "unknown_outcome" || !isInDoubt) return undefined;
+  const repeat = lookup
+    ? "Each is looked up first, and sent again only if the provider does not find it."
+    : "Calls with an old key are left out.";
+  return `An earlier attempt may have taken effect. ${repeat}`;
+}
+
 /** The jobs that repair a part, best first. Empty if its items have to be repaired one by one. */
 export function choicesOf(part: Part): readonly Choice[] {
-  const choice = (job: Omit<Worded, "letters">, advice: string): Choice => {
-    const worded = { ...job, letters: part.count };
-    return { ...worded, value: job.kind, label: actionTitle(worded), advice };
+  const choice = (kind: Choice["kind"], more: Partial<Choice> = {}): Choice => {
+    const action = part.kind === "letters" ? { work: part.work } : undefined;
+    const worded = { kind, letters: part.count, action, ...more };
+    return { value: kind, label: actionTitle(worded), ...worded };
   };
-  if (part.kind !== "letters") {
-    if (part.kind === "failed") return [];
-    return part.kind === "retrying"
-      ? [
-          choice(
-            { kind: "retry" },
-            "Each makes its next attempt without waiting for its backoff. The attempt counts, so fix the cause first.",
-          ),
-        ]
-      : [
-          choice(
-            { kind: "restart" },
-            "Each runs again from its first step, with its original input, so fix the cause first.",
-          ),
-        ];
-  }
-  const { work, isInDoubt, lookup } = part;
+  if (part.kind === "failed") return [];
+  if (part.kind !== "letters") return [choice(part.kind === "retrying" ? "retry" : "restart")];
+  const { work, lookup } = part;
   const { reason, source, step, name } = work;
   if (reason === "unstorable_result") return [];
-  if (UNREPLAYABLE.includes(reason))
+  if (UNREPLAYABLE.includes(reason)) return [choice("resolve")];
+  if (failsUnchanged(part))
     return [
-      choice(
-        { kind: "resolve" },
-        "Their instances can no longer take these events. Handle them another way first.",
-      ),
+      choice("resolve", { isFinal: true }),
+      choice("replay", { label: "Replay after a fix" }),
     ];
-  if (source === "state") {
-    const filter: Worded["filter"] = step ? { failedCompensation: name } : {};
-    return [
-      choice(
-        { kind: "resume", filter },
-        "Fix the cause first. Each then goes on from where it failed, and so does its parent.",
-      ),
-    ];
-  }
-  const replay = { kind: "replay", action: { work } } as const;
-  const ask = choice(
-    { kind: "lookup", action: { work } },
-    "Runs the step’s lookup for each, and sends no call again. Those that the provider does not find stay open.",
-  );
-  const asking = lookup === undefined ? [] : [ask];
-  if (reason !== "unknown_outcome") {
-    const doubt = isInDoubt ? "An earlier attempt may have taken effect. " : "";
-    const repeat = lookup
-      ? "Each is looked up first, and sent again only if the provider does not find it."
-      : "Each call keeps its idempotency key, and those with an old key are left out.";
-    const advice =
-      source === "effect" ? doubt + repeat : "Each is delivered again, with its original data.";
-    return [choice(replay, `Fix the cause first. ${advice}`), ...asking];
-  }
-  const undo = {
-    ...choice(
-      replay,
-      `Runs the compensation of ${name} for each of them, without a result unless one arrived late.`,
-    ),
-    label: step?.isCompensation ? "Yes, retry the compensation" : "Yes, undo it",
-  };
-  const answers = ANSWERS.map(({ value: answer, label }) => ({
-    ...choice(
-      { kind: "resolve", action: { work, answer } },
-      "Records this answer for each of them. No service is called.",
-    ),
-    value: answer,
-    label,
-  }));
-  const findings = [...(step?.hasCompensation ? [undo] : []), ...answers].map((one) => ({
-    ...one,
-    isFinal: true,
-  }));
+  if (source === "state")
+    return [choice("resume", { filter: step && { failedCompensation: name } })];
+  const asking = lookup === undefined ? [] : [choice("lookup")];
+  if (reason !== "unknown_outcome") return [choice("replay"), ...asking];
+  // What was reported, and whether the step is still in effect, differs from one to the next.
+  if (part.fold && part.filter.evidence === "reopened") return asking;
+  const label = step?.isCompensation ? "Yes, retry the compensation" : "Yes, undo it";
+  const findings = [
+    ...(step?.hasCompensation ? [choice("replay", { label })] : []),
+    ...ANSWERS.map((one) => choice("resolve", { ...one, action: { work, answer: one.value } })),
+  ].map((one) => ({ ...one, isFinal: true }));
   if (part.hasSucceeded)
     return findings
       .filter(({ value }) => value !== "no-effect")
       .map((one) => ({ ...one, label: withoutYes(one.label) }));
-  return lookup === "open" ? [ask, ...findings] : [...findings, ...asking];
+  return lookup === "open" ? [...asking, ...findings] : [...findings, ...asking];
 }
 
 /** The text of the button that opens a part. */
 export function buttonText(part: Part): string | undefined {
   const [first] = choicesOf(part);
+  if (failsUnchanged(part)) return `Review ${formatPlural(part.count, "dead letter")}`;
   const noun = asksForFinding(part) ? "outcome" : "call";
   return first?.isFinal ? `Settle ${formatPlural(part.count, noun)}` : first?.label;
 }

@@ -1,4 +1,4 @@
-import { skipToken } from "@tanstack/react-query";
+import { skipToken, useQuery } from "@tanstack/react-query";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -11,8 +11,14 @@ const SHOWN = 6;
 
 const PACE = { intervalMs: 2_000 };
 
-/** A part's newest sagas or messages, each linked to the page on which it can be repaired alone. */
-export function PartMembers({ part }: { readonly part: Part }) {
+/** A part's newest sagas or messages, each linked to the page on which it can be repaired alone. A child saga is named by its root. */
+export function PartMembers({
+  part,
+  isOfChildren,
+}: {
+  readonly part: Part;
+  readonly isOfChildren: boolean;
+}) {
   const trpc = useTRPC();
   const letters = useLiveQuery(
     trpc.deadLetters.list.queryOptions(
@@ -41,9 +47,23 @@ export function PartMembers({ part }: { readonly part: Part }) {
       href: paths.instance(machineId, subject),
     })),
   ];
+  const subjects = members.map(({ subject }) => subject);
+  const { data: above } = useQuery(
+    trpc.incidents.ancestors.queryOptions(
+      isOfChildren && subjects.length > 0
+        ? { machineId: part.filter.machine, subjects }
+        : skipToken,
+    ),
+  );
+  const named = members.map((member, at) => {
+    const root = above?.[at]?.[0];
+    return root
+      ? { ...member, ...root, href: paths.instance(root.machineId, root.subject) }
+      : member;
+  });
   return (
     <ul aria-label="Affected" className="flex min-h-6 flex-wrap items-center gap-x-3 text-12">
-      {members.map(({ id, subject, href }) => (
+      {named.map(({ id, subject, href }) => (
         <li key={id} className="min-w-0">
           <Link
             href={href}
@@ -58,6 +78,34 @@ export function PartMembers({ part }: { readonly part: Part }) {
         <li>
           <Link href={describePart(part).href} className="link inline-block py-0.5">
             All {formatCount(part.count)}
+          </Link>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+/** The largest causes of a fold, each linked to its own list. */
+export function PartCauses({ part }: { readonly part: Part }) {
+  if (part.fold === undefined) return null;
+  const { causes, causeCount } = part.fold;
+  return (
+    <ul
+      aria-label="Causes"
+      className="grid grid-cols-1 gap-x-5 px-5 pb-3 text-12 leading-6 drawer:grid-cols-2"
+    >
+      {causes.map(({ fingerprint, error, count }) => (
+        <li key={fingerprint} className="flex gap-2">
+          <b className="font-strong">{formatCount(count)}</b>
+          <Link href={describePart(part, fingerprint).href} title={error} className="link truncate">
+            {error}
+          </Link>
+        </li>
+      ))}
+      {causeCount > causes.length && (
+        <li className="flex">
+          <Link href={describePart(part).href} className="link">
+            All {formatCount(causeCount)} causes
           </Link>
         </li>
       )}

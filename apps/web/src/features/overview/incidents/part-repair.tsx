@@ -11,7 +11,7 @@ import { Button } from "@/ui/button.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { RadioGroup } from "@/ui/radio-group.tsx";
 import type { Part } from "../overview.ts";
-import { asksForFinding, type Choice, choicesOf } from "./part-choices.ts";
+import { adviceOf, asksForFinding, type Choice, choicesOf } from "./part-choices.ts";
 import { useFrozenPart } from "./use-frozen-part.ts";
 
 /** The button names the count, and its items have one cause. So only a very large count has to be typed as well. */
@@ -39,36 +39,31 @@ export function PartRepair(props: Props) {
   if (choices.length === 0)
     return <MissingPermission className="mx-5 mb-3" roleName={me.role} action="repair these" />;
   const chosen = choices.find((one) => one.value === value);
+  const isChoosing = choices.length > 1 || chosen?.isFinal === true || chosen === undefined;
+  const advice = adviceOf(part);
   return (
     <>
-      {(choices.length > 1 || chosen === undefined) && (
-        <div className="px-5 pb-3">
+      <div className="grid gap-2 px-5 pb-3 empty:hidden">
+        {advice && <p className="text-12 text-ink-2">{advice}</p>}
+        {isChoosing && (
           <RadioGroup
-            label={
-              !asksForFinding(part) ? (
-                "What to do"
-              ) : (
-                <>
-                  Did it take effect?{" "}
-                  <span className="block text-12 font-normal text-ink-2">
-                    Check in the service. The answer is for every one of them; if they differ, open
-                    each.
-                  </span>
-                </>
-              )
-            }
+            label={asksForFinding(part) ? "Did it take effect?" : "What to do"}
             value={chosen?.value}
             options={choices}
             onChange={setValue}
           />
-        </div>
-      )}
-      {chosen && <Frozen {...props} choice={chosen} />}
+        )}
+      </div>
+      {chosen && <Frozen {...props} choice={chosen} leavesFocus={isChoosing} />}
     </>
   );
 }
 
-function Frozen({ part, choice, onClose, onStarted }: Props & { readonly choice: Choice }) {
+function Frozen({
+  part,
+  choice,
+  ...form
+}: Props & { readonly choice: Choice; readonly leavesFocus: boolean }) {
   const frozen = useFrozenPart();
   const [repeat, setRepeat] = useState<readonly string[]>([]);
   // The latest saga keeps changing during an outage, and the steps that the form offers must not change with it.
@@ -101,11 +96,9 @@ function Frozen({ part, choice, onClose, onStarted }: Props & { readonly choice:
       <JobForm
         selection={selection}
         typedAbove={choice.isFinal ? undefined : TYPED_ABOVE}
-        onClose={onClose}
-        onStarted={onStarted}
+        {...form}
       >
-        <div className="grid gap-2.5 wrap-anywhere">
-          <p>{choice.advice}</p>
+        <div className="grid gap-2.5 wrap-anywhere empty:hidden">
           {part.count !== frozenCount && (
             <p className="text-12 text-ink-2">
               The dry run has {formatCount(selection.letters)}, and the incident has changed since.{" "}

@@ -29,7 +29,7 @@ export function approvalTitle(request: Approval): string {
 }
 
 function wordedOf({ permission, count, action, filter }: Approval): Worded {
-  const kind = (permission === "operate" ? action?.kind : permission) as Job["kind"];
+  const kind = (action?.kind ?? permission) as Job["kind"];
   return { kind, letters: count ?? 0, action, filter: filter ?? undefined };
 }
 
@@ -76,6 +76,7 @@ function optionWords(options: Approval["options"]): string {
   const { force, canary, canaryWaitMs, ratePerSecond, parallel, pauseShare = 1 } = options;
   return [
     force && "forced",
+    options.includeOldKeys && "repeats old keys",
     canary ? `canary size ${canary}` : "no canary",
     canaryWaitMs !== undefined &&
       `canary wait ${canaryWaitMs ? formatDuration(canaryWaitMs) : "off"}`,

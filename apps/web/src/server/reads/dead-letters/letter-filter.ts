@@ -1,4 +1,5 @@
 import { LETTER_STATES, type LetterSearch } from "@sagascope/core/internal";
+import { EVIDENCES } from "@sagascope/core/internal/reasons";
 import { z } from "zod";
 import { instantSchema } from "../instant-schema.ts";
 
@@ -13,8 +14,10 @@ export const letterFilterSchema = z.object({
   /** The machine, relay or feed that failed. */
   machine: z.string().max(1_024).optional(),
   reason: z.string().max(100).optional(),
-  /** Fingerprint of the cause. */
-  cause: z.string().max(100).optional(),
+  /** The fingerprint of a cause, or the id of a fold. */
+  cause: z.string().max(1_024).optional(),
+  /** What is known of an unknown outcome. */
+  evidence: z.enum(EVIDENCES).optional(),
   type: z.string().max(1_024).optional(),
   /** Only dead letters captured within this period before now. */
   since: z.enum(["15m", "1h", "24h", "7d", "30d"]).optional(),
@@ -45,6 +48,7 @@ export function searchOf(filter: LetterFilter, now: Date): LetterSearch {
     consumer: machine,
     reason,
     cause,
+    evidence: filter.evidence,
     eventType: type,
     subject: q,
     capturedFrom,

@@ -3,11 +3,14 @@ import {
   childOfCall,
   descendantsOf,
   type FailureGroup,
+  foldCauses,
+  NAMED_CAUSES_MAX,
   rankFailureGroups,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { groupBy } from "@/lib/group-by.ts";
 import { INSTANCE_OF_KEY, keysQuery } from "../instances/matching-instances.ts";
 import { readListStatuses } from "../instances/status-sql.ts";
 import { bucketsOf, type OverviewRange } from "../overview/overview-range.ts";
@@ -15,13 +18,19 @@ import type { Finding } from "./incident.ts";
 
 /** The fewest sagas of a large group. A long outage becomes its own baseline, so it is not a rise. */
 const LARGE_MIN = 20;
+/** Beyond this many causes, the smallest are not counted. */
+const CAUSES_MAX = 5_000;
 
 /** The call that failed in a group's latest saga, or in one of its descendants. */
 interface FailedCall {
   readonly fingerprint: string;
-  readonly machineId: string;
+  /** Whether the group's first and latest error differ in their texts. */
+  readonly varies: boolean;
+  /** This and the following fields are null if the step has no call. */
+  readonly machineId: string | null;
+  readonly subject: string | null;
   readonly refusal: string | null;
-  readonly isUnknown: boolean;
+  readonly isUnknown: boolean | null;
 }
 
 /**
@@ -36,36 +45,62 @@ export async function findFailureGroups(
   now: Date,
 ): Promise<readonly Finding[]> {
   const since = new Date(ended ? bucketsOf(ended, now).sinceMs : 0);
-  const { groups } = await rankFailureGroups(fromPrisma(prisma), { since });
+  const { groups, groupCount } = await rankFailureGroups(fromPrisma(prisma), {
+    since,
+    groupsMax: CAUSES_MAX,
+  });
   if (groups.length === 0) return [];
-  const [apart, calls] = await Promise.all([countApart(prisma, since), readCalls(prisma, groups)]);
+  const apart = groupBy(await countApart(prisma, since), ({ fingerprint }) => fingerprint);
+  const parts = (["failed", "compensated"] as const).flatMap((kind) => {
+    const counted = groups.map((group) => {
+      const own = apart.get(group.fingerprint) ?? [];
+      const counts = {
+        failed: own.find(({ status }) => status === "failed")?.count ?? 0,
+        compensated: own.reduce((left, { count }) => left - count, group.count),
+      };
+      return {
+        ...group,
+        count: counts[kind],
+        error: group.reason === "timeout" ? "timed out" : group.error,
+      };
+    });
+    return foldCauses(
+      counted.filter(({ count }) => count > 0),
+      ({ reason, step, machineId }) => [`${reason}:${step}`, machineId],
+    ).map((group) => ({ ...group, kind, named: group.causes.slice(0, NAMED_CAUSES_MAX) }));
+  });
+  const calls = await readCalls(
+    prisma,
+    parts.flatMap(({ named }) => named),
+  );
+  const callOf = ({ fingerprint }: FailureGroup) =>
+    calls.find((one) => one.fingerprint === fingerprint);
   const weekAgoMs = bucketsOf("7d", now).sinceMs;
-  return groups.flatMap((group) => {
-    const { fingerprint, machineId, subject, step, reason, firstAt, lastAt, hasRisen } = group;
-    const call = calls.find((one) => one.fingerprint === fingerprint);
-    const own = apart.filter((one) => one.fingerprint === fingerprint);
-    const counts = {
-      failed: own.find(({ status }) => status === "failed")?.count ?? 0,
-      compensated: own.reduce((left, { count }) => left - count, group.count),
-    };
+  return parts.flatMap(({ kind, id, count, causes, named, isFold }): Finding[] => {
+    if (named[0] === undefined) return [];
+    const { machineId, subject, step, reason, hasRisen } = named[0];
+    const call = callOf(named[0]);
+    const firstAt = new Date(Math.min(...causes.map((one) => one.firstAt.getTime())));
+    const lastAt = new Date(Math.max(...causes.map((one) => one.lastAt.getTime())));
     const isOutage = reason === "timeout" || call?.isUnknown || call?.refusal === "inconclusive";
     // A request has no call: its service has replied that it failed.
-    const isRefusal = !isOutage && (call === undefined || call.refusal === "definite");
-    const isLarge = counts.compensated >= LARGE_MIN && lastAt.getTime() >= weekAgoMs;
-    return (["failed", "compensated"] as const)
-      .filter((kind) => counts[kind] > 0)
-      .map(
-        (kind): Finding => ({
-          ...{ consumer: call?.machineId ?? machineId, name: step, firstAt, lastAt, hasRisen },
-          isCompensation: reason === "compensation",
-          error: reason === "timeout" ? "timed out" : group.error,
-          isUrgent: kind === "failed" || (hasRisen && !isRefusal) || (isLarge && isOutage === true),
-          part: {
-            ...{ kind, id: `${kind} ${fingerprint}`, count: counts[kind], subject },
-            filter: { machine: machineId, failure: fingerprint, is: kind, ended },
-          },
-        }),
-      );
+    const isRefusal = !isOutage && (!call?.machineId || call.refusal === "definite");
+    const isLarge = count >= LARGE_MIN && lastAt.getTime() >= weekAgoMs;
+    return [
+      {
+        ...{ consumer: call?.machineId ?? machineId, name: step, firstAt, lastAt, hasRisen },
+        isCompensation: reason === "compensation",
+        samples: named.map((one) => ({ ...one, subject: callOf(one)?.subject ?? one.subject })),
+        varies: count > 1 && call?.varies,
+        isUrgent: kind === "failed" || (hasRisen && !isRefusal) || (isLarge && isOutage),
+        part: {
+          ...{ kind, id: `${kind} ${machineId} ${isFold ? reason : id}`, count, subject },
+          isLowerBound: isFold && groupCount > CAUSES_MAX,
+          filter: { machine: machineId, failure: id, is: kind, ended },
+          fold: isFold ? { causeCount: causes.length, causes: named } : undefined,
+        },
+      },
+    ];
   });
 }
 
@@ -95,11 +130,13 @@ function readCalls(prisma: PrismaClient, groups: readonly FailureGroup[]): Promi
     reason === "compensation" ? COMPENSATION_PREFIX + step : step,
   );
   return prisma.$queryRaw<FailedCall[]>`
-    SELECT g.fingerprint, c.*
+    SELECT g.fingerprint, c.*,
+           (SELECT error FROM sagascope.saga_failure WHERE fingerprint = g.fingerprint ORDER BY failed_at LIMIT 1)
+             <> (SELECT error FROM sagascope.saga_failure WHERE fingerprint = g.fingerprint ORDER BY failed_at DESC LIMIT 1) AS varies
     FROM unnest(${groups.map(({ fingerprint }) => fingerprint)}::text[], ${groups.map(({ machineId }) => machineId)}::text[],
                 ${groups.map(({ subject }) => subject)}::text[], ${refs}::text[]) AS g (fingerprint, machine_id, subject, ref)
-    CROSS JOIN LATERAL (
-      SELECT e.machine_id AS "machineId", e.errors -> -1 ->> 'refusal' AS refusal,
+    LEFT JOIN LATERAL (
+      SELECT e.machine_id AS "machineId", member.subject, e.errors -> -1 ->> 'refusal' AS refusal,
              e.errors -> -1 -> 'outcomeUnknown' IS NOT NULL AS "isUnknown"
       FROM (SELECT g.machine_id, g.subject
             UNION ALL SELECT machine_id, subject FROM (${Prisma.raw(descendantsOf("g"))}) AS d) AS member
@@ -107,5 +144,5 @@ function readCalls(prisma: PrismaClient, groups: readonly FailureGroup[]): Promi
         SELECT id, machine_id, ref, errors FROM sagascope.effect own
         WHERE machine_id = member.machine_id AND subject = member.subject AND split_part(ref, '[', 1) = g.ref
           AND status IN ('failed', 'cancelled') AND ${Prisma.raw(childOfCall("own"))} IS NULL OFFSET 0) AS e
-      ORDER BY e.errors::text <> '[]' DESC, e.ref <> g.ref DESC, e.id DESC LIMIT 1) AS c`;
+      ORDER BY e.errors::text <> '[]' DESC, e.ref <> g.ref DESC, e.id DESC LIMIT 1) AS c ON true`;
 }

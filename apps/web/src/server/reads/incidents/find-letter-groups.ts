@@ -1,71 +1,137 @@
-import { describeLetters, openTalliesSql } from "@sagascope/core/internal";
+import {
+  type CauseGroup,
+  type DescribedLetter,
+  describeLetters,
+  hasCause,
+  LETTER_SCOPE,
+  NAMED_CAUSES_MAX,
+} from "@sagascope/core/internal";
 import type { fromPg } from "@sagascope/core/postgres";
+import type { Totals } from "../overview/share-totals.ts";
+import { countLetterGroups, type LetterCause, type Sampled } from "./count-letter-groups.ts";
 import type { Finding } from "./incident.ts";
+import { titleOf } from "./incident-title.ts";
+
+type Sql = ReturnType<typeof fromPg>;
 
 const GROUPS_MAX = 100;
+/** The reasons of an unknown outcome and of a failed compensation, whose groups are listed beyond the limit. */
+const ALWAYS_LISTED: readonly string[] = ["unknown_outcome", "dead_letter_state"];
+/** The most dead letters that a search without an index of its own reads. */
+const SCAN_MAX = 100;
 
 /** `CASE` hides conditions that the planner would take for selective. It would then sort the whole cause instead of reading one row. */
-const sample = (order: string): string => `
-  SELECT id, project, captured_at FROM sagascope.dead_letter
-  WHERE fingerprint = c.cause AND resolved_at IS NULL
-    AND CASE WHEN consumer = c.machine AND reason = c.reason THEN event_type = coalesce(c.type, event_type) END
-  ORDER BY captured_at ${order} LIMIT 1`;
+const members = (order: string, limit: number): string => `
+  SELECT id, captured_at, errors FROM sagascope.dead_letter
+  WHERE fingerprint = c.fingerprint AND resolved_at IS NULL
+    AND CASE WHEN consumer = c.machine AND reason = c.reason THEN ${LETTER_SCOPE} = c.scope END
+  ORDER BY captured_at ${order} LIMIT ${limit}`;
 
-/** A project's own rule can give several steps one cause, so the groups of calls are split by type. */
-const LIST_GROUPS = `
-  WITH counted AS MATERIALIZED (
-    SELECT fingerprint AS cause, consumer AS machine, reason,
-           CASE WHEN source IN ('effect', 'state') THEN event_type END AS type,
-           sum(letters)::int AS count, count(*) OVER ()::int AS "groupCount"
-    FROM (${openTalliesSql("fingerprint, consumer, reason, source, event_type")}) tally
-    GROUP BY 1, 2, 3, 4 HAVING sum(letters) > 0
-    ORDER BY 5 DESC, 1, 2, 3, 4 LIMIT ${GROUPS_MAX})
-  SELECT c.*, newest.id, newest.project, newest.captured_at AS "lastAt", first.captured_at AS "firstAt"
-  FROM counted c CROSS JOIN LATERAL (${sample("DESC")}) newest CROSS JOIN LATERAL (${sample("ASC")}) first`;
+/** The newest and the oldest dead letter of each cause, and a recent one whose call may have taken effect. */
+const SAMPLE = `
+  SELECT s.* FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) WITH ORDINALITY AS c (fingerprint, machine, reason, scope, n),
+  LATERAL (
+    SELECT coalesce(json_agg(id), '[]') AS ids, coalesce(json_agg(captured_at), '[]') AS times FROM (
+      (${members("DESC", 1)}) UNION ALL (${members("ASC", 1)}) UNION ALL
+      (SELECT * FROM (${members("DESC", SCAN_MAX)}) recent
+       WHERE c.reason = 'paused' AND errors::jsonb @> '[{"outcomeUnknown":true}]' LIMIT 1)) found) s
+  ORDER BY c.n`;
 
-interface Row extends Record<"cause" | "machine" | "reason" | "id" | "project", string> {
-  readonly type: string | null;
-  readonly count: number;
-  readonly groupCount: number;
-  readonly firstAt: Date;
-  readonly lastAt: Date;
-}
+/** When a fold's first and last dead letter were captured, unless many others of its machine come before them. */
+const FOLD_TIMES = `SELECT to_json(captured_at) AS at FROM (${["ASC", "DESC"]
+  .map(
+    (order) => `(
+  SELECT captured_at FROM (
+    SELECT * FROM sagascope.dead_letter WHERE consumer = $1 AND resolved_at IS NULL ORDER BY captured_at ${order} LIMIT ${SCAN_MAX}) l
+  WHERE reason = $2 AND ${hasCause("$3")} LIMIT 1)`,
+  )
+  .join(" UNION ALL ")}) ends`;
 
-/** The largest groups of open dead letters. It reads tallies, so its cost does not depend on their size. */
+/** The groups of open dead letters. Counts and evidence cover every member, and texts come from a few of each cause. */
 export async function findLetterGroups(
-  sql: ReturnType<typeof fromPg>,
+  sql: Sql,
+  share: Totals["share"],
 ): Promise<{ readonly findings: readonly Finding[]; readonly unlisted: number }> {
-  const rows = await sql.query<Row>("list groups of open dead letters", LIST_GROUPS);
+  const all = await countLetterGroups(sql, share);
+  const isPaused = ({ causes }: (typeof all)[number]): number =>
+    Number(causes[0]?.reason === "paused");
+  const groups = all
+    .sort((one, other) => isPaused(other) - isPaused(one) || other.count - one.count)
+    .filter(({ causes }, at) => at < GROUPS_MAX || ALWAYS_LISTED.includes(causes[0]?.reason ?? ""));
+  const named = groups.flatMap(({ causes }) => causes.slice(0, NAMED_CAUSES_MAX));
+  const unsampled = named.filter(({ sampled }) => sampled === undefined);
+  const columns = (["fingerprint", "machine", "reason", "scope"] as const).map((name) =>
+    unsampled.map((cause) => cause[name]),
+  );
+  const samples = await sql.query<Sampled>("sample open dead letters", SAMPLE, columns);
+  const sampleOf = (cause: LetterCause): Sampled =>
+    cause.sampled ?? samples[unsampled.indexOf(cause)] ?? { ids: [], times: [] };
   const letters = await describeLetters(
     sql,
-    rows.map(({ id }) => id),
+    named.flatMap((cause) => sampleOf(cause).ids),
   );
-  const findings = rows.flatMap((row): Finding[] => {
-    const letter = letters.find(({ id }) => id === row.id);
-    if (letter === undefined) return [];
-    const { id: _id, error, isInDoubt, hasSucceeded, lookup, ...work } = letter;
-    const { cause, machine, reason, count, project, firstAt, lastAt } = row;
-    const filter = { machine, cause, reason, type: row.type ?? undefined };
-    const id = Object.values(filter).join(" ");
-    // One cause of a relay, a feed or a source may cover many event types.
-    const name = ["effect", "state", "envelope", "timer"].includes(work.source) ? work.name : "";
-    return [
-      {
-        ...{ consumer: machine, name, error, firstAt, lastAt, isUrgent: true },
-        isCompensation: work.step?.isCompensation ?? false,
-        part: {
-          kind: "letters",
-          id,
-          count,
-          filter,
-          project,
-          work,
-          isInDoubt,
-          hasSucceeded,
-          lookup,
-        },
-      },
+  const lettersOf = (cause: LetterCause): DescribedLetter[] =>
+    sampleOf(cause).ids.flatMap((id) => letters.find((one) => one.id === id) ?? []);
+  const findings: Finding[] = [];
+  for (const group of groups) {
+    const { machine, reason, sampled } = group.causes[0] ?? {};
+    const ends =
+      group.isFold && !sampled
+        ? await sql.query<{ at: string }>("read times of a fold", FOLD_TIMES, [
+            machine,
+            reason,
+            group.id,
+          ])
+        : [];
+    const times = [
+      ...ends.map(({ at }) => at),
+      ...group.causes.flatMap((one) => sampleOf(one).times),
     ];
-  });
-  return { findings, unlisted: Math.max(0, (rows[0]?.groupCount ?? 0) - GROUPS_MAX) };
+    findings.push(
+      ...findingOf(
+        group,
+        lettersOf,
+        times.map(Date.parse).sort((a, b) => a - b),
+      ),
+    );
+  }
+  return { findings, unlisted: all.length - groups.length };
+}
+
+/** Empty if the group's dead letters have been resolved meanwhile. */
+function findingOf(
+  { id: cause, count, causes, isFold }: CauseGroup<LetterCause>,
+  lettersOf: (cause: LetterCause) => DescribedLetter[],
+  timesMs: readonly number[],
+): Finding[] {
+  const named = causes.slice(0, NAMED_CAUSES_MAX).filter((one) => lettersOf(one).length > 0);
+  const samples = named.flatMap(lettersOf);
+  if (causes[0] === undefined || samples[0] === undefined) return [];
+  const { machine, reason, type, scope, project, evidence } = causes[0];
+  const { consumer, source, name, step } = samples[0];
+  const lookup = evidence === "not_found" ? "found-nothing" : "open";
+  const listed = named.map((one) => ({
+    fingerprint: one.fingerprint,
+    count: one.count,
+    error: titleOf(lettersOf(one)),
+  }));
+  // One cause of a relay, a feed or a source may cover many event types, and so may a fold of messages.
+  const hasName = type !== null || (!isFold && (source === "envelope" || source === "timer"));
+  return [
+    {
+      ...{ consumer, name: hasName ? name : "", samples, isUrgent: true },
+      isCompensation: step?.isCompensation ?? false,
+      firstAt: new Date(timesMs[0] ?? 0),
+      lastAt: new Date(timesMs.at(-1) ?? 0),
+      part: {
+        ...{ kind: "letters", count, project, work: { consumer, source, reason, name, step } },
+        id: [machine, isFold ? "fold" : cause, reason, scope, evidence].join(" "),
+        filter: { machine, cause, reason, type: type ?? undefined, evidence },
+        fold: isFold ? { causeCount: causes.length, causes: listed } : undefined,
+        isInDoubt: samples.some(({ isInDoubt }) => isInDoubt),
+        hasSucceeded: evidence === "applied" || undefined,
+        lookup: samples.some(({ canBeAsked }) => canBeAsked) ? lookup : undefined,
+      },
+    },
+  ];
 }

@@ -1,4 +1,5 @@
-import type { DescribedLetter, LetterWork } from "@sagascope/core/internal";
+import type { LetterWork } from "@sagascope/core/internal";
+import type { LetterEvidence } from "@sagascope/core/internal/reasons";
 import type { InstanceFilter } from "../instances/instance-filter.ts";
 
 /** The filter of the dead-letter list, and of a selection, that matches exactly a part's dead letters. */
@@ -7,6 +8,13 @@ interface LetterFilter {
   readonly cause: string;
   readonly reason: string;
   readonly type: string | undefined;
+  readonly evidence?: LetterEvidence | undefined;
+}
+
+export interface NamedCause {
+  readonly fingerprint: string;
+  readonly error: string;
+  readonly count: number;
 }
 
 /** Those of an incident's sagas or messages that are in one situation. `count` is the length of the list that `filter` gives. */
@@ -14,6 +22,10 @@ export type Part = {
   /** Stays the same while the part exists. */
   readonly id: string;
   readonly count: number;
+  /** Set if it has many small causes: their number, and the largest. */
+  readonly fold?:
+    | { readonly causeCount: number; readonly causes: readonly NamedCause[] }
+    | undefined;
 } & (
   | {
       readonly kind: "letters";
@@ -22,7 +34,7 @@ export type Part = {
       readonly work: LetterWork;
       readonly isInDoubt: boolean;
       readonly hasSucceeded?: true | undefined;
-      readonly lookup?: DescribedLetter["lookup"];
+      readonly lookup?: "open" | "found-nothing" | undefined;
     }
   | {
       /** `failed`: a compensation has failed, and the reader sees no dead letter for it. */
@@ -41,8 +53,12 @@ export interface Finding {
   /** The step, service or event type. */
   readonly name: string;
   readonly isCompensation: boolean;
-  /** Masked. */
-  readonly error: string;
+  /** A few members, with their masked errors. */
+  readonly samples: readonly { readonly subject: string; readonly error: string }[];
+  /** Whether the texts of other members' errors differ from the samples'. */
+  readonly varies?: boolean | undefined;
+  /** The machines above the samples, from the top down, if they are child sagas. */
+  readonly parents?: readonly (readonly string[])[];
   readonly firstAt?: Date | undefined;
   readonly lastAt?: Date | undefined;
   /** Whether it needs a person even if nothing else has the same cause. */
@@ -52,9 +68,13 @@ export interface Finding {
   readonly part: Part;
 }
 
-/** One cause at one step or input. */
-export interface Incident extends Omit<Finding, "part"> {
+/** One cause, or many small ones, at one step or input. */
+export interface Incident extends Omit<Finding, "part" | "samples" | "varies"> {
   readonly id: string;
+  /** What its members' errors have in common. */
+  readonly error: string;
+  /** Whether an effect is in doubt, or could not be undone. No limit hides such an incident. */
+  readonly isHarmful: boolean;
   readonly isGrowing: boolean;
   /** In the order in which to repair them. */
   readonly parts: readonly Part[];

@@ -5,16 +5,20 @@ import { mergeFindings } from "./merge-findings.ts";
 
 const NOW = new Date(Date.UTC(2026, 7, 21, 12));
 const ago = (hours: number): Date => new Date(NOW.getTime() - hours * 3_600_000);
-const finding = (name: string, part: object, more: Partial<Finding> = {}): Finding =>
+const finding = (
+  name: string,
+  part: object,
+  { error = "bank answered 503", ...more }: Partial<Finding> & { error?: string } = {},
+): Finding =>
   ({
     ...{
       consumer: "order",
       name,
       isCompensation: false,
-      error: "bank answered 503",
+      samples: [{ subject: "order-1", error }],
       isUrgent: true,
     },
-    part: { kind: "letters", count: 1, work: { reason: "paused" }, ...part },
+    part: { kind: "letters", count: 1, filter: {}, work: { reason: "paused" }, ...part },
     ...more,
   }) as Finding;
 
@@ -38,11 +42,16 @@ it("gives one cause at one step one incident, whatever has become of its sagas",
     NOW,
   );
   expect(incidents.map(({ parts }) => parts.map(({ kind }) => kind))).toEqual([
+    ["letters"],
     ["letters", "retrying", "compensated"],
     ["letters"],
-    ["letters"],
   ]);
-  expect(incidents[0]).toMatchObject({ isUrgent: true, isGrowing: true, firstAt: ago(2) });
+  expect(incidents[1]).toMatchObject({
+    error: "<id>: bank answered 503",
+    isUrgent: true,
+    isGrowing: true,
+    firstAt: ago(2),
+  });
 });
 
 it("ranks a current outage above chronic failures, those above single and old dead letters, and unused events last", () => {
@@ -66,13 +75,40 @@ it("ranks a current outage above chronic failures, those above single and old de
 });
 
 it("asks for a person if retries are many, repeated or slow, but not for a single brief one", () => {
-  const group = (step: string, more: object) => ({ step, count: 1, attempt: 2, ...more });
+  const group = (step: string, more: object) => ({
+    count: 1,
+    ...more,
+    causes: [{ step, attempt: 2, ...more }],
+  });
   const groups = [
     group("many", { count: 5 }),
     group("repeated", { attempt: 3 }),
     group("slow", { nextAt: ago(-1) }),
     group("brief", { nextAt: new Date(NOW.getTime() + 500) }),
   ];
-  const urgent = retryFindings({ groups } as never, NOW).filter(({ isUrgent }) => isUrgent);
+  const urgent = retryFindings(groups as never, NOW).filter(({ isUrgent }) => isUrgent);
   expect(urgent.map(({ name }) => name)).toEqual(["many", "repeated", "slow"]);
+});
+
+it("ranks money in doubt or not returned first, then stopped sagas, then retries, whatever their size and age", () => {
+  const incidents = mergeFindings(
+    [
+      finding("retrying", { kind: "retrying", count: 9_000 }),
+      finding("paused", { count: 900 }),
+      finding("unknown", { work: { reason: "unknown_outcome" } }, { lastAt: ago(99) }),
+      finding("refund", { work: { reason: "dead_letter_state" } }, { isCompensation: true }),
+    ],
+    NOW,
+  );
+  expect(incidents.map(({ name, isHarmful }) => [name, isHarmful])).toEqual([
+    ["refund", true],
+    ["unknown", true],
+    ["paused", false],
+    ["retrying", false],
+  ]);
+});
+
+it("keeps the values of an error that all members share", () => {
+  const error = "Cannot read properties of undefined (reading 'zip')";
+  expect(mergeFindings([finding("ship", { count: 8 }, { error })], NOW)[0]?.error).toBe(error);
 });

@@ -1,25 +1,32 @@
 import { createHash } from "node:crypto";
-import { failurePattern } from "@sagascope/core/internal";
+import { EVIDENCES } from "@sagascope/core/internal/reasons";
 import { groupBy } from "@/lib/group-by.ts";
 import type { Finding, Incident, Part } from "./incident.ts";
+import { patternsOf, titleOf } from "./incident-title.ts";
 
 /** An incident counts as growing for this long after its latest failure. */
 const GROWING_MS = 60_000;
 const HOUR_MS = 3_600_000;
-const PART_ORDER: readonly Part["kind"][] = ["letters", "failed", "retrying", "compensated"];
 /** The reasons for an event that its instance no longer needed. No instance waits for such a dead letter. */
 const UNUSED_REASONS: readonly string[] = ["unused_event", "instance_done", "too_late"];
 
-/** One incident for each cause at each place, most severe first. */
+/** Lower is worse. */
+const RANKS = { harmful: 0, stopped: 1, compensated: 2, retrying: 3, unused: 4 } as const;
+
+/** One incident for each cause at each place, most harmful first. */
 export function mergeFindings(findings: readonly Finding[], now: Date): readonly Incident[] {
   return [...groupBy(findings, idOf)]
     .flatMap(([id, group]) => {
       const sorted = group.toSorted(
-        ({ part: one }, { part: other }) =>
-          PART_ORDER.indexOf(one.kind) - PART_ORDER.indexOf(other.kind) || other.count - one.count,
+        (one, other) =>
+          hasEnded(one) - hasEnded(other) ||
+          rankOf(one) - rankOf(other) ||
+          orderOf(one.part) - orderOf(other.part) ||
+          other.part.count - one.part.count,
       );
       if (sorted[0] === undefined) return [];
-      const { part: _part, ...first } = sorted[0];
+      const { consumer, name, isCompensation } = sorted[0];
+      const paths = group.flatMap(({ parents = [] }) => parents);
       const times = group
         .flatMap(({ firstAt, lastAt }) => [firstAt ?? [], lastAt ?? []].flat())
         .sort((one, other) => one.getTime() - other.getTime());
@@ -27,9 +34,14 @@ export function mergeFindings(findings: readonly Finding[], now: Date): readonly
       const lastAt = times.at(-1);
       const isRecent = lastAt !== undefined && now.getTime() - lastAt.getTime() < GROWING_MS;
       return {
-        ...first,
-        id,
-        parts,
+        ...{ id, consumer, name, isCompensation, parts },
+        error: titleOf(
+          sorted.flatMap(({ samples }) => samples),
+          group.some(({ varies }) => varies),
+          parts.some(({ fold }) => fold),
+        ),
+        parents: [...new Map(paths.map((path) => [path.join("/"), path])).values()],
+        isHarmful: rankOf(sorted[0]) === RANKS.harmful,
         firstAt: times[0],
         lastAt,
         isUrgent: group.some(({ isUrgent }) => isUrgent),
@@ -39,23 +51,37 @@ export function mergeFindings(findings: readonly Finding[], now: Date): readonly
     })
     .sort(
       (one, other) =>
-        Number(isMinor(one)) - Number(isMinor(other)) ||
+        worstRankOf(one) - worstRankOf(other) ||
         weightOf(other, now) - weightOf(one, now) ||
         one.id.localeCompare(other.id),
     );
 }
 
 /** The stored fingerprints cannot be compared, because each includes its group's reason. */
-function idOf({ consumer, name, isCompensation, error }: Finding): string {
-  const key = [consumer, name, isCompensation, failurePattern({ reason: "error", error })];
+function idOf({ consumer, name, isCompensation, samples, part }: Finding): string {
+  const key = [consumer, name, isCompensation, part.fold ? null : patternsOf(samples).toSorted()];
   return createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16);
 }
 
-/** Whether nothing has stopped because of it. */
-function isMinor({ parts }: Incident): boolean {
-  return parts.every((part) =>
-    part.kind === "letters" ? UNUSED_REASONS.includes(part.work.reason) : part.kind === "retrying",
-  );
+function rankOf({ part, isCompensation }: Pick<Finding, "part" | "isCompensation">): number {
+  if (part.kind !== "letters") return RANKS[part.kind === "failed" ? "harmful" : part.kind];
+  if (isCompensation || part.work.reason === "unknown_outcome") return RANKS.harmful;
+  return UNUSED_REASONS.includes(part.work.reason) ? RANKS.unused : RANKS.stopped;
+}
+
+/** Sagas that have ended are restarted last, once the retries have shown that the cause is gone. */
+function hasEnded({ part }: Finding): number {
+  return Number(part.kind === "compensated");
+}
+
+function worstRankOf({ parts, isCompensation }: Incident): number {
+  return Math.min(...parts.map((part) => rankOf({ part, isCompensation })));
+}
+
+/** A part's place among those that are equally harmful. */
+function orderOf(part: Part): number {
+  const evidence = part.kind === "letters" ? part.filter.evidence : undefined;
+  return evidence ? EVIDENCES.indexOf(evidence) : EVIDENCES.length;
 }
 
 function sizeOf(parts: readonly Part[]): number {

@@ -1,4 +1,4 @@
-import { STORED_AS } from "@sagascope/core/internal";
+import { FAILURE_SCOPE, hasCause, STORED_AS } from "@sagascope/core/internal";
 import { FILTER_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
@@ -59,9 +59,9 @@ export const instanceFilterSchema = z.object({
   /** The id under which `project check --save` stored a group of instances. */
   preview: z.string().max(200).optional(),
   /** The fingerprint of a group of failed sagas. */
-  failure: z.string().max(200).optional(),
+  failure: z.string().max(1_024).optional(),
   /** The fingerprint of a group of retrying instances. */
-  retrying: z.string().max(200).optional(),
+  retrying: z.string().max(1_024).optional(),
   /** `hide` lists each family by its root, unless the other filters ask for particular instances. Default: `show`. */
   children: z.enum(["show", "hide"]).optional(),
 });
@@ -91,11 +91,17 @@ export function previewKeys(id: string): Prisma.Sql {
     JOIN sagascope.letter_selection_item m ON m.selection_no = s.no WHERE s.id = ${id} AND s.machine_id IS NOT NULL`;
 }
 
+/** `hasCause` for a query of Prisma. */
+export function causeCondition(cause: string, scope?: string): Prisma.Sql {
+  const texts = hasCause("$1", scope).split("$1");
+  return Prisma.sql(texts, ...texts.slice(1).map(() => cause));
+}
+
 /** A query for `machine_id` and `subject` of the sagas in a group of failures. `ended` applies to the time of the failure, which a repair does not change. */
 export function failureKeys(fingerprint: string, ended: InstanceFilter["ended"]): Prisma.Sql {
   const since = new Date(ended ? bucketsOf(ended, new Date()).sinceMs : 0);
   return Prisma.sql`SELECT machine_id, subject FROM sagascope.saga_failure
-    WHERE fingerprint = ${fingerprint} AND failed_at >= ${since}::timestamptz`;
+    WHERE ${causeCondition(fingerprint, FAILURE_SCOPE)} AND failed_at >= ${since}::timestamptz`;
 }
 
 /** Whether a filter has conditions other than machine, version, status, phase and attention. */

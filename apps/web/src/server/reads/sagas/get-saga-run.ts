@@ -1,6 +1,7 @@
 import type { LedgerEntry } from "@sagascope/core";
 import {
   effectFindings,
+  listAncestors,
   ownerOfCall,
   PAUSED_DUE_AT,
   withDisplayStatus,
@@ -12,7 +13,7 @@ import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { itemCountsOf, pendingOf } from "../instances/list-calls.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
-import { listAncestors, readChildren } from "./read-family.ts";
+import { readChildren } from "./read-family.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
 import type { CallRecord } from "./run-records.ts";
 import type { FamilyRun } from "./saga-run.ts";
@@ -73,7 +74,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
   const run = {
     ...built,
     chartId: stored.chartId,
-    root: (await listAncestors(prisma, instance.snapshot))[0] ?? key,
+    root: (await listAncestors(fromPrisma(prisma), [key]))[0]?.[0] ?? key,
     mustRepeat: instance.status === "done" ? stepsToRepeat(saga, stored.ledger) : [],
     steps: built.steps.map((step) => ({ ...step, ...children.get(step.name) })),
   };

@@ -1,10 +1,7 @@
-import type { JsonValue, LedgerEntry } from "@sagascope/core";
-import { parentOf } from "@sagascope/core/internal";
+import type { LedgerEntry } from "@sagascope/core";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
-import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { readRelated } from "../instances/related-instances.ts";
-import type { SagaKey } from "./read-saga.ts";
 import { childKeyOf } from "./run-records.ts";
 import type { StepRun } from "./saga-run.ts";
 import { problemsFirst, rankOf, SOUND_RANK } from "./step-effects.ts";
@@ -39,13 +36,4 @@ export async function readChildren(
       return [step.name, { children, childCount }];
     }),
   );
-}
-
-/** The ancestors of the instance with this snapshot that exist and that the caller may see, from the highest down. */
-export async function listAncestors(prisma: PrismaClient, snapshot: unknown): Promise<SagaKey[]> {
-  const parent = parentOf(snapshot as JsonValue);
-  if (parent === undefined) return [];
-  const above = { machineId: parent.machineId, subject: parent.subject };
-  const row = await findInstance(fromPrisma(prisma), above.machineId, above.subject);
-  return row === undefined ? [] : [...(await listAncestors(prisma, row.snapshot)), above];
 }

@@ -1,10 +1,9 @@
-import { itemIndexOf, ownerOfCall, parseRequestId } from "@sagascope/core/internal";
+import { itemIndexOf, listAncestors, ownerOfCall, parseRequestId } from "@sagascope/core/internal";
 import { findStep } from "@sagascope/core/internal/sagas";
-import { findInstance, fromPrisma } from "@sagascope/core/postgres";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { describeInstances, rowSelect } from "../instances/describe-instances.ts";
-import { listAncestors } from "../sagas/read-family.ts";
 import { getSagaModels, type SagaKey } from "../sagas/read-saga.ts";
 import type { SearchHit } from "./search-hit.ts";
 
@@ -27,11 +26,10 @@ export async function findByKey(prisma: PrismaClient, key: string): Promise<Sear
     select: rowSelect,
   });
   if (row === null) return [];
-  const { snapshot } = (await findInstance(fromPrisma(prisma), machineId, subject)) ?? {};
-  const [[instance], models, ancestors] = await Promise.all([
+  const [[instance], models, [ancestors = []]] = await Promise.all([
     describeInstances(prisma, [row]),
     getSagaModels(prisma, [row.chartId]),
-    listAncestors(prisma, snapshot),
+    listAncestors(fromPrisma(prisma), [found]),
   ]);
   const saga = models.get(row.chartId)?.saga;
   const ref = "ref" in found ? found.ref : undefined;

@@ -1,4 +1,9 @@
-import { listHeldInstances, listInputs, listStalledWork } from "@sagascope/core/internal";
+import {
+  listAncestors,
+  listHeldInstances,
+  listInputs,
+  listStalledWork,
+} from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { listJobs } from "../../operations/replay-job.ts";
@@ -13,6 +18,7 @@ import { countWorkersAlive } from "../../reads/workers/count-workers-alive.ts";
 import { askForIncidents, summarizeIncidents } from "../../siblings/sibling-incidents.ts";
 import { onBehalfOf, siblingUserSchema, viewOfUser } from "../../siblings/sibling-user.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { filterText } from "../input-schemas.ts";
 
 const JOBS_MAX = 100;
 const SUMMARY_REUSE_MS = 5_000; // every open incident list of every sibling asks
@@ -30,7 +36,7 @@ export const incidentsRouter = router({
       // In turn, because every page asks for this, and must leave connections for its own reads.
       return {
         at,
-        ...(await listIncidents(ctx, ended === "all" ? undefined : ended, at)),
+        ...(await listIncidents(ctx, ended === "all" ? undefined : ended, at, share)),
         jobs: await listJobs(pool, { only: "unfinished", limit: JOBS_MAX }),
         workersAlive: await countWorkersAlive(prisma),
         queue: await share("queue", () => measureQueue(prisma)),
@@ -46,6 +52,16 @@ export const incidentsRouter = router({
         isExample: process.env.SAGASCOPE_EXAMPLE === "1",
       };
     }),
+
+  /** The sagas above each of some instances, from the top down. */
+  ancestors: readProcedure()
+    .input(z.object({ machineId: filterText, subjects: z.array(filterText).max(100) }))
+    .query(({ ctx, input: { machineId, subjects } }) =>
+      listAncestors(
+        fromPg(ctx.pool),
+        subjects.map((subject) => ({ machineId, subject })),
+      ),
+    ),
 
   /** Whether one sibling console needs a person, as far as the signed-in user may know. */
   sibling: protectedProcedure("view")

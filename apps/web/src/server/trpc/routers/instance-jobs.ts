@@ -35,7 +35,7 @@ const previewInput = z.strictObject({
   machine: id,
   subjects: z.array(filterText).max(SUBJECTS_MAX).optional(),
   /** Only instances with an open dead letter of this cause. */
-  cause: id.optional(),
+  cause: filterText.min(1).optional(),
   action,
 });
 

@@ -1,4 +1,5 @@
 import {
+  countArrivedSince,
   countLeftToRetry,
   countWouldSucceed,
   freezeAnswer,
@@ -37,6 +38,7 @@ const selectionInput = z.object({
   machine: filterText.optional(),
   reason: filterText.optional(),
   cause: filterText.optional(),
+  evidence: letterFilterSchema.shape.evidence,
   type: filterText.optional(),
   q: z.string().trim().max(1_024).optional(),
   /** A part of the subject. Unlike `q`, which it overrides, it is not trimmed. */
@@ -134,6 +136,13 @@ export const replayJobsRouter = router({
   selectSucceeded: protectedProcedure("dryRun")
     .input(z.object({ id }))
     .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, { succeededIn: input.id })),
+
+  /** How many more have failed for a job's cause since its selection was frozen. */
+  arrivedSince: readProcedure()
+    .input(z.object({ id }))
+    .query(async ({ ctx, input }) =>
+      countArrivedSince(fromPg(ctx.pool), await getJob(ctx.pool, input.id)),
+    ),
 
   /** How many of a job's failures a retry would still select. */
   leftToRetry: readProcedure()

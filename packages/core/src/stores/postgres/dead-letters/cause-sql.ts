@@ -1,3 +1,5 @@
+import { FOLD_PREFIX } from "../../../dead-letters/folded-causes.ts";
+
 /**
  * The title of a `dead_letter` row. Older rows store it with placeholders such as `<n>`; their last error is shown instead, unless
  * it is a whole stack trace.
@@ -38,3 +40,26 @@ export const JOINED_SAMPLE = `
 /** The `CauseSample` of a group of `dead_letter` rows. */
 export const GROUPED_SAMPLE = `
   json_build_object('titles', ARRAY[min(${CAUSE_TITLE}), max(${CAUSE_TITLE})], 'eventType', min(event_type), 'consumer', min(consumer))`;
+
+/** The call or state of a dead letter or a tally. Null for a message, because one cause may cover many event types. */
+export const LETTER_STEP = "CASE WHEN source IN ('effect', 'state') THEN event_type END";
+
+/** The `Fold.scope` of a dead letter or a tally. */
+export const LETTER_SCOPE = `concat(source, ':', ${LETTER_STEP})`;
+
+/** The `Fold.scope` of a row of `saga_failure`. */
+export const FAILURE_SCOPE = "reason || ':' || step";
+
+/**
+ * A condition on a row's `fingerprint`. The planner reduces it to one branch, so a single cause still uses its index.
+ *
+ * @param cause - a parameter that holds a fingerprint, the id of a fold, or null for any cause
+ */
+export function hasCause(cause: string, scope: string = LETTER_SCOPE): string {
+  const except = `split_part(${cause}::text, '/', 2)`;
+  return `
+    CASE WHEN ${cause}::text IS NULL THEN true
+         WHEN starts_with(${cause}::text, '${FOLD_PREFIX}')
+           THEN ${cause}::text = '${FOLD_PREFIX}' || ${except} || '/' || ${scope} AND fingerprint <> ALL (string_to_array(${except}, ','))
+         ELSE fingerprint = ${cause}::text END`;
+}

@@ -1,5 +1,6 @@
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import type { Sql } from "../sql.ts";
+import { hasCause } from "./cause-sql.ts";
 
 /**
  * Lists the projects that have matching dead letters. It reads the tallies, because scanning every dead letter for its
@@ -8,10 +9,10 @@ import type { Sql } from "../sql.ts";
 const LIST_PROJECTS = `
   SELECT project FROM (
     SELECT project, letters FROM sagascope.letter_tally
-    WHERE ($1::text IS NULL OR consumer = $1) AND ($2::text IS NULL OR fingerprint = $2)
+    WHERE ($1::text IS NULL OR consumer = $1) AND ${hasCause("$2")}
     UNION ALL
     SELECT project, letters FROM sagascope.letter_tally_change
-    WHERE ($1::text IS NULL OR consumer = $1) AND ($2::text IS NULL OR fingerprint = $2)
+    WHERE ($1::text IS NULL OR consumer = $1) AND ${hasCause("$2")}
   ) tally GROUP BY project HAVING sum(letters) > 0 ORDER BY project LIMIT 100`;
 
 const LIST_PROJECTS_OF_IDS =

@@ -5,11 +5,11 @@ import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { failureIn } from "../../../operations/failures/step-failure.ts";
 import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
 import { callIdOf, itemIndexOf } from "../../../ports/item-groups.ts";
-import type { Found } from "../../../ports/key-notes.ts";
 import type { DeclaredKeys } from "../../../projects/declared-keys.ts";
 import { workLabel } from "../../../sagas/call-labels.ts";
 import { findStep, type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { serviceOfGroup, stepOfCompensation } from "../../../sagas/saga-names.ts";
+import { readCallErrors } from "../effects/read-call-errors.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
@@ -31,14 +31,13 @@ export interface LetterWork {
 
 export interface DescribedLetter extends LetterWork {
   readonly id: string;
+  readonly subject: string;
   /** What the service or the code threw, masked. If nothing was thrown, what the dead letter reports. */
   readonly error: string;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
-  /** Set for an unknown outcome whose service has since reported the step's success. */
-  readonly hasSucceeded?: true;
-  /** Set if its provider can be asked. `found-nothing`: it has been, and had no record of the call. */
-  readonly lookup?: "open" | "found-nothing" | undefined;
+  /** Whether its provider can be asked about it. */
+  readonly canBeAsked: boolean;
 }
 
 const READ_LETTERS = `
@@ -50,14 +49,6 @@ const READ_LETTERS = `
          (SELECT v.content_hash FROM sagascope.machine_version v WHERE v.id = l.chart_id) AS hash
   FROM sagascope.dead_letter l WHERE l.id = ANY ($1::text[])`;
 
-const READ_CALLS = `
-  SELECT k.id, e.errors, e.found
-  FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS k (id, machine_id, subject, ref)
-  CROSS JOIN LATERAL (
-    SELECT errors, found FROM sagascope.effect
-    WHERE machine_id = k.machine_id AND subject = k.subject AND ref = k.ref AND errors::text <> '[]'
-    ORDER BY revision DESC LIMIT 1) e`;
-
 const READ_CHARTS =
   "SELECT content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1::int[])";
 
@@ -67,7 +58,7 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
   readonly workKey: string;
   readonly eventType: string;
   readonly title: string;
-  readonly errors: readonly { readonly name?: string; readonly source?: string }[];
+  readonly errors: readonly Partial<Record<"name" | "code" | "source", string>>[];
   readonly states: readonly string[] | null;
   readonly chartId: number | null;
   readonly hash: string | null;
@@ -88,41 +79,34 @@ export async function describeLetters(
 ): Promise<readonly DescribedLetter[]> {
   if (ids.length === 0) return [];
   const rows = await sql.query<Row>("read dead letters to describe", READ_LETTERS, [ids]);
-  // The dead letter of an unknown outcome holds a report. The call has the error that was thrown.
-  const unknown = rows.filter(({ errors }) => errors.at(-1)?.name === "UnknownOutcome");
+  const refOf = (row: Row): string =>
+    stepRefOfLetter(row.workKey) ?? row.ref ?? row.eventType.replace("error.platform.", "");
+  // These hold the engine's report or a lookup's error. The call has the error that was thrown.
+  const indirect = rows.filter(({ errors }) => {
+    const { name, code } = errors.at(-1) ?? {};
+    return name === "UnknownOutcome" || name === "LateSuccess" || code === "LOOKUP_FAILED";
+  });
   const [sagas, redaction, calls] = await Promise.all([
     readSagas(sql, rows),
     readDisplayRedaction(sql),
-    sql.query<Pick<Row, "id" | "errors"> & { found: Found | null }>(
-      "read errors of unknown outcomes",
-      READ_CALLS,
-      [
-        unknown.map(({ id }) => id),
-        unknown.map(({ machineId }) => machineId),
-        unknown.map(({ subject }) => subject),
-        unknown.map(({ workKey }) => stepRefOfLetter(workKey) ?? ""),
-      ],
+    readCallErrors(
+      sql,
+      indirect.map((row) => ({ machineId: row.consumer, subject: row.subject, ref: refOf(row) })),
     ),
   ]);
   return rows.map((row) => {
-    const { id, consumer, source, reason } = row;
+    const { id, consumer, subject, source, reason, errors } = row;
     const redactor = redaction.of(row.machineId ?? undefined);
-    const call = calls.find((one) => one.id === id);
-    const { errors } = call ?? row;
-    const isOpen =
-      reason === "paused" && source === "effect" ? isInDoubt(errors) : call !== undefined;
-    const ref = stepRefOfLetter(row.workKey) ?? row.ref ?? "";
-    const lookup = call?.found === "nothing" ? "found-nothing" : "open";
-    const hasSucceeded = row.errors.at(-1)?.name === "LateSuccess";
+    const name = errors.at(-1)?.name;
+    const own = name === "LateSuccess" ? SUCCESS_TEXT : lastErrorText(errors, redactor);
+    const isCallInDoubt = source === "effect" && isInDoubt(errors);
+    const isOpen = reason === "paused" ? isCallInDoubt : name === "UnknownOutcome";
     return {
-      ...{ id, consumer, source, reason },
+      ...{ id, consumer, subject, source, reason },
       ...placeOf(row, sagas.get(row.hash ?? "")),
-      error: hasSucceeded
-        ? SUCCESS_TEXT
-        : (lastErrorText(errors, redactor) ?? redactor.redactText(row.title)),
-      isInDoubt: reason === "unknown_outcome" || (source === "effect" && isInDoubt(row.errors)),
-      ...(hasSucceeded && { hasSucceeded }),
-      ...(isOpen && row.keys?.[callIdOf(ref)]?.hasLookup && { lookup }),
+      error: calls[indirect.indexOf(row)]?.error ?? own ?? redactor.redactText(row.title),
+      isInDoubt: reason === "unknown_outcome" || isCallInDoubt,
+      canBeAsked: isOpen && row.keys?.[callIdOf(refOf(row))]?.hasLookup === true,
     };
   });
 }

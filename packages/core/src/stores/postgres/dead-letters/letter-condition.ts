@@ -1,4 +1,7 @@
+import { EVIDENCES, type LetterEvidence } from "../../../dead-letters/evidence.ts";
 import { subjectPattern } from "../../../dead-letters/subject-pattern.ts";
+import { hasCause } from "./cause-sql.ts";
+import { LETTER_EVIDENCE } from "./evidence-sql.ts";
 
 /** The statuses that dead letters can be filtered by; `all` excludes archived ones. */
 export const LETTER_STATES = ["open", "resolved", "archived", "all"] as const;
@@ -9,8 +12,10 @@ export interface LetterSearch {
   readonly state: LetterState;
   readonly consumer?: string;
   readonly reason?: string;
-  /** Fingerprint of the cause. */
+  /** The fingerprint of a cause, or the id of a fold. */
   readonly cause?: string;
+  /** Only unknown outcomes of which this is known. Counts then read the dead letters rather than the tallies. */
+  readonly evidence?: LetterEvidence;
   readonly eventType?: string;
   /** Captured at or after this time, rounded down to the UTC hour, or to the UTC day if it is several days ago. */
   readonly capturedFrom?: Date;
@@ -19,6 +24,9 @@ export interface LetterSearch {
   /** A substring of the subject; see {@link subjectPattern}. */
   readonly subject?: string;
 }
+
+/** The fields that decide the text of a query. */
+type Shape = Pick<LetterSearch, "state" | "capturedWithin" | "evidence">;
 
 /**
  * A subject search scans at most this many dead letters, the newest that match the other filters. No index supports
@@ -44,17 +52,16 @@ const TALLIED_STATES = {
 
 const FILTERS = `
   ($1::text IS NULL OR consumer = $1) AND ($2::text IS NULL OR reason = $2)
-  AND ($3::text IS NULL OR fingerprint = $3) AND ($4::text IS NULL OR event_type = $4)`;
+  AND ${hasCause("$3")} AND ($4::text IS NULL OR event_type = $4)`;
 
 /** Every filter except the subject, as a condition on `dead_letter`. Its parameters come from {@link searchValues}. */
-export function letterCondition({
-  state,
-  capturedWithin,
-}: Pick<LetterSearch, "state" | "capturedWithin">): string {
+export function letterCondition({ state, capturedWithin, evidence }: Shape): string {
   const captured = capturedWithin
     ? "captured_at >= ($5::timestamptz[])[1] AND captured_at < ($5::timestamptz[])[2]"
     : "($5::timestamptz IS NULL OR captured_at >= $5)";
-  return `${STATES[state]} AND ${FILTERS} AND ${captured}`;
+  const known = EVIDENCES.find((one) => one === evidence);
+  const has = known ? ` AND reason = 'unknown_outcome' AND ${LETTER_EVIDENCE} = '${known}'` : "";
+  return `${STATES[state]} AND ${FILTERS} AND ${captured}${has}`;
 }
 
 /** The values of $1 to $6. */
@@ -100,7 +107,7 @@ export function talliedFrom(from: Date, now: Date): Date {
 }
 
 /** The dead letters within the scan limit whose subject matches. */
-export function matchingLetters(search: Pick<LetterSearch, "state" | "capturedWithin">): string {
+export function matchingLetters(search: Shape): string {
   return `
     SELECT * FROM (
       SELECT fingerprint, consumer, reason, event_type, source, captured_at, last_seen_at, cause_title, errors, occurrences, subject, sagascope.letter_state(resolved_at, archived_at) AS state
@@ -127,10 +134,10 @@ export function letterSums(search: LetterSearch): string {
     FROM (${tallies(search)}) tally GROUP BY ${columns} HAVING sum(letters) > 0`;
 }
 
-/** The rows of both tally tables, in one snapshot. For an exact range, returns one equivalent row per dead letter. */
-export function tallies(search: Pick<LetterSearch, "state" | "capturedWithin">): string {
-  const { state, capturedWithin } = search;
-  if (capturedWithin) {
+/** The rows of both tally tables, in one snapshot. For an exact range or an evidence, returns one equivalent row per dead letter. */
+export function tallies(search: Shape): string {
+  const { state, capturedWithin, evidence } = search;
+  if (capturedWithin || evidence) {
     return `
       SELECT fingerprint, consumer, reason, event_type, source, sagascope.letter_state(resolved_at, archived_at) AS state,
              date_trunc('hour', captured_at, 'UTC') AS hour, 1 AS letters, (occurrences > 1)::int AS came_back

@@ -1,3 +1,4 @@
+import type { LetterEvidence } from "../../../dead-letters/evidence.ts";
 import { subjectPattern } from "../../../dead-letters/subject-pattern.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { filterJson, requireFilter } from "../../../operations/jobs/job-request.ts";
@@ -6,6 +7,8 @@ import type {
   LetterSelection,
   SelectionPurpose,
 } from "../../../ports/replay-jobs.ts";
+import { hasCause } from "../dead-letters/cause-sql.ts";
+import { LETTER_EVIDENCE } from "../dead-letters/evidence-sql.ts";
 import type { SqlPool } from "../sql.ts";
 import { describeSelection } from "./describe-selection.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
@@ -25,8 +28,8 @@ const FREEZE = `
                          WHEN 'restore' THEN archived_at IS NOT NULL ELSE resolved_at IS NULL END
       AND ($13 <> 'lookup' OR reason IN ('paused', 'unknown_outcome'))
       AND ($4::text IS NULL OR consumer = $4) AND ($5::text IS NULL OR reason = $5)
-      AND ($6::text IS NULL OR fingerprint = $6) AND ($7::text IS NULL OR event_type = $7)
-      AND ($8::text IS NULL OR subject ~* $8)
+      AND ${hasCause("$6")} AND ($7::text IS NULL OR event_type = $7)
+      AND ($8::text IS NULL OR subject ~* $8) AND ($17::text IS NULL OR ${LETTER_EVIDENCE} = $17)
       AND ($9::timestamptz IS NULL OR captured_at >= $9) AND ($10::timestamptz IS NULL OR captured_at < $10)
       AND ($11::text[] IS NULL OR id = ANY ($11)) AND ($14::text[] IS NULL OR id <> ALL ($14))
       AND ($15::text IS NULL OR id IN (${wouldSucceedIn("$15")}))
@@ -70,7 +73,10 @@ export async function freezeSelection(
     /**
      * `failedIn` is a job id. It limits the selection to the dead letters that failed or were held back in that job.
      */
-    readonly filter: LetterFilter & { readonly failedIn?: string };
+    readonly filter: LetterFilter & {
+      readonly failedIn?: string;
+      readonly evidence?: LetterEvidence;
+    };
     readonly actor: string;
     readonly purpose?: SelectionPurpose;
   },
@@ -94,14 +100,14 @@ export async function freezeSelection(
     filter.exceptIds ?? null,
     filter.succeededIn ?? null,
     filter.failedIn ?? null,
+    filter.evidence ?? null,
   ];
-  const [row] = await sql.transaction("freeze selection", async (tx) => {
+  return sql.transaction("freeze selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);
-    const rows = await tx.query<LetterSelection>("freeze selection", FREEZE, values);
-    if (rows[0] && ["replay", "resolve", "lookup"].includes(purpose))
-      await describeSelection(tx, rows[0].id);
-    return rows;
+    const [row] = await tx.query<LetterSelection>("freeze selection", FREEZE, values);
+    if (row === undefined) throw new Error("a selection was not written"); // unreachable: the INSERT always returns one row
+    if (!["replay", "resolve", "lookup"].includes(purpose)) return row;
+    const { evidence } = await describeSelection(tx, row);
+    return evidence ? { ...row, evidence } : row;
   });
-  if (row === undefined) throw new Error("a selection was not written"); // unreachable: the INSERT always returns one row
-  return row;
 }

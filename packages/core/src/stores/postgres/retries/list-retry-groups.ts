@@ -1,6 +1,12 @@
 import { causeOf } from "../../../dead-letters/cause.ts";
+import { parseFold } from "../../../dead-letters/folded-causes.ts";
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
 import type { Retry } from "../../../kernel/display-status.ts";
+import {
+  type CauseGroup,
+  foldCauses,
+  NAMED_CAUSES_MAX,
+} from "../../../operations/failures/fold-causes.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { RETRY_NAME, RETRYING_WORK, retriesOfInstance } from "./retry-sql.ts";
@@ -59,6 +65,8 @@ interface ErrorRow {
 interface Members {
   readonly first: ErrorRow;
   readonly subjects: Set<string>;
+  /** Whether the texts of its errors differ. */
+  varies?: boolean;
 }
 
 /** Retrying instances by step and error. Errors are grouped like those of dead letters. */
@@ -78,14 +86,59 @@ export async function listRetryGroups(sql: Sql, machine?: string): Promise<Retry
   };
 }
 
-/** The machine and subjects of a group; undefined if no instance is in it any more. */
+/** A group or a fold, with its largest causes. */
+export interface FoldedRetries extends CauseGroup<RetryGroup & { readonly varies?: boolean }> {
+  readonly causeCount: number;
+  readonly isTruncated: boolean;
+}
+
+/** Like {@link listRetryGroups}, with the small groups of each step folded into one. */
+export async function listFoldedRetries(sql: Sql): Promise<readonly FoldedRetries[]> {
+  const all = [...(await readMembers(sql, undefined))].map(([fingerprint, members]) => ({
+    ...members,
+    fingerprint,
+    count: members.subjects.size,
+  }));
+  if (all.length === 0) return [];
+  const groups = foldCauses(all, ({ first }) => [first.name, first.machineId]);
+  const named = groups.flatMap(({ causes }) => causes.slice(0, NAMED_CAUSES_MAX));
+  const described = await describeGroups(
+    sql,
+    named.map((one) => [one.fingerprint, one]),
+  );
+  return groups.map(({ causes, ...group }) => ({
+    ...group,
+    // The items of one instance may have different causes.
+    count: subjectsOf(causes).length,
+    causeCount: causes.length,
+    isTruncated: causes.some(({ first }) => first.isTruncated),
+    causes: causes
+      .slice(0, NAMED_CAUSES_MAX)
+      .flatMap(({ fingerprint, varies }) =>
+        described
+          .filter((one) => one.fingerprint === fingerprint)
+          .map((one) => ({ ...one, varies })),
+      ),
+  }));
+}
+
+function subjectsOf(groups: readonly Members[]): readonly string[] {
+  return [...new Set(groups.flatMap(({ subjects }) => [...subjects]))];
+}
+
+/** The machine and subjects of a group, or of a fold of `machine`; undefined if no instance is in it any more. */
 export async function findRetryGroup(
   sql: Sql,
   fingerprint: string,
   machine: string | undefined,
 ): Promise<{ readonly machineId: string; readonly subjects: readonly string[] } | undefined> {
-  const found = (await readMembers(sql, machine)).get(fingerprint);
-  return found && { machineId: found.first.machineId, subjects: [...found.subjects] };
+  const fold = machine === undefined ? undefined : parseFold(fingerprint);
+  const found = [...(await readMembers(sql, machine))]
+    .filter(([own, { first }]) =>
+      fold ? first.name === fold.scope && !fold.except.includes(own) : own === fingerprint,
+    )
+    .map(([, members]) => members);
+  return found[0] && { machineId: found[0].first.machineId, subjects: subjectsOf(found) };
 }
 
 async function readMembers(
@@ -107,6 +160,7 @@ async function readMembers(
     });
     const group = groups.get(fingerprint) ?? { first: row, subjects: new Set() };
     for (const subject of row.subjects) group.subjects.add(subject);
+    group.varies = row !== group.first;
     groups.set(fingerprint, group);
   }
   return groups;

@@ -26,6 +26,8 @@ export interface FailureFilter {
   readonly since?: Date | undefined;
   /** Omit groups with fewer sagas. */
   readonly countMin?: number;
+  /** Raises the limit of the list, which then keeps failed compensations and large groups first. */
+  readonly groupsMax?: number | undefined;
 }
 
 /** Groups, most recent first. The totals include groups beyond the limit of the list. */
@@ -50,7 +52,8 @@ const LIST_GROUPS = `
     SELECT machine_id AS "machineId", subject, step, reason, error FROM sagascope.saga_failure
     WHERE fingerprint = g.fingerprint ORDER BY failed_at DESC LIMIT 1) l
   WHERE $1::text IS NULL OR l."machineId" = $1
-  ORDER BY g."lastAt" DESC LIMIT ${GROUPS_MAX}`;
+  ORDER BY $5::int IS NOT NULL AND l.reason = 'compensation' DESC, CASE WHEN $5 IS NOT NULL THEN g.count END DESC, g."lastAt" DESC
+  LIMIT coalesce($5, ${GROUPS_MAX})`;
 
 const COUNT_UNGROUPED = `
   SELECT count(*)::int AS count FROM sagascope.saga_failure
@@ -62,7 +65,7 @@ type Row = Omit<FailureGroup, "title" | "pattern"> &
 /** Failed sagas by failed step and error. Errors are masked by the current rules, which may be stricter than when they were grouped. */
 export async function listFailureGroups(
   sql: Sql,
-  { machine, fingerprints, since, countMin = 1 }: FailureFilter = {},
+  { machine, fingerprints, since, countMin = 1, groupsMax }: FailureFilter = {},
 ): Promise<FailureGroups> {
   // Counted before the groups are read, so that a failure that is grouped meanwhile is not missing from both.
   const [ungrouped] = await sql.query<{ count: number }>("read ungrouped count", COUNT_UNGROUPED, [
@@ -75,6 +78,7 @@ export async function listFailureGroups(
       fingerprints ?? null,
       since ?? null,
       countMin,
+      groupsMax ?? null,
     ]),
     readDisplayRedaction(sql),
   ]);

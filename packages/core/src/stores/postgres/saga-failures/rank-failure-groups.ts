@@ -1,5 +1,10 @@
 import type { Sql } from "../sql.ts";
-import { type FailureGroup, type FailureGroups, listFailureGroups } from "./list-failure-groups.ts";
+import {
+  type FailureFilter,
+  type FailureGroup,
+  type FailureGroups,
+  listFailureGroups,
+} from "./list-failure-groups.ts";
 import { listFailureRises } from "./list-failure-rises.ts";
 
 interface RankedGroup extends FailureGroup {
@@ -10,10 +15,10 @@ interface RankedGroup extends FailureGroup {
 /** Groups of failed sagas, with groups whose failure rate has risen listed first. */
 export async function rankFailureGroups(
   sql: Sql,
-  { machine, since }: { readonly machine?: string; readonly since?: Date },
+  { machine, since, groupsMax }: Pick<FailureFilter, "machine" | "since" | "groupsMax">,
 ): Promise<Omit<FailureGroups, "groups"> & { readonly groups: readonly RankedGroup[] }> {
   const [found, rises] = await Promise.all([
-    listFailureGroups(sql, { machine, since }),
+    listFailureGroups(sql, { machine, since, groupsMax }),
     listFailureRises(sql),
   ]);
   const risen = new Set(rises.map(({ fingerprint }) => fingerprint));

@@ -1,3 +1,4 @@
+import { mixedEvidenceText } from "@sagascope/core/internal/reasons";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { AnswerField } from "@/components/command/answer-field.tsx";
 import type { Selection } from "@/components/jobs/bulk-format.ts";
@@ -9,6 +10,7 @@ import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { Note } from "@/ui/note.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 
 /**
@@ -34,6 +36,7 @@ export function BulkDialog(props: {
     ),
   );
   const { data } = query;
+  const mixed = mixedEvidenceText(data?.action?.evidence);
   return (
     <Dialog
       open
@@ -54,7 +57,13 @@ export function BulkDialog(props: {
                 <SelectionFacts selection={selection} />
               </div>
               <SelectionKinds selection={selection} />
-              {selection.kind === "resolve" &&
+              {mixed && selection.kind !== "lookup" && (
+                <Note kind="warn" title={`Their evidence differs: ${mixed}.`}>
+                  No one answer fits them all. Filter the list by evidence first.
+                </Note>
+              )}
+              {!mixed &&
+                selection.kind === "resolve" &&
                 selection.reasons?.unknown_outcome === selection.letters && (
                   <Question selection={selection} />
                 )}
