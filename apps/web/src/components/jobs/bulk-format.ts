@@ -24,7 +24,7 @@ export function ofInstances(selection: Worded & Pick<Selection, "id" | "hash">):
 }
 
 /** The most dead letters archived at once. Limited because each dead letter gets its own audit entry. */
-export const ARCHIVED_MAX = 10_000;
+const ARCHIVED_MAX = 10_000;
 
 const SOURCES: Readonly<Record<string, string>> = {
   state: "captured from chart states: resume their instances instead",
@@ -78,7 +78,7 @@ export function outcomeLines(
   reasons: Selection["reasons"] = {},
 ): Share[] {
   const { outcomes, sent = 0 } = job;
-  const { processed = 0, old_key = 0, repaired_elsewhere = 0, refused = 0, ignored = 0 } = outcomes;
+  const { processed = 0, old_key = 0, refused = 0, ignored = 0 } = outcomes;
   const line = (outcome: string, count: number, action?: OperatorAction) => ({
     ...itemOutcome({ ...job, dryRun: true }, outcome, action),
     count,
@@ -95,7 +95,7 @@ export function outcomeLines(
     line("processed", Math.min(sent, processed), "resend"),
     line(
       isInstanceJob(job) ? "changed since, and skipped" : "already resolved",
-      job.skipped - old_key - repaired_elsewhere - unchanged,
+      job.skipped - old_key - unchanged,
     ),
   ];
   return lines

@@ -101,7 +101,7 @@ export function sharesOf(job: Job): readonly Share[] {
     failedAgain = 0,
     replay,
   } = job;
-  const { became_unknown: unknown = 0 } = job.outcomes;
+  const { became_unknown: unknown = 0, repaired_elsewhere: elsewhere = 0 } = job.outcomes;
   const sends: readonly Share[] = [
     {
       label: replay?.label.toLowerCase() ?? "would be sent",
@@ -116,7 +116,12 @@ export function sharesOf(job: Job): readonly Share[] {
     { label: failedLabel(job), count: failed - unknown, tone: "red" },
     { label: `with the ${outcomeWords("became_unknown").text}`, count: unknown, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
-    { label: job.kind === "lookup" ? "not settled" : "skipped", count: skipped, tone: "plain" },
+    {
+      label: job.kind === "lookup" ? "not settled" : "skipped",
+      count: skipped - elsewhere,
+      tone: "plain",
+    },
+    { label: outcomeWords("repaired_elsewhere").text, count: elsewhere, tone: "plain" },
     { label: inFlightLabel(job), count: open, tone: "blue" },
     { label: "waiting", count: waiting, tone: "faint" },
   ];
