@@ -60,6 +60,8 @@ export interface UpkeepStore {
   indexFields?(): Promise<boolean>;
   /** Assign failed sagas to their failure groups. @returns whether more failed sagas are ready */
   groupFailures?(): Promise<boolean>;
+  /** End the operator commands that wait for a child saga which has stopped again. */
+  endBlockedCommands?(): Promise<void>;
   /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */
   purgeLetters(retention: LetterRetention): Promise<number>;
 }

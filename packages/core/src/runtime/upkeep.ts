@@ -23,6 +23,8 @@ const TALLY_MS = 15_000;
 const FIELDS_MS = 1_000;
 /** How soon a failed saga is assigned to its group. */
 const FAILURES_MS = 2_000;
+/** How soon a repair ends if its child saga stops again. */
+const BLOCKED_MS = 5_000;
 
 interface UpkeepOptions {
   readonly project: Project;
@@ -63,6 +65,7 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
       () => store.groupFailures?.(),
       "failed sagas could not be grouped",
     ],
+    [BLOCKED_MS, () => store.endBlockedCommands?.(), "blocked commands could not be ended"],
     [upkeepMs, () => purgeExpired(retention, logger, signal), "retention failed"],
   ];
 }

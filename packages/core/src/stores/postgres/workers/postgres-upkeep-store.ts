@@ -5,6 +5,7 @@ import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts
 import { expireErasures } from "../erasure/find-erasure.ts";
 import { recordDatabaseSize } from "../growth/database-size.ts";
 import { NOW } from "../now.ts";
+import { endBlockedCommands } from "../operations/end-blocked-commands.ts";
 import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { groupFailures } from "../saga-failures/group-failures.ts";
 import { indexFields } from "../search/index-fields.ts";
@@ -74,6 +75,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     },
     indexFields: () => indexFields(sql, project),
     groupFailures: () => groupFailures(sql),
+    endBlockedCommands: () => endBlockedCommands(sql, project),
     rollUpTallies: async () => {
       await sql.query("roll up tallies", "SELECT sagascope.roll_up_letter_tallies()");
     },
