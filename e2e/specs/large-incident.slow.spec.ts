@@ -84,6 +84,10 @@ test("500 causes are one row below an unknown charge, and a read-only role can o
   );
   await fold.getByRole("button").click();
   await expect(fold).toContainText("The role viewer may not repair these.");
+  await fold.getByRole("link", { name: "All 500 causes" }).click();
+  await expect(viewer.getByRole("main")).toContainText("500 open of the small causes of one step");
+  await viewer.goBack();
+  await fold.getByRole("button").click();
   await fold.getByRole("list", { name: "Causes" }).getByRole("link").first().click();
   await expect(viewer.getByRole("main")).toContainText("1 open of one cause");
   await viewer.close();
@@ -132,6 +136,8 @@ test("a paused job resumes with its canary's failures, and then says what has ar
   );
   await row.getByLabel(/^Reason/).fill("too early");
   await retry.click();
+  await expect(row.getByRole("region", { name: "Job" })).toContainText("Paused");
+  await page.reload();
   await place("order", 2, "late");
   await row.getByRole("button", { name: "Resume…" }).click();
   await expect(row).toContainText("10 sagas paused");

@@ -72,7 +72,7 @@ test("the console imports the example's RabbitMQ dead-letter queue, and an opera
     await editor.getByLabel(/^Reason/).fill("the order was in euros");
     await editor.getByRole("button", { name: "Replay 1 edited dead letter" }).click();
     await broken.prints("billed order 43");
-    await expect(editor.locator("footer")).toContainText("Sent");
+    await expect(editor.getByRole("region", { name: "Dry run" })).toContainText("Sent.");
 
     await broken.stop();
     const fixed = run("--import", "tsx", "billing.ts", "--fixed");

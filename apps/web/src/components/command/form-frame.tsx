@@ -19,7 +19,7 @@ interface FormFrameProps {
 export function FormFrame({ isWide, children, dryRun, footer }: FormFrameProps) {
   const wide = cx(
     "grid grid-cols-1 gap-x-5 overflow-y-auto px-5 py-4",
-    Boolean(dryRun) && "narrow:grid-cols-[2fr_3fr]",
+    Boolean(dryRun) && "narrow:grid-cols-[5fr_6fr]",
   );
   return (
     <>

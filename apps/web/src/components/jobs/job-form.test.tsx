@@ -35,6 +35,17 @@ describe("JobForm", () => {
     expect(callsOf("deadLetters.assignSelection")).toHaveLength(1);
   });
 
+  it("does not resolve unknown outcomes whose evidence differs", async () => {
+    const action = { evidence: { applied: 2, not_found: 1 } };
+    renderWithMockServer(
+      <JobForm selection={{ ...SELECTION, kind: "resolve", action }} onClose={() => {}} />,
+      SERVER,
+    );
+    fireEvent.change(await screen.findByLabelText(/^Reason/), { target: { value: "checked" } });
+    screen.getByText("Their evidence differs: 2 found in effect, 1 not found.");
+    expect(screen.getByRole("button", { name: /^Resolve 3/ })).toHaveProperty("disabled", true);
+  });
+
   it("keeps the reason for another selection, but not the typed count", async () => {
     const formFor = (id: string) => (
       <JobForm

@@ -1,3 +1,4 @@
+import { mixedEvidenceText } from "@sagascope/core/internal/reasons";
 import { actionWords } from "@sagascope/core/internal/words";
 import { skipToken, useMutation, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
@@ -28,7 +29,7 @@ import {
   resolveWarning,
 } from "./bulk-format.ts";
 import { isInstanceJob } from "./instance-job-format.ts";
-import { actionOf, actionTitle, doneLabel, type Worded } from "./job-words.ts";
+import { actionOf, actionTitle, doneLabel, parametersOf, type Worded } from "./job-words.ts";
 import { useBulkDryRun } from "./use-bulk-dry-run.ts";
 
 const SECOND_MS = 1_000;
@@ -142,7 +143,10 @@ export function JobForm(props: JobFormProps) {
     onError: approval.onError,
   });
   const result = typeof start.data === "string" && start.data;
+  // An undo or a resolution is an answer too.
+  const mixed = kind === "lookup" ? undefined : mixedEvidenceText(parametersOf(selection).evidence);
   const obstacle =
+    (mixed && "Filter the list by evidence first.") ??
     (running && "A job is already running on this selection.") ??
     (result && start.variables === assignee.trim() ? "Done." : undefined) ??
     bulkDisabledReason({
@@ -167,7 +171,7 @@ export function JobForm(props: JobFormProps) {
       reason={{
         value: reason,
         onChange: setReason,
-        autoFocus: !props.leavesFocus,
+        autoFocus: !props.leavesFocus && kind !== "assign",
         "data-first": true,
       }}
       obstacle={obstacle}
@@ -207,6 +211,11 @@ export function JobForm(props: JobFormProps) {
       }
     >
       {running && <Running job={running} />}
+      {mixed && (
+        <Note kind="warn" title={`Their evidence differs: ${mixed}.`}>
+          No one answer fits them all.
+        </Note>
+      )}
       {result && <Note kind="good" title={result} />}
       <p>{actionWords(actionOf(selection)).description}</p>
       {children}
@@ -214,6 +223,8 @@ export function JobForm(props: JobFormProps) {
       {kind === "assign" && (
         <TextField
           label="Assignee"
+          autoFocus
+          data-first
           hint="leave empty to unassign"
           value={assignee}
           maxLength={NAME_MAX}

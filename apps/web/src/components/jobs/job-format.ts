@@ -117,7 +117,7 @@ export function sharesOf(job: Job): readonly Share[] {
     { label: `with the ${outcomeWords("became_unknown").text}`, count: unknown, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
     {
-      label: job.kind === "lookup" ? "not settled" : "skipped",
+      label: job.kind === "lookup" ? "still unknown" : "skipped",
       count: skipped - elsewhere,
       tone: "plain",
     },
@@ -179,7 +179,7 @@ export function jobItemFilterOptions(
     ["failedAgain", "Failed again", failedAgain],
     ["failed", failedLabel(job), failed],
     ["held", "Held back", held],
-    ["skipped", job.kind === "lookup" ? "Not settled" : "Skipped", skipped],
+    ["skipped", job.kind === "lookup" ? "Still unknown" : "Skipped", skipped],
     ["open", inFlightLabel(job), open],
     ["waiting", "Waiting", waiting],
   ];

@@ -79,6 +79,10 @@ export function resolutionWarning(reason: string): string | undefined {
 }
 
 /** Describes a dead letter's repeat failures. The first occurrence is the original failure, so it is not counted. */
-export function failedAgainLabel(occurrences: number): string {
-  return occurrences > 2 ? `failed again, ${occurrences - 1}×` : "failed again";
+export function failedAgainLabel(letter: {
+  readonly occurrences: number;
+  readonly reason: string;
+}): string {
+  const label = isFailedWork(letter) ? "failed again" : "updated";
+  return letter.occurrences > 2 ? `${label}, ${letter.occurrences - 1}×` : label;
 }

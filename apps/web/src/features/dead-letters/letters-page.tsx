@@ -1,5 +1,6 @@
 "use client";
 
+import { parseFold } from "@sagascope/core/internal/reasons";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { causeFilterText } from "@/components/jobs/job-words.ts";
 import { cx } from "@/lib/cx.ts";
@@ -62,7 +63,7 @@ export function LettersPage() {
   );
   const causes = useLiveQuery(
     trpc.deadLetters.causes.queryOptions(
-      { filter: { ...filter, cause: undefined } },
+      { filter: { ...filter, cause: parseFold(filter.cause) && filter.cause } },
       { placeholderData: (old) => old },
     ),
     LIVE,
@@ -97,7 +98,6 @@ export function LettersPage() {
       </div>
       {selectionId && (
         <BulkDialog
-          key={selectionId}
           id={selectionId}
           onDone={ticks.clear}
           onClose={() => url.set({ selection: undefined })}

@@ -7,7 +7,7 @@ import { Bars } from "@/ui/bars.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { splitTitle } from "../letter-format.ts";
+import { isFailedWork, splitTitle } from "../letter-format.ts";
 
 type Cause = RouterOutputs["deadLetters"]["causes"]["causes"][number];
 
@@ -68,7 +68,7 @@ function CauseButton(props: {
         <span className="min-w-0 flex-1 text-12">
           <span className="flex flex-wrap items-center gap-x-2 whitespace-nowrap text-ink-3">
             <Span firstAt={cause.firstAt} lastAt={cause.lastAt} />
-            {cause.cameBack > 0 && (
+            {cause.cameBack > 0 && isFailedWork(cause) && (
               <Chip glyph="replay" className="text-amber" title={describeRepeatFailures(cause)}>
                 failed again{" "}
               </Chip>

@@ -1,3 +1,4 @@
+import { parseFold } from "@sagascope/core/internal/reasons";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { formatKnownCount } from "@/lib/format-number.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
@@ -53,7 +54,7 @@ export function CausesCard(props: {
           </>
         )}
       </QueryView>
-      {filter.cause && <CauseAssigneeAndNotes cause={filter.cause} />}
+      {filter.cause && !parseFold(filter.cause) && <CauseAssigneeAndNotes cause={filter.cause} />}
       {facets && filter.state === "open" && (
         <div className="flex flex-none items-center border-t border-line px-3.5 py-2 text-12 text-ink-3">
           {formatKnownCount(

@@ -9,7 +9,7 @@ export function EditChanges(props: {
 }) {
   const { patch, before } = props;
   return (
-    <div className="px-5 pt-4 pb-3">
+    <div>
       <h3 className="mb-1.5 text-13 font-semibold">Changes</h3>
       {patch.length === 0 ? (
         <p className="text-12 text-ink-3">Nothing yet.</p>

@@ -34,10 +34,7 @@ export function EditDialog(props: {
     edited.kind === "data"
       ? [...patchOf(before, edited.value, path), ...removed.map(headerRemoval)]
       : [];
-  const missing =
-    edited.kind === "problem"
-      ? "This is not valid JSON."
-      : "Nothing is changed: replay it as it is instead.";
+  const missing = edited.kind === "problem" ? "This is not valid JSON." : "Nothing is edited yet.";
   const order =
     patch.length === 0 ? missing : ({ kind: "edit", id: letter.id, edit: patch as Edit } as const);
   const command = useOperatorCommand(order, { chart: useLetterChart(letter) });

@@ -61,7 +61,7 @@ export function FilterBar(props: {
         {...facetProps(facets?.types, workLabel)}
         onChange={(type) => change({ type })}
       />
-      {(filter.evidence || filter.reason === "unknown_outcome") && (
+      {(filter.evidence || facets?.reasons.some(({ value }) => value === "unknown_outcome")) && (
         <FilterSelect
           label="Evidence"
           any="Any evidence"

@@ -102,7 +102,7 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
             {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
             {row.occurrences > 1 && !send && (
               <Chip glyph="replay" className="text-amber">
-                {failedAgainLabel(row.occurrences)}
+                {failedAgainLabel(row)}
               </Chip>
             )}
             {row.resolvedAt && !send && (

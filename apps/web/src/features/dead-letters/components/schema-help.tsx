@@ -29,7 +29,7 @@ function SchemaHelp({ schema }: { readonly schema: Schema }) {
   if (schema === null) {
     return (
       <p className="text-12 text-ink-3">
-        The machine declares no schema for this event type, so the data is not validated.
+        No schema is published for this event type. The dry run shows whether the data is accepted.
       </p>
     );
   }

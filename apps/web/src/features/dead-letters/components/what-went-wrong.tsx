@@ -43,7 +43,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
       >
         {occurrences > 1 && (
           <Chip glyph="replay" className="text-amber">
-            {failedAgainLabel(occurrences)}
+            {failedAgainLabel(letter)}
           </Chip>
         )}
         <Link

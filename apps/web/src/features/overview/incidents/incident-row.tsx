@@ -37,11 +37,13 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
   const permissions = useMe().data?.permissions ?? [];
   // The part whose repair is shown. It is never replaced by another, because the form may be about to be confirmed.
   const [partId, setPartId] = useState<string>();
-  const [started, setStarted] = useState<Job>();
   const unfinished = [...new Set(parts.flatMap((part) => jobsOf(part, jobs)))];
+  // A job that the row has shown stays after it ends, with its result.
+  const [followed, setFollowed] = useState<Job>();
+  if (followed === undefined && unfinished[0]) setFollowed(unfinished[0]);
   const shownJobs =
-    isOpen && started && !unfinished.some((job) => job.id === started.id)
-      ? [started, ...unfinished]
+    followed && !unfinished.some((job) => job.id === followed.id)
+      ? [followed, ...unfinished]
       : unfinished;
   const isFree = (part: Part): boolean => !isOver && jobsOf(part, jobs).length === 0;
   const mayRepair = (part: Part): boolean =>
@@ -51,7 +53,7 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
   const show = (part: Part | undefined): void => {
     title.current?.focus({ preventScroll: true });
     setPartId(part?.id);
-    setStarted(undefined);
+    setFollowed(undefined);
     onToggle(part !== undefined);
   };
   const [first] = parts;
@@ -154,7 +156,7 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
                 onStarted={(job) => {
                   title.current?.focus();
                   setPartId(undefined);
-                  setStarted(job);
+                  setFollowed(job);
                 }}
               />
             )}

@@ -1,5 +1,6 @@
 import {
   type CauseGroup,
+  COMPENSATION_PREFIX,
   type DescribedLetter,
   describeLetters,
   hasCause,
@@ -15,8 +16,6 @@ import { titleOf } from "./incident-title.ts";
 type Sql = ReturnType<typeof fromPg>;
 
 const GROUPS_MAX = 100;
-/** The reasons of an unknown outcome and of a failed compensation, whose groups are listed beyond the limit. */
-const ALWAYS_LISTED: readonly string[] = ["unknown_outcome", "dead_letter_state"];
 /** The most dead letters that a search without an index of its own reads. */
 const SCAN_MAX = 100;
 
@@ -57,7 +56,7 @@ export async function findLetterGroups(
     Number(causes[0]?.reason === "paused");
   const groups = all
     .sort((one, other) => isPaused(other) - isPaused(one) || other.count - one.count)
-    .filter(({ causes }, at) => at < GROUPS_MAX || ALWAYS_LISTED.includes(causes[0]?.reason ?? ""));
+    .filter(({ causes }, at) => at < GROUPS_MAX || causes.some(mayBeHarmful));
   const named = groups.flatMap(({ causes }) => causes.slice(0, NAMED_CAUSES_MAX));
   const unsampled = named.filter(({ sampled }) => sampled === undefined);
   const columns = (["fingerprint", "machine", "reason", "scope"] as const).map((name) =>
@@ -98,6 +97,15 @@ export async function findLetterGroups(
   return { findings, unlisted: all.length - groups.length };
 }
 
+/** Whether it is an unknown outcome, or may be a failed compensation. Its group is then listed beyond the limit. */
+function mayBeHarmful({ reason, type }: LetterCause): boolean {
+  return (
+    reason === "unknown_outcome" ||
+    reason === "dead_letter_state" ||
+    type?.includes(COMPENSATION_PREFIX) === true
+  );
+}
+
 /** Empty if the group's dead letters have been resolved meanwhile. */
 function findingOf(
   { id: cause, count, causes, isFold }: CauseGroup<LetterCause>,
@@ -125,7 +133,7 @@ function findingOf(
       lastAt: new Date(timesMs.at(-1) ?? 0),
       part: {
         ...{ kind: "letters", count, project, work: { consumer, source, reason, name, step } },
-        id: [machine, isFold ? "fold" : cause, reason, scope, evidence].join(" "),
+        id: [project, machine, isFold ? "fold" : cause, reason, scope, evidence].join(" "),
         filter: { machine, cause, reason, type: type ?? undefined, evidence },
         fold: isFold ? { causeCount: causes.length, causes: listed } : undefined,
         isInDoubt: samples.some(({ isInDoubt }) => isInDoubt),

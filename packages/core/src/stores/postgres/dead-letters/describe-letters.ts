@@ -86,14 +86,13 @@ export async function describeLetters(
     const { name, code } = errors.at(-1) ?? {};
     return name === "UnknownOutcome" || name === "LateSuccess" || code === "LOOKUP_FAILED";
   });
-  const [sagas, redaction, calls] = await Promise.all([
-    readSagas(sql, rows),
-    readDisplayRedaction(sql),
-    readCallErrors(
-      sql,
-      indirect.map((row) => ({ machineId: row.consumer, subject: row.subject, ref: refOf(row) })),
-    ),
-  ]);
+  // In turn, because `sql` may be a transaction.
+  const sagas = await readSagas(sql, rows);
+  const redaction = await readDisplayRedaction(sql);
+  const calls = await readCallErrors(
+    sql,
+    indirect.map((row) => ({ machineId: row.consumer, subject: row.subject, ref: refOf(row) })),
+  );
   return rows.map((row) => {
     const { id, consumer, subject, source, reason, errors } = row;
     const redactor = redaction.of(row.machineId ?? undefined);

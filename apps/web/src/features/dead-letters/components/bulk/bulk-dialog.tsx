@@ -10,7 +10,6 @@ import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { Note } from "@/ui/note.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 
 /**
@@ -52,16 +51,16 @@ export function BulkDialog(props: {
       ) : (
         <QueryView query={query} what="the selection" consequence="Nothing was changed." rows={6}>
           {(selection) => (
-            <JobForm selection={selection} onClose={onClose} onApplied={onDone}>
+            <JobForm
+              key={selection.kind}
+              selection={selection}
+              onClose={onClose}
+              onApplied={onDone}
+            >
               <div className="border-b border-line pb-2.5">
                 <SelectionFacts selection={selection} />
               </div>
               <SelectionKinds selection={selection} />
-              {mixed && selection.kind !== "lookup" && (
-                <Note kind="warn" title={`Their evidence differs: ${mixed}.`}>
-                  No one answer fits them all. Filter the list by evidence first.
-                </Note>
-              )}
               {!mixed &&
                 selection.kind === "resolve" &&
                 selection.reasons?.unknown_outcome === selection.letters && (
