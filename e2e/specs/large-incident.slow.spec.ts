@@ -98,7 +98,7 @@ test("an event that would fail again unchanged does not lead with Replay", async
   await page.getByRole("button", { name: "Review 2 dead letters" }).click();
   await expect(page.getByRole("radio", { checked: true })).toHaveCount(0);
   await page.getByLabel("Replay after a fix").check();
-  await expect(page.getByRole("region", { name: "Dry run" })).toContainText("would fail again2");
+  await expect(page.getByRole("region", { name: "Dry run" })).toContainText("would be refused2");
 });
 
 test("an unknown charge is looked up and refunded by keyboard alone, and the focus stays in its row", async () => {
