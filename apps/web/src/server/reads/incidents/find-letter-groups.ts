@@ -20,19 +20,22 @@ const GROUPS_MAX = 100;
 const SCAN_MAX = 100;
 
 /** `CASE` hides conditions that the planner would take for selective. It would then sort the whole cause instead of reading one row. */
-const members = (order: string, limit: number): string => `
+const members = (order: string, limit: number | string): string => `
   SELECT id, captured_at, errors FROM sagascope.dead_letter
   WHERE fingerprint = c.fingerprint AND resolved_at IS NULL
     AND CASE WHEN consumer = c.machine AND reason = c.reason THEN ${LETTER_SCOPE} = c.scope END
   ORDER BY captured_at ${order} LIMIT ${limit}`;
 
-/** The newest and the oldest dead letter of each cause, and a recent one whose call may have taken effect. */
+/**
+ * The newest and the oldest dead letter of each cause, and a recent one whose call may have taken effect.
+ * With a constant limit above the average size of a cause, the planner would sort a large cause too.
+ */
 const SAMPLE = `
   SELECT s.* FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) WITH ORDINALITY AS c (fingerprint, machine, reason, scope, n),
   LATERAL (
     SELECT coalesce(json_agg(id), '[]') AS ids, coalesce(json_agg(captured_at), '[]') AS times FROM (
       (${members("DESC", 1)}) UNION ALL (${members("ASC", 1)}) UNION ALL
-      (SELECT * FROM (${members("DESC", SCAN_MAX)}) recent
+      (SELECT * FROM (${members("DESC", `(SELECT ${SCAN_MAX})`)}) recent
        WHERE c.reason = 'paused' AND errors::jsonb @> '[{"outcomeUnknown":true}]' LIMIT 1)) found) s
   ORDER BY c.n`;
 
