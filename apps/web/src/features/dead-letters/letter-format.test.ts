@@ -35,6 +35,12 @@ describe("letterMachineLabel", () => {
 
 describe("failedAgainLabel", () => {
   it("does not count the original failure", () => {
-    expect([2, 3].map(failedAgainLabel)).toEqual(["failed again", "failed again, 2×"]);
+    expect(
+      [2, 3].map((occurrences) => failedAgainLabel({ occurrences, reason: "paused" })),
+    ).toEqual(["failed again", "failed again, 2×"]);
+  });
+
+  it("does not call a new finding about an unknown outcome a failure", () => {
+    expect(failedAgainLabel({ occurrences: 2, reason: "unknown_outcome" })).toBe("updated");
   });
 });

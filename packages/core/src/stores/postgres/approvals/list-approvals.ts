@@ -25,6 +25,7 @@ export interface ApprovalView {
   readonly dryRunId: string | null;
   readonly options: {
     readonly force?: boolean;
+    readonly includeOldKeys?: boolean;
     readonly canary?: number;
     readonly canaryWaitMs?: number;
     readonly pauseShare?: number;

@@ -10,7 +10,6 @@ import type { InstanceFacts, SubjectFacts } from "../../../operations/diagnosis/
 import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
 import type { SagaLedger } from "../../../operations/ledger/saga-ledger.ts";
 import { progressOf } from "../../../operations/ledger/saga-progress.ts";
-import { laneKey } from "../../../planner/work/work.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import type { PastCall } from "../../../ports/records.ts";
@@ -90,11 +89,13 @@ export async function readLetterOwners(
   sql: Sql,
   instances: readonly InstanceFacts[],
 ): Promise<ReadonlyMap<string, SagaLedger>> {
-  const known = new Set(instances.filter(({ reading }) => reading).map(laneKey));
+  const keyOf = (one: Pick<InstanceFacts, "machineId" | "subject">): string =>
+    `${one.machineId}\0${one.subject}`;
+  const known = new Set(instances.filter(({ reading }) => reading).map(keyOf));
   const unread = instances
     .flatMap((instance) => remainingEffectsOf(instance, instance.ledger ?? []))
-    .filter((effect) => lacksAnswer(effect) && !known.has(laneKey(effect)));
-  const owners = new Map(unread.map((effect) => [laneKey(effect), effect]));
+    .filter((effect) => lacksAnswer(effect) && !known.has(keyOf(effect)));
+  const owners = new Map(unread.map((effect) => [keyOf(effect), effect]));
   const readings = await readLedgers(sql, [...owners.values()]);
   return new Map(
     readings.flatMap((reading) => reading.records.letters.map(({ id }) => [id, reading] as const)),
