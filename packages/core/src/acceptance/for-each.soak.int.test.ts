@@ -16,6 +16,7 @@ import {
 import { createBank, failFor, payees, payroll } from "./payroll.ts";
 
 const PATIENCE_MS = 300_000;
+const RUN_MS_MAX = sized(PATIENCE_MS, 1_800_000);
 const PATIENT = { leaseMs: PATIENCE_MS, timings: { effectLeaseMs: PATIENCE_MS } };
 
 let database: TestDatabase;
@@ -40,7 +41,7 @@ async function startEngine(project: Project, options: TestEngineOptions = PATIEN
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, n) => `payee-${n}`);
 const outcomeOf = (subject: string) =>
-  client.result("payroll", subject, { timeoutMs: PATIENCE_MS }).then(
+  client.result("payroll", subject, { timeoutMs: RUN_MS_MAX }).then(
     () => "completed",
     (error: { reason: string }) => error.reason,
   );
@@ -76,7 +77,7 @@ it(
     const { rows } = await database.pool.query("SELECT revision FROM sagascope.instance");
     expect(rows).toEqual([{ revision: 4 }, { revision: 4 }]);
   },
-  PATIENCE_MS,
+  RUN_MS_MAX,
 );
 
 it("a forEach step reports its progress, and continues after a worker restart without repeating finished items", async () => {

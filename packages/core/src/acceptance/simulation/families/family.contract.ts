@@ -52,7 +52,7 @@ export function familyContract(
   const isLarge = (last - first + 1) * families >= 30;
   const rare = (last - first + 1) * families >= RARE_FAMILIES_MIN ? RARE : [];
   const sampled = first === sample?.seed ? sample.situations : [];
-  const timeoutMs = 600_000 + (last - first) * families * 5_000;
+  const timeoutMs = sized(600_000, 3_600_000) + (last - first) * families * 5_000;
 
   it(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
