@@ -10,19 +10,17 @@ export type Purpose = Exclude<
 
 interface BulkAction {
   readonly purpose: Purpose;
-  /** The label of the button that freezes the selection. */
-  readonly label: string;
   readonly permission: string;
   /** The status filters under which the action is offered. */
   readonly states: readonly LetterFilter["state"][];
 }
 
 export const PURPOSES: readonly BulkAction[] = [
-  { purpose: "replay", label: "Replay…", permission: "dryRun", states: ["open", "all"] },
-  { purpose: "resolve", label: "Resolve…", permission: "resolve", states: ["open", "all"] },
-  { purpose: "assign", label: "Assign…", permission: "resolve", states: ["open", "all"] },
-  { purpose: "archive", label: "Archive…", permission: "resolve", states: ["resolved", "all"] },
-  { purpose: "restore", label: "Restore…", permission: "resolve", states: ["archived"] },
+  { purpose: "replay", permission: "dryRun", states: ["open", "all"] },
+  { purpose: "resolve", permission: "resolve", states: ["open", "all"] },
+  { purpose: "assign", permission: "resolve", states: ["open", "all"] },
+  { purpose: "archive", permission: "resolve", states: ["resolved", "all"] },
+  { purpose: "restore", permission: "resolve", states: ["archived"] },
 ];
 
 /** The bulk actions available for a status filter and the user's permissions. */

@@ -1,3 +1,4 @@
+import { actionWords } from "@sagascope/core/internal/words";
 import { useMutation } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -34,9 +35,9 @@ export function BulkActionBar(props: {
   const actions = chosen ? purposesFor(filter.state, permissions) : [];
   useKeys(
     isAny
-      ? actions.map(({ purpose, label }) => ({
+      ? actions.map(({ purpose }) => ({
           keys: KEYS[purpose],
-          label: `${label.replace("…", "")} the selection`,
+          label: `${actionWords(purpose).label} the selection`,
           group: "Lists",
           run: () => freeze(purpose),
         }))
@@ -68,7 +69,7 @@ export function BulkActionBar(props: {
           </>
         )}
         {isAny &&
-          actions.map(({ purpose, label }) => (
+          actions.map(({ purpose }) => (
             <Button
               key={purpose}
               size="sm"
@@ -76,7 +77,9 @@ export function BulkActionBar(props: {
               disabled={preview.isPending}
               onClick={() => freeze(purpose)}
             >
-              {preview.isPending && preview.variables.purpose === purpose ? "Freezing…" : label}
+              {preview.isPending && preview.variables.purpose === purpose
+                ? "Freezing…"
+                : `${actionWords(purpose).label}…`}
             </Button>
           ))}
         {children}
