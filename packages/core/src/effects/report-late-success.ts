@@ -134,6 +134,8 @@ async function outcomeOfCall(
 ): Promise<UnknownOutcome | undefined> {
   const skip = skipAnswersOf(instance.snapshot)?.[effect.idempotencyKey];
   if (skip?.isStepSkipped || stored?.answer) return { call: effect, evidence: { kind: "late" } };
+  // Another attempt has read the same child's result. Reading it again has no effect.
+  if (step.child !== undefined && stored?.status === "done") return undefined;
   const outcome =
     step.kind === "forEach"
       ? await outcomeOfItem(store, step, effect, stored?.status)
