@@ -17,6 +17,8 @@ export interface DispatcherLimits {
   readonly sweepMs: number;
   /** The memory for cached instances. What a batch loads, and the backlog of service calls, are limited in proportion. */
   readonly cacheBytesMax: number;
+  /** The memory for buffered events, running calls and their results. Default: half of the heap's limit. */
+  readonly inFlightBytesMax?: number;
 }
 
 export const DEFAULT_LIMITS: DispatcherLimits = {
