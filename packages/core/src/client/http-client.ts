@@ -1,7 +1,13 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { stringifyDoubles } from "../kernel/scan-json.ts";
-import { ForeignSubjectError, readShare } from "../kernel/share.ts";
+import {
+  ForeignSubjectError,
+  readShare,
+  SHARE_HEADER,
+  type Share,
+  shareText,
+} from "../kernel/share.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import {
@@ -12,6 +18,7 @@ import {
   UnknownMachineError,
 } from "./errors.ts";
 import { parseAnswer } from "./http-answer.ts";
+import { wrongShareError } from "./listed-share.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
@@ -55,9 +62,10 @@ interface Call {
  * A client that calls the console's HTTP API, and needs only `fetch`. Returned data is masked, unless the token has the
  * scope `unmasked`.
  *
+ * @param listed - the share that the console's database must hold
  * @throws {InvalidConfigError} unless both `url` and `token` are set
  */
-export function createHttpClient(options: HttpClientOptions): Client {
+export function createHttpClient(options: HttpClientOptions, listed?: Share): Client {
   const { origin, token } = checkOptions(options);
   const inFlight = new Set<() => void>();
   let isClosed = false;
@@ -76,7 +84,11 @@ export function createHttpClient(options: HttpClientOptions): Client {
     try {
       const response = await fetch(new URL(path, origin).href, {
         method: body === undefined ? "GET" : "POST",
-        headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+        headers: {
+          authorization: `Bearer ${token}`,
+          "content-type": "application/json",
+          ...(listed && { [SHARE_HEADER]: shareText(listed) }),
+        },
         body: body === undefined ? null : stringifyDoubles(body),
         signal: controller.signal,
         redirect: "manual", // not "error", which Cloudflare Workers reject
@@ -106,6 +118,8 @@ export function createHttpClient(options: HttpClientOptions): Client {
     const { response, text } = await exchange(`/api/v1/machines/${instance}${call.path}`, call);
     const answer = parseAnswer(text);
     if (answer !== undefined && (response.ok || answer.code === "UNKNOWN_INSTANCE")) return answer;
+    if (listed !== undefined && answer?.code === "SHARE_MISMATCH")
+      throw wrongShareError(listed, typeof answer.share === "string" ? answer.share : undefined);
     throw errorOf(machineId, call.subject, response.status, answer ?? {});
   };
 

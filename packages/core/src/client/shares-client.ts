@@ -1,7 +1,8 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
-import { ForeignSubjectError, SHARES_MAX, shareOf, shareText } from "../kernel/share.ts";
+import { ForeignSubjectError, SHARES_MAX, type Share, shareOf } from "../kernel/share.ts";
 import type { Client } from "./client.ts";
 import { createHttpClient, type HttpClientOptions } from "./http-client.ts";
+import { wrongShareError } from "./listed-share.ts";
 import { requireSubject } from "./requests.ts";
 
 /** The options of a client for several databases. */
@@ -31,22 +32,24 @@ export function hasDatabases(options: unknown): options is SharesClientOptions<u
 /**
  * A client that passes each call to the database that owns its subject.
  *
- * @param open - creates the client of one entry, without connecting
+ * @param open - creates the client of one entry, without connecting. It must refuse every call unless its database holds `listed`.
  * @throws {InvalidConfigError} if the list cannot be used
  */
 export function createSharesClient<Database>(
   options: SharesClientOptions<Database>,
-  open: (database: Database) => Client,
+  open: (database: Database, listed: Share | undefined) => Client,
 ): Client {
-  const clients = checkDatabases(options).map((database, at) => {
+  const databases = checkDatabases(options);
+  const count = databases.length;
+  const clients = databases.map((database, at) => {
     try {
-      return open(database);
+      // The only database of a list needs no share.
+      return open(database, count > 1 ? { index: at + 1, count } : undefined);
     } catch (cause) {
       if (!(cause instanceof InvalidConfigError)) throw cause;
       throw new InvalidConfigError(`databases[${at}]`, `is invalid: ${cause.message}`, { cause });
     }
   });
-  const count = clients.length;
 
   const atOwner = async <Result>(
     subject: string,
@@ -58,11 +61,7 @@ export function createSharesClient<Database>(
       return await call(clients[index - 1] as Client);
     } catch (cause) {
       if (!(cause instanceof ForeignSubjectError)) throw cause;
-      throw new InvalidConfigError(
-        `databases[${index - 1}]`,
-        `must hold share ${shareText({ index, count })}, but holds share ${cause.share}; list all databases in the order of their shares`,
-        { cause },
-      );
+      throw wrongShareError({ index, count }, cause.share, cause);
     }
   };
 

@@ -6,6 +6,9 @@ import { InvalidConfigError, SagascopeError } from "./errors.ts";
 
 export const SHARES_MAX = 16;
 
+/** The request header in which a client names the share that a console's database must hold. */
+export const SHARE_HEADER = "sagascope-share";
+
 /** The part of all subjects that one database owns. */
 export interface Share {
   /** From 1 to `count`. */

@@ -6,6 +6,7 @@ import {
   type SharesClientOptions,
 } from "../client/shares-client.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import type { Share } from "../kernel/share.ts";
 import { HAND_OVER, type HandOver } from "../ports/hand-over.ts";
 import {
   createPostgresClient,
@@ -36,24 +37,25 @@ export function createClient(
   options: OneClientOptions | SharesClientOptions<string | OneClientOptions>,
 ): Client {
   if (!hasDatabases(options)) return createOneClient(options);
-  return createSharesClient(options, (database) => {
-    if (typeof database !== "string") return createOneClient(database);
+  return createSharesClient(options, (database, listed) => {
+    if (typeof database !== "string") return createOneClient(database, listed);
     if (/^https?:/i.test(database))
       throw new InvalidConfigError("url", "of a console needs a token: write { url, token }");
-    return createOneClient({ databaseUrl: database });
+    return createOneClient({ databaseUrl: database }, listed);
   });
 }
 
-function createOneClient(options: OneClientOptions): Client {
+function createOneClient(options: OneClientOptions, listed?: Share): Client {
   const { databaseUrl, url, worker } = Object(options) as Partial<
     DatabaseClientOptions & HttpClientOptions & WorkerClientOptions
   >;
   const handOver = (Object(worker) as { readonly [HAND_OVER]?: HandOver })[HAND_OVER];
   // A `databaseUrl` that differs may name another database, so nothing is handed over then.
   if (handOver && !url && (!databaseUrl || databaseUrl === handOver.databaseUrl))
-    return createPostgresClient(handOver, handOver);
-  if (databaseUrl && !url) return createPostgresClient(options as DatabaseClientOptions);
-  if (url && !databaseUrl) return createHttpClient(options as HttpClientOptions);
+    return createPostgresClient(handOver, handOver, listed);
+  if (databaseUrl && !url)
+    return createPostgresClient(options as DatabaseClientOptions, undefined, listed);
+  if (url && !databaseUrl) return createHttpClient(options as HttpClientOptions, listed);
   if (worker !== undefined && !handOver)
     throw new InvalidConfigError("worker", "must be the result of `await startWorker(…)`");
   throw new InvalidConfigError(

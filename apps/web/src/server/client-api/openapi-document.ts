@@ -14,6 +14,8 @@ import {
   wakeBody,
 } from "./schemas.ts";
 
+const SHARE_REFUSALS =
+  "`FOREIGN_SUBJECT`: another database owns the subject. `SHARE_MISMATCH`: the database does not hold the share in the optional header `sagascope-share`, such as 1/4.";
 const WRITE_SCOPES = "Needs a token with the scope `client` or `operate`.";
 const READ_SCOPES = "Needs a token with the scope `client`, `read` or `operate`.";
 
@@ -91,7 +93,7 @@ function write(
       ...refusals({
         ...(operationId === "startInstance"
           ? {
-              409: "`START_ERASED`: a start with this subject and input was recently erased. `FOREIGN_SUBJECT`: another database owns the subject.",
+              409: `\`START_ERASED\`: a start with this subject and input was recently erased. ${SHARE_REFUSALS}`,
             }
           : ({} as Readonly<Record<number, string>>)),
         413: "The body is larger than 1 MiB.",
@@ -130,7 +132,7 @@ function refusals(more: Readonly<Record<number, string>>): object {
     401: "The token is missing or not valid.",
     403: "The token lacks the scope.",
     404: "`UNKNOWN_MACHINE`, or for a read `UNKNOWN_INSTANCE`.",
-    409: "`FOREIGN_SUBJECT`: another database owns the subject.",
+    409: SHARE_REFUSALS,
     503: "The database is unavailable; retry.",
     ...more,
   };

@@ -197,5 +197,5 @@ export const refusal = z.object({
   share: z
     .string()
     .optional()
-    .describe("With FOREIGN_SUBJECT: the share of this console's database."),
+    .describe("With FOREIGN_SUBJECT or SHARE_MISMATCH: the share of this console's database."),
 });

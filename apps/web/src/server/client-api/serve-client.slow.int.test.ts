@@ -7,6 +7,7 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
+import { ownSubject } from "@sagascope/core/internal/share";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -150,6 +151,24 @@ afterAll(async () => {
   await (await import("../live/process-hub.ts")).liveHub().listening.stop();
   await (await import("../database/database.ts")).database().pool.end();
   await database.drop();
+});
+
+it("a client of several consoles uses one only while it holds the share of its position", async () => {
+  const entry = { url: "http://console.test", token };
+  const listing = createClient({ databases: [entry, entry] });
+  const subject = ownSubject({ index: 1, count: 2 }, "listed");
+  const start = () => listing.start("booking", subject, {});
+  await client.get("booking", subject); // so that the console caches no share for the other tests
+  await expect(start()).rejects.toThrow("databases[0] must hold share 1/2, but holds no share");
+  onTestFinished(async () => void (await database.pool.query("DELETE FROM sagascope.share")));
+  await database.pool.query("INSERT INTO sagascope.share (name) VALUES ('1/1')");
+  await expect(start()).rejects.toThrow("but holds share 1/1");
+  await database.pool.query("UPDATE sagascope.share SET name = '1/2'");
+  const stored = await database.pool.query("SELECT FROM sagascope.event WHERE subject = $1", [
+    subject,
+  ]);
+  expect(stored.rows).toEqual([]);
+  expect(await listing.get("booking", subject)).toBeUndefined();
 });
 
 const post = (path: string, body: string) =>

@@ -12,6 +12,7 @@ import { readBody } from "../http/read-body.ts";
 import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
 import { countIngestRequest } from "../limits/limits.ts";
 import { auditedWrite, type ClientWrite } from "./audited-write.ts";
+import { checkShare } from "./check-share.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
 import { type InstanceReader, readerFor } from "./instance-reader.ts";
 import { processClients } from "./process-client.ts";
@@ -177,6 +178,8 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
             })
           : refuse(403, "FORBIDDEN", entry.message);
       }
+      const mismatch = await checkShare(pool, request.headers);
+      if (mismatch !== undefined) return mismatch;
       return await run({
         request,
         machine,

@@ -173,6 +173,14 @@ describe("two shares", () => {
     );
   });
 
+  it("a client of four refuses a database of two, although that owns the subject", async () => {
+    const client = createClient({ databases: [...databases, ...databases].map(({ url }) => url) });
+    onTestFinished(() => client.close());
+    await expect(client.start(order, "regrown", {})).rejects.toThrow(
+      /share .\/4, but holds share .\/2/,
+    );
+  });
+
   it("a start joins only a transaction on the owner's database", async () => {
     const [subject = ""] = subjectsOf(2, "joined");
     const startIn = async ({ pool }: Database) => {
@@ -202,8 +210,8 @@ describe("two shares", () => {
     const operator = createOperator({ databaseUrl: databases[0].url });
     onTestFinished(() => operator.close());
     expect(await operator.diagnose(subject ?? "")).toMatchObject({
-      summary: expect.stringContaining("Send the event to that share before you resolve"),
-      causes: [{ actions: [{ kind: "resolve" }] }],
+      summary: expect.stringContaining("Kafka key is probably not the subject"),
+      causes: [{ actions: [{ kind: "replay" }, { kind: "resolve" }] }],
     });
   });
 
@@ -249,9 +257,19 @@ it("a database takes a share only if it owns all of its instances, and no worker
     .machine();
   const project = defineProject({ name: "shop", machines: [order] });
   const worker = await start(project, database);
-  const client = createClient({ worker });
+  const client = createClient({ databases: [{ worker }] });
   const [subject = ""] = subjectsOf(1, "o");
-  await client.start(order, subject, {});
+  // A list refuses the database until it has its share, and never needs the other one.
+  const lists = [database.url, { worker }].map((first) =>
+    createClient({ databases: [first, new URL("/missing", database.url).href] }),
+  );
+  for (const list of lists) {
+    onTestFinished(() => list.close());
+    await expect(list.start(order, subject, {})).rejects.toThrow(
+      "databases[0] must hold share 1/2, but holds no share",
+    );
+  }
+  expect(await client.start(order, subject, {})).toEqual({ alreadyKnown: false });
   await client.result(order, subject);
   await client.close();
   await expect(start(project, database, "1/2")).rejects.toThrow("runs without one; stop it first");
@@ -261,6 +279,7 @@ it("a database takes a share only if it owns all of its instances, and no worker
   const env = { SAGASCOPE_SHARE: "1/2" };
   const options = { databaseUrl: database.url, logger: silentLogger, env };
   const workers = await Promise.all([1, 2].map(() => startWorker(project, options)));
+  expect(await lists[0]?.start(order, subject, {})).toEqual({ alreadyKnown: true });
   await Promise.all(workers.map((one) => one.stop()));
   expect(await rowsOf(database, "SELECT name FROM sagascope.share")).toEqual([{ name: "1/2" }]);
 });

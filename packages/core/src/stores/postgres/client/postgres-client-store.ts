@@ -5,6 +5,7 @@ import type {
   PendingWork,
 } from "../../../client/client-store.ts";
 import { ErasedStartError, UnknownMachineError } from "../../../client/errors.ts";
+import { wrongShareError } from "../../../client/listed-share.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
@@ -88,8 +89,12 @@ const MISSING: InstanceReading = { instance: undefined, blocker: undefined };
 
 type Nullable<Fields> = { readonly [Key in keyof Fields]: NonNullable<Fields[Key]> | null };
 
-/** {@link ClientStore} over PostgreSQL. A machine that was found once is not looked up again. */
-export function postgresClientStore(sql: Sql): ClientStore {
+/**
+ * {@link ClientStore} over PostgreSQL. A machine that was found once is not looked up again.
+ *
+ * @param listed - the share that the database must hold
+ */
+export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
   const known = new Map<string, Promise<Share | undefined>>();
 
   const findMachineAndShare = async (machineId: string): Promise<Share | undefined> => {
@@ -102,6 +107,8 @@ export function postgresClientStore(sql: Sql): ClientStore {
         return sql.query<Row>("find machine", FIND_MACHINE, [machineId]);
       });
     if (row === undefined) throw new UnknownMachineError(machineId);
+    if (listed !== undefined && row.share !== shareText(listed))
+      throw wrongShareError(listed, row.share ?? undefined);
     return readShare(row.share);
   };
 

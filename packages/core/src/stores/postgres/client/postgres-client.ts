@@ -4,6 +4,7 @@ import { notifiedSettling, type Subscribe } from "../../../client/notified-settl
 import { createStoreClient } from "../../../client/store-client.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
+import type { Share } from "../../../kernel/share.ts";
 import type { HandOver } from "../../../ports/hand-over.ts";
 import { openCheckedPool } from "../connections/open-pool.ts";
 import { PLANS_BY_KEY } from "../engine-pools.ts";
@@ -29,10 +30,11 @@ export interface DatabaseClientOptions {
 export function createPostgresClient(
   { databaseUrl, directDatabaseUrl }: DatabaseClientOptions,
   handOver?: HandOver,
+  listed?: Share,
 ): Client {
   const pool = openCheckedPool(databaseUrl, { name: APPLICATION, max: 6, settings: PLANS_BY_KEY });
   let closing: Promise<void> | undefined;
-  const store = postgresClientStore(fromPgPrepared(pool));
+  const store = postgresClientStore(fromPgPrepared(pool), listed);
   const client = createStoreClient(
     handOver ? handingStartsOver(store, () => (closing ? undefined : handOver.takeStart)) : store,
     notifiedSettling(store, instanceChanges(directDatabaseUrl ?? databaseUrl), handOver),
