@@ -14,7 +14,12 @@ import { createConnectionWatch } from "./connection-watch.ts";
 import { BrokerAddressMissingError } from "./errors.ts";
 import { addressedMessage } from "./existing-endpoints.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
-import { type DividingBroker, FOR_SHARE, type ShareReading } from "./share-reading.ts";
+import {
+  type DividingBroker,
+  FOR_SHARE,
+  type ShareBroker,
+  type ShareReading,
+} from "./share-reading.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
 
 const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTimers };
@@ -139,7 +144,7 @@ export function createBroker(
     },
   });
 
-  const forShare = (reading: ShareReading): Broker => {
+  const forShare = (reading: ShareReading): ShareBroker => {
     const own = () => driver.forShare?.(reading) ?? driver;
     return {
       ...broker,
@@ -147,6 +152,19 @@ export function createBroker(
       ...(existing && { input: endpointsOf(() => own().existing ?? existing).input }),
       checkTopic: async (topic) => own().checkTopic?.(topic),
       checkPermissions: async (topic) => own().checkPermissions?.(topic) ?? [],
+      async prepareForward(through, subject, envelope) {
+        if (typeof through === "string") {
+          const message = { ...toMessage(through, envelope, maxBytes), subject };
+          await own().checkTopic?.(through);
+          return () => watchPublish(() => driver.publish(message));
+        }
+        const message = { ...addressedMessage(envelope, undefined, maxBytes), subject };
+        await own().existing?.input(through, "").check();
+        const output = driver.existing?.output({ topic: through.topic });
+        if (output === undefined)
+          throw new BrokerAddressMissingError(driver.name, addressName(through));
+        return () => watchPublish(() => output.publish(message));
+      },
     };
   };
 

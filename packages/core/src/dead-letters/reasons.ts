@@ -30,9 +30,10 @@ export const REASON_TEXTS = {
     ...RETRIED,
     label: "the subject belongs to another database",
     advice: {
-      situation: "a replay cannot move the event to the share that owns its subject",
+      situation:
+        "the Kafka key is probably not exactly the subject (it is JSON, or lacks the subjectPrefix), or the producer's partitioner is not Java's murmur2",
       action:
-        "send the event to the share that the error names, then resolve this dead letter; if it came through Kafka, check its key and its producer's partitioner",
+        "correct the producer's key or partitioner, then replay, which forwards the event to its owner through Kafka. Without a Kafka intake, send it to the share that the error names, then resolve",
     },
   },
   idempotency_mismatch: { ...RETRIED, label: "the id was already used for different content" },

@@ -1,6 +1,7 @@
 import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { findRecipient } from "../envelope/forwarded-copy.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
 import {
   DEFAULT_RECEIPT_TTL_MS,
@@ -68,6 +69,7 @@ export function planDelivery(
     return refusedPlan(handling, { reason: "corrupt", error: decoded.error });
   }
   const { envelope } = decoded;
+  if (isForwardedElsewhere(env, work, envelope)) return settledPlan("ignored", work, settlements);
   if (delivery.subject === "") {
     const error = new Error(MISSING_KEY);
     return refusedPlan({ ...handling, envelope }, { reason: "corrupt", error });
@@ -192,6 +194,17 @@ function settledPlan(
 function isUndone({ saga }: MachineRuntime, instance: InstanceRecord | undefined): boolean {
   if (instance?.phase === "cancelled") return !isTerminated(instance, saga !== undefined);
   return instance?.phase === "compensated";
+}
+
+/** Whether the envelope was forwarded for another delivery. One without any route on its topic is still reported. */
+function isForwardedElsewhere(
+  { project }: PlanEnvironment,
+  { delivery: { topic, sink } }: DeliveryWork,
+  envelope: Envelope,
+): boolean {
+  const recipient = findRecipient(envelope);
+  if (recipient === undefined) return false;
+  return recipient.topic !== topic || (sink !== recipient.machine && sink !== project);
 }
 
 /** Whether one of this project's machines published the envelope. Such an event need not have a consumer. */

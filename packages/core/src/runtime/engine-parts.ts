@@ -79,6 +79,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     keys,
     timers,
     intake: stores.intake,
+    share: options.share,
   });
   const sources = createProjectSources(project);
   return {

@@ -4,6 +4,7 @@ import type { FeedStores } from "../feeds/feed-stores.ts";
 import { createSinkInUse } from "../feeds/sink-in-use.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { unseal } from "../kernel/seal/seal.ts";
+import type { Share } from "../kernel/share.ts";
 import type {
   ReplayDestination,
   ReplayDestinations,
@@ -12,12 +13,16 @@ import type { LaneStore } from "../ports/engine-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
 import { feedSettingsOf } from "../projects/feed-settings.ts";
 import { findIntakeReplay, type IntakeReplayParts } from "./intake-replay.ts";
+import { findOwnerReplay } from "./owner-replay.ts";
+
+const NOT_KEPT = "the original was not kept, neither sealed nor as an event";
 
 /** The dependencies needed to reach replay destinations. */
 export interface ReplayDestinationParts extends IntakeReplayParts {
   readonly lanes: Pick<LaneStore, "findEnvelope">;
   readonly feeds: FeedStores | undefined;
   readonly timers: Timers;
+  readonly share?: Share | undefined;
 }
 
 /**
@@ -28,9 +33,20 @@ export function createReplayDestinations(parts: ReplayDestinationParts): ReplayD
   return {
     async find(letter) {
       if (letter.source === "intake") return findIntakeReplay(parts, letter);
+      if (letter.reason === "foreign_subject") return findOwner(parts, letter);
       return letter.source === "relay" ? findRelay(parts, letter) : findFeed(parts, letter);
     },
   };
+}
+
+async function findOwner(
+  parts: ReplayDestinationParts,
+  letter: LetterRecord,
+): Promise<ReplayDestination> {
+  const { project, share } = parts;
+  if (share === undefined) return none("only a worker with a share can forward the event");
+  const text = await originalOf(parts, letter);
+  return text === undefined ? none(NOT_KEPT) : findOwnerReplay(project, share, letter, text);
 }
 
 async function findRelay(
@@ -40,7 +56,7 @@ async function findRelay(
   const relay = parts.project.relays?.find(({ name }) => name === letter.consumer);
   if (relay === undefined) return none(`relay '${letter.consumer}' is no longer declared`);
   const text = await originalOf(parts, letter);
-  if (text === undefined) return none("the original was not kept, neither sealed nor as an event");
+  if (text === undefined) return none(NOT_KEPT);
   const { topic = relay.topic, subject } = letter;
   return {
     kind: "found",

@@ -8,6 +8,7 @@ import { type CommandPlan, emptyInstanceReport } from "../instances/instance-rep
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
 import { auditEntry } from "../letters/conclude.ts";
 import { planLetterCommand } from "../letters/plan-letter-command.ts";
+import { hasDestination } from "../letters/replay-destination.ts";
 import { emptyReport } from "../letters/replay-report.ts";
 import type { OperationDependencies, Planning } from "../operation-dependencies.ts";
 import { instanceTarget } from "./command-request.ts";
@@ -23,7 +24,6 @@ export interface CommandOutcome {
 }
 
 const CONFLICT_ATTEMPTS_MAX = 10;
-const SENT_ON_REPLAY = ["external", "relay", "feed", "intake"];
 const NOTHING: CommandOutcome = { effects: [] };
 
 /**
@@ -70,7 +70,10 @@ function conditional(
   { kind, fence }: CommandRecord,
   { letter, members }: RepairFacts,
 ): StepCommit {
-  const hasSent = kind !== "resolve" && SENT_ON_REPLAY.includes(letter?.source ?? "");
+  const hasSent =
+    kind !== "resolve" &&
+    letter !== undefined &&
+    (letter.source === "external" || hasDestination(letter));
   return hasSent ? commit : ifUnchanged(commit, members, { fence, letter });
 }
 

@@ -230,12 +230,7 @@ function unknownOutcomeActions(
 }
 
 /** The reasons of an event that its instance can no longer take. */
-const UNREPLAYABLE: readonly unknown[] = [
-  "instance_done",
-  "too_late",
-  "unused_event",
-  "foreign_subject",
-];
+const UNREPLAYABLE: readonly unknown[] = ["instance_done", "too_late", "unused_event"];
 
 function letterActions(
   at: Explanation["at"],

@@ -168,7 +168,7 @@ function letterClause(problem: ProblemOf<"dead-letter">): string {
   const { source, reason = "", work, attempts, error } = problem;
   if (!reasonTextsOf(reason).isFailure) return error ?? reasonTextsOf(reason).label;
   if (reason === "foreign_subject")
-    return `${work || "an event"} was not processed (${error}). Send the event to that share before you resolve this; if it came through Kafka, check its key and its producer's partitioner`;
+    return `${work || "an event"} was not processed (${error}). Its Kafka key is probably not the subject, or its producer has another partitioner than Java's. A replay forwards it to its owner, if its topic has a Kafka intake`;
   if (source !== "state")
     return `${source === "effect" ? callName(work, problem) : `processing ${work || "a message"}`} ${failed(attempts, error)}`;
   if (reason === "max_attempts") return `its timer ${work} ${failed(attempts, error)}`;

@@ -13,7 +13,7 @@ import { unconfirmedSend, unconfirmedSendFindings, wasNotDelivered } from "./unc
 type Found = Extract<ReplayDestination, { readonly kind: "found" }>;
 
 /**
- * Redeliver the envelope of a relay's, feed's or intake's dead letter, separately from other envelopes. The
+ * Redeliver the envelope of a dead letter that has a destination, separately from other envelopes. The
  * destination's response cannot be predicted, so a dry run checks everything else. A real replay delivers before it
  * commits: if the worker dies in between, the envelope is sent again with the same id.
  */
@@ -58,6 +58,9 @@ function checkRedelivery(letter: LetterRecord, destination: ReplayDestination): 
           "fine",
           destination.detail ?? `goes to ${destination.name}, which a dry run does not contact`,
         ),
+    ...(destination.kind === "found" && destination.warning !== undefined
+      ? [finding("Consumers", "warning", destination.warning)]
+      : []),
     ...(letter.resolvedAt === undefined
       ? []
       : [
@@ -90,6 +93,11 @@ function planFailedRedelivery(
   if (isInfrastructureError(thrown)) {
     if (!wasNotDelivered(thrown)) return { failure: unconfirmedSend(error.message) };
     const refusals = [`${destination.name} cannot be reached: ${error.message}`];
+    return { failure: { outcome: "refused", error, refusals } };
+  }
+  // Another occurrence would replace the reason, by which the next replay finds the owner.
+  if (letter.reason === "foreign_subject") {
+    const refusals = [`the event was not sent to ${destination.name}: ${error.message}`];
     return { failure: { outcome: "refused", error, refusals } };
   }
   const decoded = decodeForPlan(destination.text);

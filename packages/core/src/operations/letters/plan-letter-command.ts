@@ -25,7 +25,7 @@ import { planEnvelopeReplay } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
 import { planRequestReplay } from "./plan-request-replay.ts";
 import { planResolution } from "./plan-resolution.ts";
-import type { ReplayTarget } from "./replay-destination.ts";
+import { hasDestination, type ReplayTarget } from "./replay-destination.ts";
 
 /**
  * Plan a command on a dead letter. Nothing is written.
@@ -117,8 +117,10 @@ async function planReplay(
     return planEffectReplay(deps, command, letter);
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
-  if (["relay", "feed", "intake"].includes(letter.source)) {
-    const why = `dead letters of source '${letter.source}' cannot be edited: replay this one unchanged, or resolve it`;
+  if (hasDestination(letter)) {
+    const kind =
+      letter.source === "envelope" ? "another share's subject" : `source '${letter.source}'`;
+    const why = `dead letters of ${kind} cannot be edited: replay this one unchanged, or resolve it`;
     return command.parameters.edit === undefined
       ? planDestinationReplay(deps, command, letter)
       : refuse(why);

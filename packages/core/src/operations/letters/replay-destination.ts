@@ -1,6 +1,11 @@
 import type { LetterRecord } from "../../ports/records.ts";
 
-/** The destination for replaying a relay's, feed's or intake's dead letter. */
+/** Whether a dead letter is replayed to a {@link ReplayDestination}. */
+export function hasDestination({ source, reason }: LetterRecord): boolean {
+  return ["relay", "feed", "intake"].includes(source) || reason === "foreign_subject";
+}
+
+/** The destination for replaying a relay's, feed's or intake's dead letter, or another share's event. */
 export type ReplayDestination =
   | {
       readonly kind: "found";
@@ -8,6 +13,8 @@ export type ReplayDestination =
       readonly name: string;
       /** A longer description of the destination, which a dry run shows instead of the name alone. */
       readonly detail?: string;
+      /** A side effect of the delivery. */
+      readonly warning?: string;
       /** The envelope as sent, used to capture a dead letter if delivery fails again. */
       readonly text: string;
       /**

@@ -12,7 +12,8 @@ import type { LetterCount, LetterPage, OpenLetter } from "./preview-source.ts";
 export const UNPREDICTABLE = {
   service_call: "a replay calls a service, whose code is not run here",
   imported: "another service consumes the imported message",
-  destination: "a replay delivers the event to a relay's or feed's destination",
+  destination:
+    "a replay delivers the event to a relay's or feed's destination, or to another share",
   intake: "a replay passes the message to its intake again",
   chart_state: "a chart state or a timer caused it: resume the instance instead",
   sealed:
@@ -107,15 +108,22 @@ export async function previewLetters(
     }
     return cause;
   };
-  const countUnpredictable = (of: Omit<LetterCount, "letters">, letters = 1): void => {
+  const countUnpredictable = (
+    of: Omit<LetterCount, "letters">,
+    letters = 1,
+    reason: Unpredictable = BY_SOURCE[of.source],
+  ): void => {
     count(of, "unpredictable", letters);
-    const reason = BY_SOURCE[of.source];
     totals.unpredictableBy[reason] = (totals.unpredictableBy[reason] ?? 0) + letters;
   };
 
   let replayed: Replayed | undefined;
   await source.readLetters(startedAt, async (page) => {
     for (const letter of page.letters) {
+      if (letter.reason === "foreign_subject") {
+        countUnpredictable(letter, 1, "destination");
+        continue;
+      }
       if (replayed?.subject !== letter.subject)
         replayed = { subject: letter.subject, instances: new Map(), receipts: new Map() };
       const report = isMasked(letter, keys)

@@ -189,7 +189,8 @@ function closesLetter(answer: CommandAnswer | undefined): boolean {
  * Whether the dead letter can be replayed with edited data: it must be open and hold an envelope or an imported
  * message.
  */
-function isEditable({ source, envelope, resolvedAt }: LetterCardProps["letter"]): boolean {
+function isEditable({ source, reason, envelope, resolvedAt }: LetterCardProps["letter"]): boolean {
+  if (reason === "foreign_subject") return false;
   return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
 }
 

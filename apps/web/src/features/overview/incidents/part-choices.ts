@@ -1,8 +1,9 @@
-import { EVIDENCE_TEXTS } from "@sagascope/core/internal/reasons";
+import { EVIDENCE_TEXTS, REASON_TEXTS } from "@sagascope/core/internal/reasons";
 import { ANSWERS, withoutYes } from "@/components/command/answer-field.tsx";
 import { actionTitle, type Worded } from "@/components/jobs/job-words.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { sentence } from "@/lib/sentence.ts";
 import type { StateName } from "@/ui/state-table.ts";
 import type { Part } from "../overview.ts";
 
@@ -69,9 +70,13 @@ export function asksForFinding(part: Part): boolean {
 function failsUnchanged(part: Part): boolean {
   if (part.kind !== "letters") return false;
   const { source, reason } = part.work;
-  const dependsOnOthers = ["no_instance", "paused", "unknown_outcome", ...UNREPLAYABLE].includes(
-    reason,
-  );
+  const dependsOnOthers = [
+    "no_instance",
+    "foreign_subject",
+    "paused",
+    "unknown_outcome",
+    ...UNREPLAYABLE,
+  ].includes(reason);
   return (
     reason === "corrupt" || (["envelope", "timer", "intake"].includes(source) && !dependsOnOthers)
   );
@@ -83,6 +88,10 @@ export function adviceOf(part: Part): string | undefined {
   const { work, filter, isInDoubt, lookup } = part;
   if (UNREPLAYABLE.includes(work.reason))
     return "Their instances can no longer take these events. Handle them another way first.";
+  if (work.reason === "foreign_subject") {
+    const { situation, action } = REASON_TEXTS.foreign_subject.advice;
+    return `${sentence(situation)}. ${sentence(action)}.`;
+  }
   if (failsUnchanged(part))
     return "An unchanged replay fails again. Deploy a fix first, open each one to edit its data, or resolve them.";
   if (filter.evidence === "not_found")
@@ -114,6 +123,7 @@ export function choicesOf(part: Part): readonly Choice[] {
       choice("resolve", { isFinal: true }),
       choice("replay", { label: "Replay after a fix" }),
     ];
+  if (reason === "foreign_subject") return [choice("replay"), choice("resolve", { isFinal: true })];
   if (source === "state")
     return [choice("resume", { filter: step && { failedCompensation: name } })];
   const asking = lookup === undefined ? [] : [choice("lookup")];
