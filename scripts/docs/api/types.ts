@@ -106,7 +106,7 @@ export type RequestOptions<Input, Results, Name extends string, Result> = Reques
   When<Input, Results>;
 
 /**
- * Give either `durationMs` or `until`. An invalid duration or date fails the step.
+ * Give either `durationMs` or `until`. An invalid duration or date fails the step, unless the saga pauses on bugs.
  * @interface
  */
 export type SleepOptions<Input, Results> = Flat<Saga.SleepOptions<Input, Results>>;

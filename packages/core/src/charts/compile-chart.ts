@@ -1,4 +1,5 @@
 import { type AnyActorRef, type AnyStateMachine, createActor, createMachine } from "xstate";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import type { AddedField } from "./added-fields.ts";
@@ -137,7 +138,7 @@ function createInterpreter(
     actions: pick(logic.actions, (action) =>
       isBuiltinAction(action) ? witnessedAction(action as never, witness) : undefined,
     ),
-    guards: pick(logic.guards, (guard) => witnessedGuard(guard, witness)),
+    guards: pick(logic.guards, (guard, name) => witnessedGuard(name, guard, witness)),
     delays: pick(logic.delays, (delay) =>
       typeof delay === "function" ? witnessed(delay, witness) : delay,
     ),
@@ -146,8 +147,11 @@ function createInterpreter(
   return createMachine(xstateConfig(chart, index, logic) as never, implementations as never);
 }
 
-function pick<T, R>(record: Readonly<Record<string, T>> = {}, map: (value: T) => R | undefined) {
-  const entries = Object.entries(record).map(([name, value]) => [name, map(value)] as const);
+function pick<T, R>(
+  record: Readonly<Record<string, T>> = {},
+  map: (value: T, name: string) => R | undefined,
+) {
+  const entries = Object.entries(record).map(([name, value]) => [name, map(value, name)] as const);
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
@@ -155,8 +159,8 @@ function pick<T, R>(record: Readonly<Record<string, T>> = {}, map: (value: T) =>
  * Wrap a guard so that the witness records its use. For a built-in guard (`and`, `not`), the `check` method is wrapped,
  * because XState evaluates that instead.
  */
-function witnessedGuard(guard: Guard, witness: WitnessSlot): Guard {
-  if (!("check" in guard)) return witnessed(synchronous(guard), witness);
+function witnessedGuard(name: string, guard: Guard, witness: WitnessSlot): Guard {
+  if (!("check" in guard)) return witnessed(synchronous(name, guard), witness);
   const check = witnessed(guard.check as (...args: unknown[]) => unknown, witness);
   return Object.assign(() => true, guard, { check });
 }
@@ -165,10 +169,10 @@ function witnessedGuard(guard: Guard, witness: WitnessSlot): Guard {
  * Wrap a guard so that it throws if it returns a promise. A promise is truthy, so the guard would otherwise always
  * pass.
  */
-function synchronous(guard: Guard): Guard {
+function synchronous(name: string, guard: Guard): Guard {
   return (args, params) => {
     const passed: unknown = guard(args, params);
-    if (isPromise(passed)) throw new TypeError("a guard must be synchronous");
+    if (isPromise(unawaited(passed))) throw new TypeError(`guard '${name}' must be synchronous`);
     return Boolean(passed);
   };
 }

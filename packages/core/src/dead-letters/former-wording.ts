@@ -1,5 +1,6 @@
 /** The engine's own reworded errors: the current text, and the text that earlier releases stored. */
 const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
+  [/guard '[^']*' must be synchronous$/, "a guard must be synchronous"],
   [/^no route matches type '/, "no route takes type '"],
   [/' was already processed with different content$/, "' was handled before with other content"],
   [

@@ -2,7 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
-import { LookupRefusedError } from "../planner/errors.ts";
+import { LookupRefusedError, withBug } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { Found, KeyNote } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -62,7 +62,10 @@ export async function askProvider(
   if (!isAnswered) {
     const error = outcome.kind === "failed" ? outcome.error : undefined;
     const retryAfterMs = retryAfterMsOf(error, env.clock.now());
-    return failed("failure", new LookupFailedError(effect.src, error, retryAfterMs));
+    return failed(
+      "failure",
+      withBug(new LookupFailedError(effect.src, error, retryAfterMs), error),
+    );
   }
   if (found === "applied") return { found, outcome };
   if (found === "refused") return failed(found, new LookupRefusedError(effect.src));

@@ -1,6 +1,7 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { createLogThrottle } from "../kernel/log-throttle.ts";
 import type { LogFields, Logger } from "../kernel/logger.ts";
+import { createLossLog, type LossLog } from "../kernel/lost-values.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
 const PENDING_PROBLEMS = {
@@ -14,6 +15,7 @@ export interface CallLog {
   /** @param error - already masked */
   failed(effect: EffectRecord, error: ErrorRecord): void;
   returnedResponse(effect: EffectRecord): void;
+  readonly lostValue: LossLog;
   foundNoResult(effect: EffectRecord): void;
   /** A part of the code of a pending call has failed. The call stays pending, so the error is stored nowhere else. */
   stillPending(effect: EffectRecord, part: "lookup" | "abort" | "data", error: ErrorRecord): void;
@@ -50,6 +52,7 @@ export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
         "a service returned a fetch Response, whose body is not stored; return its data",
         "response",
       ),
+    lostValue: createLossLog(logger),
     foundNoResult: (effect) =>
       warn(
         effect,

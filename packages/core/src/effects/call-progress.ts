@@ -1,6 +1,6 @@
 import { findNonJson } from "../kernel/find-non-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/to-json-value.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";
@@ -81,7 +81,7 @@ export async function withEarlierProgress(
 export function storableProgress(src: string, value: unknown): JsonValue {
   let progress: JsonValue;
   try {
-    progress = toJsonValue(value);
+    progress = toStoredJson(value, `progress of '${src}'`);
   } catch {
     throw new ProgressNotSavedError(src, findNonJson(value, "progress"));
   }

@@ -2,10 +2,11 @@ import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
 import { isJsonObject, MAX_JSON_DEPTH } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
+import { type LossLog, loggingLosses } from "../kernel/lost-values.ts";
 import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/to-json-value.ts";
 import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import { UnstorableResultError } from "../planner/errors.ts";
@@ -93,7 +94,7 @@ async function invokeService(
       effect.call.params,
       host as OpenHost,
     );
-    if (!(output instanceof Response)) return answerOf(machines, effect, output);
+    if (!(output instanceof Response)) return answerOf(deps, effect, output);
     if (output.ok && !isResultUnused(machines, effect)) log.returnedResponse(effect);
     return responseAnswerOf(effect, output);
   } catch (error) {
@@ -111,10 +112,20 @@ function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): Effe
   return { kind: "failed", error: new NotDurableError(message) };
 }
 
-function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknown): EffectOutcome {
+function answerOf(
+  { machines, log }: CallDependencies,
+  effect: EffectRecord,
+  output: unknown,
+): EffectOutcome {
+  const onLoss: LossLog = ({ machineId }, place, className) => {
+    if (!isResultUnused(machines, effect))
+      log.lostValue({ machineId, step: groupRefOf(effect.ref) }, place, className);
+  };
   try {
     // Two levels fewer, because a saga's context holds the result without checking it again.
-    const result = toJsonValue(output, MAX_JSON_DEPTH - 2);
+    const result = loggingLosses(onLoss, effect, () =>
+      toStoredJson(output, "result", MAX_JSON_DEPTH - 2),
+    );
     resultText(result); // caches the text of a long result, which its commit and later steps need
     return { kind: "answered", output: result };
   } catch {

@@ -4,7 +4,9 @@ import { readLine } from "../dispatcher/batches/read-line.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { loggingLosses } from "../kernel/lost-values.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { ownSubject } from "../kernel/share.ts";
 import { ChildStartError, withChildReport } from "../planner/errors.ts";
@@ -12,6 +14,7 @@ import { type MachineCatalog, versionOf } from "../planner/machines/machine-runt
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { childCommand } from "../planner/saga/child-commands.ts";
 import { findChild } from "../planner/saga/child-links.ts";
+import { refuseInvalidTime } from "../planner/saga/invalid-time.ts";
 import { mustStop } from "../planner/saga/stop-steps.ts";
 import { parseInput, takeStep } from "../planner/take-step.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
@@ -157,7 +160,8 @@ async function advance(
       cause,
       action === "start" ? inputOf(env, effect, key.machineId) : undefined,
     );
-    if (action === "start" && child === undefined) checkStart(env, key, command);
+    if (action === "start" && child === undefined)
+      loggingLosses(env.lossLog, key, () => checkStart(env, key, command, parent));
   } catch (thrown) {
     const error = new ChildStartError(key.machineId, thrown, child !== undefined);
     return { kind: "failed", error };
@@ -258,8 +262,7 @@ function inputOf(
   const input = atEngineTime(clock, () =>
     select({ machineId, subject, idempotencyKey, attempt: 1, ...argumentsOf(call) }),
   );
-  if (!isPromise(input)) return inputJson(input);
-  input.catch(() => undefined); // An unhandled rejection would crash the worker.
+  if (!isPromise(unawaited(input))) return inputJson(input);
   throw new TypeError("its input function must be synchronous; load the data in an earlier step");
 }
 
@@ -268,6 +271,7 @@ function checkStart(
   env: PlanEnvironment,
   { machineId, subject }: InstanceKey,
   { envelope, topic }: EventWrite,
+  parent: ParentLink,
 ): void {
   readEnvelope(encodeEnvelope(envelope));
   const lookup = env.machines.current(machineId);
@@ -277,7 +281,8 @@ function checkStart(
   const mismatch = env.dataCheck(machineId, topic, type, definition)?.(data ?? {});
   if (mismatch !== undefined) throw new DataMismatchError(type, mismatch.field, mismatch.problem);
   const parse = env.dataParser?.(machineId, topic, type);
-  atEngineTime(env.clock, () =>
+  const step = atEngineTime(env.clock, () =>
     takeStep(compiled, undefined, { type, payload: parse ? parse(data) : data }, subject),
   );
+  refuseInvalidTime(lookup.runtime, step, type, parent);
 }

@@ -5,11 +5,13 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
 import {
+  bugOf,
   endsAttempts,
   hasReturned,
   KeyExpiredError,
   LookupRefusedError,
   PendingExpiredError,
+  withBug,
 } from "../planner/errors.ts";
 import { type Asked, decideKey } from "../planner/saga/key-decision.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
@@ -153,7 +155,10 @@ export function waitOrExpire(
   const error = reply && "outcome" in reply ? Object(reply.outcome).error : undefined;
   if (policy === undefined || (effect.pending?.ageMs ?? 0) >= policy.limitMs) {
     const last = error?.message ?? (reply ? "its lookup found nothing" : "it has no lookup");
-    return { kind: "failed", error: new PendingExpiredError(effect.src, last) };
+    return {
+      kind: "failed",
+      error: withBug(new PendingExpiredError(effect.src, last), bugOf(error)),
+    };
   }
   if (error instanceof LookupFailedError && reason === undefined)
     log.stillPending(effect, "lookup", effectError(env, effect, error));

@@ -1,7 +1,10 @@
 import type { ItemGroup } from "../charts/logic.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { loggingLosses } from "../kernel/lost-values.ts";
+import { errorMessage } from "../kernel/thrown.ts";
+import { toJsonValue, toStoredJson } from "../kernel/to-json-value.ts";
+import { withBug } from "../planner/errors.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { itemGroupOf } from "../planner/saga/item-groups.ts";
@@ -29,6 +32,7 @@ import { whenAvailable } from "./when-available.ts";
 export interface ItemCallDependencies {
   readonly env: PlanEnvironment;
   readonly store: Partial<ItemStore>;
+  readonly inFlightBytes?: number | undefined;
   readonly lanes: Pick<LaneStore, "commit" | "findLedger">;
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
   readonly onRescheduled: (delayMs: number) => void;
@@ -49,7 +53,11 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     if (deps.store.listItems !== undefined) return deps.store as ItemStore;
     throw new Error("a saga has a forEach step, but the effect store has no listItems method");
   };
-  const contexts = createGroupContexts((groupId) => store().findGroupContext(groupId));
+  // As much as running calls may take, because the contexts of running items are among these.
+  const contexts = createGroupContexts(
+    (groupId) => store().findGroupContext(groupId),
+    (deps.inFlightBytes ?? Infinity) / 2,
+  );
 
   const groupOf = (effect: EffectRecord) => {
     const lookup = versionOf(deps.env.machines, effect);
@@ -152,11 +160,17 @@ export function argumentsOf(call: EffectCall) {
 }
 
 async function selectItems(
-  { machines }: PlanEnvironment,
+  { machines, lossLog }: PlanEnvironment,
   group: EffectRecord,
 ): Promise<readonly JsonValue[]> {
   const select = findService(machines, group) as (call: object) => Promise<unknown>;
-  return toJsonValue(await select({ context: toJsonValue(group.call.context) })) as JsonValue[];
+  const items = await select({ context: toJsonValue(group.call.context) });
+  const owner = { machineId: group.machineId, step: group.ref };
+  try {
+    return loggingLosses(lossLog, owner, () => toStoredJson(items, "items")) as JsonValue[];
+  } catch (error) {
+    throw withBug(error as Error, new TypeError(errorMessage(error)));
+  }
 }
 
 /**

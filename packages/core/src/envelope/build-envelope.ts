@@ -1,6 +1,6 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/to-json-value.ts";
 import { checkExtensions } from "./check-extensions.ts";
 import { checkText } from "./check-text.ts";
 import type { Envelope } from "./envelope.ts";
@@ -61,7 +61,7 @@ export function buildEnvelope(
   }
   checkTime(attributes.time, checks);
   attributes.datacontenttype ??= DEFAULT_CONTENT_TYPE;
-  const data = parts.data === checkedData ? checkedData : checkData(parts.data);
+  const data = parts.data === checkedData ? checkedData : checkData(parts.data, parts.type);
   if (data !== undefined) attributes.data = data;
   attributes.extensions = checkExtensions(parts.extensions, origin !== undefined);
   if (origin !== undefined) Object.defineProperty(attributes, ORIGIN, { value: origin });
@@ -89,14 +89,14 @@ function checkTime(time: unknown, checks: EnvelopeChecks): void {
 }
 
 /** Validate and copy an envelope's data. `null` counts as absent. */
-function checkData(data: unknown): JsonValue | undefined {
+function checkData(data: unknown, type: unknown): JsonValue | undefined {
   if (data === undefined || data === null) return undefined;
-  return copyData(data) ?? undefined;
+  return copyData(data, type) ?? undefined;
 }
 
-function copyData(data: unknown): JsonValue {
+function copyData(data: unknown, type: unknown): JsonValue {
   try {
-    return toJsonValue(data, MAX_DATA_DEPTH);
+    return toStoredJson(data, `data of event '${type}'`, MAX_DATA_DEPTH);
   } catch (error) {
     if (!(error instanceof InvalidJsonError)) throw error;
     const problem =

@@ -1,3 +1,5 @@
+import { isPromise } from "./realm.ts";
+
 /**
  * Run synchronous code that may drop a promise, as a schema library does when it meets an asynchronous rule. In Node,
  * the rejection of such a promise would end the process. Other runtimes run the code as it is.
@@ -13,6 +15,12 @@ export function ignoringRejections<Result>(run: () => Result): Result {
     stop?.();
     for (const promise of created) promise.catch(() => undefined);
   }
+}
+
+/** Pass on the result of a function that must be synchronous. If it is a promise, its rejection will not end the process. */
+export function unawaited<Result>(result: Result): Result {
+  if (isPromise(result)) result.catch(() => undefined);
+  return result;
 }
 
 type Hooks = { onInit(hook: (promise: Promise<unknown>) => void): unknown };

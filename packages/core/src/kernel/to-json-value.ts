@@ -2,6 +2,7 @@ import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
 import { isJsonObject, MAX_JSON_DEPTH } from "./json.ts";
+import { warnIfLossy } from "./lost-values.ts";
 import { isBytes, isError, isMap, isSet } from "./realm.ts";
 import { isCachedResult } from "./result-texts.ts";
 
@@ -20,6 +21,19 @@ export function toJsonValue(value: unknown, maxDepth: number = MAX_JSON_DEPTH): 
 }
 
 /**
+ * {@link toJsonValue} for a user's value. It warns of each class whose data the copy lacks.
+ *
+ * @param place the value's name in that warning
+ */
+export function toStoredJson(
+  value: unknown,
+  place: string,
+  maxDepth: number = MAX_JSON_DEPTH,
+): JsonValue {
+  return copySafely(value, maxDepth, place) ?? null;
+}
+
+/**
  * {@link toJsonValue} with structural sharing: properties that are identical to those of `known` are reused rather than
  * copied. So are those of its properties, because a saga's step replaces `results` but keeps the earlier entries. An
  * unchanged copy of a long result is replaced by the original, whose text is cached.
@@ -35,13 +49,18 @@ export function shareJson(value: object, known: JsonObject): JsonObject {
   }
 }
 
-function shareProperties(value: object, known: JsonObject, depth: 1 | 2): JsonObject {
+function shareProperties(
+  value: object,
+  known: JsonObject,
+  depth: 1 | 2,
+  place?: string,
+): JsonObject {
   // A spread keeps the object's fast layout, which it loses if dozens of keys are added one by one.
   const copy: Record<string, JsonValue> = { ...value };
   for (const key of Object.keys(copy)) {
     const part: unknown = copy[key];
     const earlier = Object.hasOwn(known, key) ? known[key] : undefined;
-    const json = part === earlier ? earlier : sharePart(part, earlier, depth);
+    const json = part === earlier ? earlier : sharePart(part, earlier, depth, place ?? key);
     if (json === undefined) delete copy[key];
     else if (!Object.is(json, part)) setProperty(copy, key, json);
   }
@@ -52,12 +71,13 @@ function sharePart(
   part: unknown,
   earlier: JsonValue | undefined,
   depth: 1 | 2,
+  place: string,
 ): JsonValue | undefined {
   if (depth === 1 && isJsonObject(earlier) && isPlain(part))
-    return shareProperties(part, earlier, 2);
+    return shareProperties(part, earlier, 2, place);
   if (depth === 2 && isCachedResult(part)) return part;
   if (depth === 2 && isCachedResult(earlier) && isCopyOf(earlier, part)) return earlier;
-  return copySafely(part, MAX_JSON_DEPTH - depth);
+  return copySafely(part, MAX_JSON_DEPTH - depth, place);
 }
 
 /** Whether a value is plain data with the same JSON. Logic gets copies of a saga's results, and hardly ever changes one. */
@@ -85,9 +105,9 @@ function isPlain(value: unknown): value is object {
   return isObject && Object.getPrototypeOf(value) === Object.prototype && !("toJSON" in value);
 }
 
-function copySafely(value: unknown, maxDepth: number): JsonValue | undefined {
+function copySafely(value: unknown, maxDepth: number, place?: string): JsonValue | undefined {
   try {
-    return copyPart(value, maxDepth);
+    return copyPart(value, maxDepth, place);
   } catch (error) {
     throw asUnreadable(error);
   }
@@ -114,7 +134,7 @@ export function cloneJson<T extends JsonValue>(value: T): T {
  * `depthLeft` bounds the recursion, also on cycles. Returns `undefined` for a value with no JSON form, which arrays and
  * objects handle differently.
  */
-function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
+function copyPart(value: unknown, depthLeft: number, place?: string): JsonValue | undefined {
   if (depthLeft < 0) throw new InvalidJsonError("depth", "the value is nested too deeply");
   switch (typeof value) {
     case "string":
@@ -125,7 +145,7 @@ function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
     case "bigint":
       return value.toString();
     case "object":
-      return value === null ? null : copyObject(value, depthLeft);
+      return value === null ? null : copyObject(value, depthLeft, place);
     case "symbol":
       throw new InvalidJsonError("value", "a symbol cannot be written as JSON");
     default:
@@ -133,26 +153,27 @@ function copyPart(value: unknown, depthLeft: number): JsonValue | undefined {
   }
 }
 
-function copyObject(value: object, depthLeft: number): JsonValue | undefined {
-  if (isPlain(value) && !Array.isArray(value)) return copyProperties(value, depthLeft);
+function copyObject(value: object, depthLeft: number, place?: string): JsonValue | undefined {
+  if (isPlain(value) && !Array.isArray(value)) return copyProperties(value, depthLeft, place);
   if (isBytes(value)) return toBase64(value);
   if ("toJSON" in value && typeof value.toJSON === "function") {
-    return copyPart(value.toJSON(), depthLeft - 1);
+    return copyPart(value.toJSON(), depthLeft - 1, place);
   }
   if (isError(value)) return Object.freeze({ name: value.name, message: value.message });
   if (isMap(value) || isSet(value)) {
     throw new InvalidJsonError("value", "a Map or Set cannot be written as JSON");
   }
   if (Array.isArray(value)) {
-    return Object.freeze([...value].map((part) => copyPart(part, depthLeft - 1) ?? null));
+    return Object.freeze([...value].map((part) => copyPart(part, depthLeft - 1, place) ?? null));
   }
-  return copyProperties(value, depthLeft);
+  if (place !== undefined) warnIfLossy(value, place);
+  return copyProperties(value, depthLeft, place);
 }
 
-function copyProperties(value: object, depthLeft: number): JsonObject {
+function copyProperties(value: object, depthLeft: number, place?: string): JsonObject {
   const copy: Record<string, JsonValue> = {};
   for (const key of Object.keys(value)) {
-    const part = copyPart((value as Record<string, unknown>)[key], depthLeft - 1);
+    const part = copyPart((value as Record<string, unknown>)[key], depthLeft - 1, place);
     if (part !== undefined) setProperty(copy, key, part);
   }
   return Object.freeze(copy);

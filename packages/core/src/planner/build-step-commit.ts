@@ -29,6 +29,7 @@ import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { continueAfterChild } from "./saga/continue-parent.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
+import { refuseInvalidTime } from "./saga/invalid-time.ts";
 import { lookupMarkOf, timersToSet } from "./saga/key-policy.ts";
 import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome, type UnknownOutcome } from "./saga/report-unknown-outcome.ts";
@@ -88,6 +89,7 @@ export function buildStepCommit(
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { outgoing, unknown } = tracked;
   const inherited = parentOf(instance?.snapshot) ?? parent;
+  refuseInvalidTime(runtime, step, event, inherited);
   const effects = step.effects.map((effect) =>
     withQueue(
       runtime,

@@ -2,6 +2,7 @@ import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import { newId } from "../kernel/ids.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { createLossLog } from "../kernel/lost-values.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { Share } from "../kernel/share.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
@@ -57,6 +58,7 @@ export function createPlanEnvironment(
     ),
     markNewerRoutes: createNewerRoutes(project, store),
     capture,
+    lossLog: options.logger && createLossLog(options.logger),
     clock: options.clock ?? systemClock,
     newId: options.newId ?? (() => newId()),
     dataCheck: dataChecksOf(project),

@@ -2,6 +2,7 @@ import type { ChildReport } from "../dead-letters/letter.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { isNonRetryable } from "../kernel/retry-errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
+import { isProgrammingError } from "../kernel/unknown-outcome.ts";
 import { callLabel } from "../sagas/call-labels.ts";
 import type { EffectOutcome } from "./work/work.ts";
 
@@ -42,6 +43,22 @@ export class UnstorableResultError extends SagascopeError {
       `service '${callLabel(service)}' succeeded, but its result cannot be stored (${problem}); supply the result by skipping the call, and make the service return plain data`,
     );
   }
+}
+
+const bugs = new WeakMap<object, unknown>();
+
+/**
+ * Record that one of the engine's errors stands for `cause`, if that is a programming error, so that `pauseOn` sees it.
+ * It is not the error's `cause` field, which would change the call's outcome in sagas that do not pause.
+ */
+export function withBug<Failure extends Error>(error: Failure, cause: unknown): Failure {
+  if (isProgrammingError(cause)) bugs.set(error, cause);
+  return error;
+}
+
+/** See {@link withBug}. */
+export function bugOf(error: unknown): unknown {
+  return bugs.get(error as object);
 }
 
 const childReports = new WeakMap<object, ChildReport>();

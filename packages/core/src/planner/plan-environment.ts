@@ -1,5 +1,6 @@
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { Clock } from "../kernel/clock.ts";
+import type { LossLog } from "../kernel/lost-values.ts";
 import type { Share } from "../kernel/share.ts";
 import type { DataCheckOf, DataParserOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
 import type { MayStart } from "../projects/subscriptions.ts";
@@ -17,6 +18,8 @@ export interface PlanEnvironment {
    */
   readonly markNewerRoutes?: MarkNewerRoutes;
   readonly capture: LetterCapture;
+  /** If absent, a value that loses data when it is stored causes no warning. */
+  readonly lossLog?: LossLog | undefined;
   readonly clock: Clock;
   readonly newId: () => string;
   /** Schema checks for routes that validate their data. */

@@ -1,5 +1,6 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
+import { loggingLosses } from "../kernel/lost-values.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { LoadedWork } from "../ports/engine-store.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
@@ -30,7 +31,9 @@ const UNHANDLED: Plan = { outcome: "ignored" };
 
 /** Plan one work item. Pure: its inputs were loaded beforehand, and nothing is written. */
 export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
-  return atEngineTime(env.clock, () => planKindOfWork(env, prepared, loaded));
+  return loggingLosses(env.lossLog, laneOf(prepared.work), () =>
+    atEngineTime(env.clock, () => planKindOfWork(env, prepared, loaded)),
+  );
 }
 
 function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {

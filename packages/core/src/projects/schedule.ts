@@ -1,7 +1,7 @@
 import { Cron } from "croner";
 import { findNonJson } from "../kernel/find-non-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/to-json-value.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
 
@@ -101,7 +101,7 @@ export function requireSchedules(
     if (typeof input !== "object" || input === null || Array.isArray(input))
       refuse("input", "must be an object");
     try {
-      toJsonValue(input);
+      toStoredJson(input, "input of a schedule");
     } catch {
       refuse("input", `must be JSON: ${findNonJson(input, "input")}`);
     }

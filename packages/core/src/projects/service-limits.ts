@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -100,8 +101,11 @@ export function limitKeyOf(
     throw new LimitKeyError(src, `threw: ${describeThrown(cause).message}`, { cause });
   }
   if (typeof key === "string" || Number.isFinite(key)) return String(key);
-  if (isPromise(key)) key.catch(() => undefined);
-  const found = isPromise(key) ? "a promise" : key instanceof Object ? "an object" : String(key);
+  const found = isPromise(unawaited(key))
+    ? "a promise"
+    : key instanceof Object
+      ? "an object"
+      : String(key);
   throw new LimitKeyError(src, `returned ${found} instead of a string or number`);
 }
 

@@ -1,4 +1,5 @@
 import type { ItemGroup, MachineLogic, Service } from "../charts/logic.ts";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import type { ChildOptions, Saga } from "./child-saga.ts";
@@ -187,7 +188,7 @@ export function mergeForEachLogic<Logic extends MachineLogic>(
 
 function selectItems(step: string, items: AnyForEachOptions["items"]): Service {
   return async ({ context }) => {
-    const selected: unknown = items({ context: context as never });
+    const selected: unknown = unawaited(items({ context: context as never }));
     if (Array.isArray(selected)) return selected as JsonValue;
     const message = `the items of step '${step}' must be an array, got ${kindOf(selected)}`;
     throw Object.assign(new TypeError(message), { code: "INVALID_ITEMS", outcomeUnknown: false });
@@ -197,7 +198,6 @@ function selectItems(step: string, items: AnyForEachOptions["items"]): Service {
 function kindOf(value: unknown): string {
   if (value === null || value === undefined) return String(value);
   if (!isPromise(value)) return typeof value === "object" ? "an object" : `a ${typeof value}`;
-  value.catch(() => undefined); // An unhandled rejection would crash the worker.
   return "a promise; load the items in an earlier step";
 }
 

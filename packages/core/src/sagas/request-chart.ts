@@ -1,5 +1,6 @@
 import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { resendLogic, resendTimer } from "./request-retry.ts";
@@ -125,7 +126,7 @@ export function requestLogic(stage: RequestStage): readonly MachineLogic[] {
 
 /** Check that a command's data is not a promise, which would be stored and sent as `{}`. */
 function commandData(step: string, data: unknown = {}): unknown {
-  if (isPromise(data)) throw new TypeError(`data of step '${step}' must be synchronous`);
+  if (isPromise(unawaited(data))) throw new TypeError(`data of step '${step}' must be synchronous`);
   return data;
 }
 

@@ -237,7 +237,7 @@ export interface Conditional<Input, Results, Holds> {
   readonly when?: OfContext<Input, Results, Holds>;
 }
 
-/** How long a saga sleeps. An invalid duration or date fails the step. */
+/** How long a saga sleeps. An invalid duration or date fails the step, unless the saga pauses on bugs. */
 export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> &
   (
     | {

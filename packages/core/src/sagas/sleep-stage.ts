@@ -1,6 +1,7 @@
 import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { engineNow } from "../kernel/engine-time.ts";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
@@ -8,7 +9,13 @@ import type { Targets } from "./saga-step.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
 import { optionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
-import { SLEEP_MAX_MS, type WakeTime, wakeTimeAfter, wakeTimeAt } from "./wake-time.ts";
+import {
+  INVALID_TIME,
+  SLEEP_MAX_MS,
+  type WakeTime,
+  wakeTimeAfter,
+  wakeTimeAt,
+} from "./wake-time.ts";
 
 /** A pause between two stages. It has no result and nothing to compensate. */
 export interface SleepStage {
@@ -36,11 +43,11 @@ function endOf(name: string, { durationMs, until }: SleepDeclaration): SleepStag
     throw new InvalidSagaError(`step '${name}' needs either durationMs or until`);
   if (until !== undefined) {
     checkFromContext(name, "until", until);
-    return (args) => wakeTimeAt(until(args), engineNow());
+    return (args) => wakeTimeAt(unawaited(until(args)), engineNow());
   }
   if (typeof durationMs === "function") {
     checkFromContext(name, "durationMs", durationMs);
-    return (args) => wakeTimeAfter(durationMs(args), engineNow());
+    return (args) => wakeTimeAfter(unawaited(durationMs(args)), engineNow());
   }
   if (typeof durationMs === "number" && durationMs >= 0 && durationMs <= SLEEP_MAX_MS)
     return Math.ceil(durationMs);
@@ -94,7 +101,7 @@ export function timerLogic(
       return { wakeAt: { ...context.wakeAt, [name]: new Date(time).toISOString() } };
     const message = `step '${name}' cannot ${kind}: ${time.problem}`;
     if (!canFail) throw new RangeError(message);
-    return { error: { step: name, reason: "error", type: "InvalidDate", message } };
+    return { error: { step: name, reason: "error", type: INVALID_TIME, message } };
   };
   // Compute the wake time here if none is stored, because an operator's migration into this state does not run its
   // entry action.

@@ -2,6 +2,7 @@ import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import { engineNow } from "../kernel/engine-time.ts";
+import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
@@ -81,7 +82,7 @@ function timeoutOf(name: string, timeoutMs: WaitDeclaration["timeoutMs"]): WaitS
     return timeoutMs;
   }
   checkFromContext(name, "timeoutMs", timeoutMs);
-  return (args) => wakeTimeAfter(timeoutMs(args), engineNow(), "timeoutMs");
+  return (args) => wakeTimeAfter(unawaited(timeoutMs(args)), engineNow(), "timeoutMs");
 }
 
 /** Build the chart state of a wait. */

@@ -8,6 +8,9 @@ const SECONDS = { min: 1e8, max: 1e11 };
 const ISO_DATE =
   /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/i;
 
+/** The `type` of the failure of a step whose time could not be computed. */
+export const INVALID_TIME = "InvalidDate";
+
 /** The end of a sleep in milliseconds since 1970, or the reason why it could not be computed. */
 export type WakeTime = number | { readonly problem: string };
 

@@ -2,7 +2,7 @@ import { SagascopeError } from "../kernel/errors.ts";
 import { ignoringRejections } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
+import { cloneJson, toStoredJson } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
 const ISSUES_MAX = 5;
@@ -66,7 +66,7 @@ export function parseWith(
   refuse: Refuse,
 ): JsonValue {
   const outcome = ignoringRejections(() => validate(schema, data, root));
-  if (outcome.issues === undefined) return toJsonValue(outcome.value);
+  if (outcome.issues === undefined) return toStoredJson(outcome.value, root);
   if (data === undefined) return parseWith(schema, {}, root, refuse);
   const [first = { message: "does not fit" }, ...others] = outcome.issues;
   const problems = [

@@ -113,7 +113,8 @@ function wakeTimeActions({ actions = {} }: MachineLogic, choices: GuardChoices, 
         choices.decide(name, `${step} has a valid date`, { fields: [], lasts: false })
       )
         return { wakeAt: { ...args.context.wakeAt, [step]: "2001-01-01T00:00:00.000Z" } };
-      return { error: { step, reason: "error", type: "InvalidDate", message: "no valid date" } };
+      // Not `INVALID_TIME`, which `pauseOn` turns into a dead letter: unknown data is no evidence of a bug.
+      return { error: { step, reason: "error", type: "UnknownDate", message: "no valid date" } };
     };
     return [[name, assign(change)] as const];
   });

@@ -1,5 +1,5 @@
 import { isBytes } from "../../kernel/realm.ts";
-import { toJsonValue } from "../../kernel/to-json-value.ts";
+import { toStoredJson } from "../../kernel/to-json-value.ts";
 import { MAX_DATA_DEPTH } from "../envelope.ts";
 
 export interface EncodedBody {
@@ -21,6 +21,6 @@ export function encodeBody(body: unknown): EncodedBody {
   if (typeof body === "string") {
     return { payload: Buffer.from(body, "utf8"), contentType: "text/plain; charset=utf-8" };
   }
-  const text = JSON.stringify(toJsonValue(body, MAX_DATA_DEPTH));
+  const text = JSON.stringify(toStoredJson(body, "message body", MAX_DATA_DEPTH));
   return { payload: Buffer.from(text, "utf8"), contentType: "application/json" };
 }

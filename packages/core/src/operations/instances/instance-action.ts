@@ -1,7 +1,7 @@
 import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../../envelope/envelope.ts";
 import { SagascopeError } from "../../kernel/errors.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
-import { toJsonValue } from "../../kernel/to-json-value.ts";
+import { toStoredJson } from "../../kernel/to-json-value.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import { OperationRefusedError } from "../errors.ts";
 
@@ -261,7 +261,7 @@ function readRevision(kind: string, field: string, value: unknown): number {
 
 function readJson(kind: string, field: string, value: unknown): JsonValue {
   try {
-    const json = toJsonValue(value, MAX_DATA_DEPTH);
+    const json = toStoredJson(value, "operator's request", MAX_DATA_DEPTH);
     if (Buffer.byteLength(JSON.stringify(json)) <= DEFAULT_MAX_BYTES) return json;
   } catch (error) {
     if (!(error instanceof SagascopeError)) throw error;

@@ -8,6 +8,7 @@ import { settleOnly } from "../../ports/step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { Plan } from "../plan.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
+import { answeredTimeoutsOf } from "../saga/answered-timeouts.ts";
 import {
   type DeliverySettlements,
   type DeliveryWork,
@@ -48,14 +49,15 @@ export function attemptsExhaustedPlan(handling: Handling): Plan {
 
 /** Hold, retry or dead-letter an envelope whose step or commit threw. */
 export function failedPlan(handling: Handling, error: unknown): Plan {
-  const { env, work, settlements } = handling;
-  const { delivery } = work;
+  const { env, work, settlements, runtime } = handling;
+  const { delivery, instance } = work;
   const settled = settleFailure(error, delivery.attempts, attemptsMaxOf(handling));
   if (settled.action === "hold") return { outcome: "held", why: "the store is unavailable" };
   const record = errorRecord(handling, error, settled.attempts);
   const errors = [...delivery.errors, record];
   if (settled.action !== "retry") {
-    return deadLetterPlan(handling, settled.reason, errors, settled.attempts);
+    const timeouts = runtime && instance && answeredTimeoutsOf(runtime, instance, error);
+    return deadLetterPlan(handling, settled.reason, errors, settled.attempts, timeouts);
   }
   const delayMs = env.retryDelayMs(settled.attempts);
   const again = settlements.retry(settled.attempts, delayMs, errors);
@@ -72,6 +74,7 @@ function deadLetterPlan(
   reason: DeadLetterReason,
   errors: readonly ErrorRecord[],
   attempts: number,
+  cancelledTimers: readonly string[] = [],
 ): Plan {
   const { delivery, instance } = work;
   const id = env.newId();
@@ -100,7 +103,10 @@ function deadLetterPlan(
     outcome: "dead_lettered",
     reason,
     error: errors.at(-1),
-    commit: settleOnly(laneOfDelivery(work), settlements.done, { deadLetters: [letter] }),
+    commit: settleOnly(laneOfDelivery(work), settlements.done, {
+      deadLetters: [letter],
+      cancelledTimers,
+    }),
   };
 }
 

@@ -1,11 +1,12 @@
 import type { StepResult } from "../../instances/step-result.ts";
+import { unawaited } from "../../kernel/ignoring-rejections.ts";
 import { isNonRetryable } from "../../kernel/retry-errors.ts";
 import { isProgrammingError } from "../../kernel/unknown-outcome.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
 import { pausesOnAnyError } from "../../sagas/error-policies.ts";
-import { ChildStartError, ItemsFailedError, KeyExpiredError } from "../errors.ts";
+import { bugOf, ChildStartError, ItemsFailedError, KeyExpiredError } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import { willRetry } from "./saga-events.ts";
 import { mustStop } from "./stop-steps.ts";
@@ -55,7 +56,9 @@ export function matchesPausePolicy(
   { ref, call }: EffectRecord,
   error: unknown,
 ): boolean {
-  if (call.pausesOnBugs && isProgrammingError(error)) return true;
+  const bug = bugOf(error);
+  if (call.pausesOnBugs && isProgrammingError(bug ?? error)) return true;
+  if (bug !== undefined && matchesDeclaredPause(runtime, groupRefOf(ref), bug)) return true;
   const isPreparationBug = error instanceof ChildStartError || error instanceof LimitKeyError;
   const needsAnswer = error instanceof KeyExpiredError && error.isOfRepair;
   return isPreparationBug || needsAnswer || matchesDeclaredPause(runtime, groupRefOf(ref), error);
@@ -71,7 +74,7 @@ export function matchesDeclaredPause(
   if (isAfterPivot && tolerate === undefined) return true;
   const { pauseOn, steps } = compiled.logic;
   try {
-    return Boolean(pauseOn?.(error) || steps?.[step]?.pauseOn?.(error));
+    return Boolean(unawaited(pauseOn?.(error) || steps?.[step]?.pauseOn?.(error)));
   } catch {
     return true; // Pause: a `pauseOn` that throws is itself a programming error.
   }

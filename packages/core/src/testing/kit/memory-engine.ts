@@ -6,6 +6,7 @@ import { snapshotContext } from "../../instances/context-diff.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { type Logger, silentLogger } from "../../kernel/logger.ts";
+import { consoleWarnings, VALUE_LOST } from "../../kernel/lost-values.ts";
 import {
   generateSealKey,
   parseSealKeys,
@@ -63,7 +64,7 @@ export interface MemoryEngineOptions {
   readonly concurrency?: number;
   /** Maximum envelopes handled in one run; default 1,000. */
   readonly deliveriesMax?: number;
-  /** Receives log lines. Default: no logging. */
+  /** Receives log lines. Default: only warnings of lost values are printed. */
   readonly logger?: Logger;
   /** Called before each write to the engine's own database. Throw to roll back that commit. */
   readonly onWrite?: () => void;
@@ -134,6 +135,13 @@ export interface MemoryEngine {
   request(request: MemoryRequest): string;
 }
 
+const DEFAULT_LOGGER: Logger = {
+  ...silentLogger,
+  warn(message, fields) {
+    if (fields?.code === VALUE_LOST) consoleWarnings.warn(message, fields);
+  },
+};
+
 type Unaddressed = "project" | "actor" | "target";
 
 /** An operator request without the fields that the engine fills in. */
@@ -155,7 +163,7 @@ export function createMemoryEngine(
   const { onWrite } = options;
   const database =
     options.database ?? createMemoryDatabase({ clock, ...(onWrite ? { onWrite } : {}) });
-  const { keys = parseSealKeys(`k1:${generateSealKey()}`), logger = silentLogger } = options;
+  const { keys = parseSealKeys(`k1:${generateSealKey()}`), logger = DEFAULT_LOGGER } = options;
   const worker = {
     project: project.name,
     workerId: options.workerId ?? "memory",

@@ -1,0 +1,90 @@
+// Warns of class instances whose data JSON does not keep. They are not refused, because a saga may never read them.
+
+import type { Logger } from "./logger.ts";
+import { isPlainPrototype } from "./realm.ts";
+
+/** The `code` field of the warning's log line. */
+export const VALUE_LOST = "VALUE_LOST";
+/** The most warnings that a log remembers. Beyond that, the oldest can be repeated. */
+export const LOSSES_MAX = 1_000;
+const MESSAGE =
+  "a class instance was stored as JSON without its private fields and getters; use plain data, or give the class a toJSON method";
+/** In a class's source: a private field that is not a method, also as TypeScript, Babel, SWC and esbuild compile it, or a built-in's. */
+const PRIVATE_STATE =
+  /this\.#[\w$]+(?![\w$(])|_classPrivateField(Set|Init)|_class_private_field_init|__privateGet|\[native code]/;
+
+/** The machine, and the step if it is known, whose code produced a value. */
+interface Owner {
+  readonly machineId?: string;
+  readonly step?: string;
+}
+
+/** @param place - the value that holds the instance, such as `result` */
+export type LossLog = (owner: Owner, place: string, className: string) => void;
+
+/** Logs once for each owner, place and class. */
+export function createLossLog(logger: Pick<Logger, "warn">): LossLog {
+  const logged = new Set<string>(); // oldest first
+  return ({ machineId, step }, place, className) => {
+    const key = [machineId, step, place, className].join("\0");
+    if (logged.has(key)) return;
+    const [oldest = key] = logged.add(key);
+    if (logged.size > LOSSES_MAX) logged.delete(oldest);
+    const owner = { ...(machineId && { machineId }), ...(step && { step }) };
+    logger.warn(MESSAGE, { code: VALUE_LOST, className, place, ...owner });
+  };
+}
+
+/** For code that has no logger. Not `process.emitWarning`, which edge runtimes lack. */
+export const consoleWarnings: Pick<Logger, "warn"> = {
+  warn: (message, fields) => console.warn(`sagascope: ${message} ${JSON.stringify(fields)}`),
+};
+
+let current: { readonly log: LossLog | undefined; readonly owner: Owner } = {
+  log: createLossLog(consoleWarnings),
+  owner: {},
+};
+
+/** Run synchronous code, and send its warnings to `log` instead of the console. Without a log, they are dropped. */
+export function loggingLosses<Result>(
+  log: LossLog | undefined,
+  owner: Owner,
+  run: () => Result,
+): Result {
+  const outer = current;
+  current = { log, owner };
+  try {
+    return run();
+  } finally {
+    current = outer;
+  }
+}
+
+/** Warn if an object has data besides its own properties. Only its class is inspected, so no getter runs. */
+export function warnIfLossy(value: object, place: string): void {
+  const { log, owner } = current;
+  const prototype: object | null = Object.getPrototypeOf(value);
+  if (log !== undefined && hidesData(prototype))
+    log(owner, place, String(prototype?.constructor?.name || "anonymous"));
+}
+
+const verdicts = new WeakMap<object, boolean>();
+
+function hidesData(prototype: object | null): boolean {
+  if (prototype === null) return false;
+  const verdict =
+    verdicts.get(prototype) ??
+    (!isPlainPrototype(prototype) &&
+      (declaresHiddenData(prototype) || hidesData(Object.getPrototypeOf(prototype))));
+  verdicts.set(prototype, verdict);
+  return verdict;
+}
+
+function declaresHiddenData(prototype: object): boolean {
+  return Object.entries(Object.getOwnPropertyDescriptors(prototype)).some(
+    ([key, { get, value }]) =>
+      key === "constructor" && typeof value === "function"
+        ? PRIVATE_STATE.test(Function.prototype.toString.call(value))
+        : get !== undefined,
+  );
+}
