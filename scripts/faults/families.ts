@@ -10,7 +10,8 @@ import type { Deployment } from "./deployment.ts";
 import { awaitProgress } from "./progress.ts";
 
 const TURNS: readonly Turn[] = ["any", "two", "two"];
-const OPEN_COMMANDS = "SELECT kind FROM sagascope.operator_command WHERE finished_at IS NULL";
+const OPEN_COMMANDS =
+  "SELECT kind, dry_run FROM sagascope.operator_command WHERE finished_at IS NULL";
 
 /** Let operators act on the families while commands wait in queues, settle them by the advice, and return the violations. */
 export async function checkFamilies(
@@ -25,9 +26,12 @@ export async function checkFamilies(
     world,
     taken: [],
     runCommands: () =>
-      awaitProgress(deployment, async () =>
-        (await deployment.pool.query(OPEN_COMMANDS)).rows.map(({ kind }) => `a ${kind} command`),
-      ),
+      awaitProgress(deployment, async () => {
+        const { rows } = await deployment.pool.query(OPEN_COMMANDS);
+        // A repair that runs a child again stays open until the child has ended, so the child's requests need their replies.
+        if (rows.some(({ dry_run }) => !dry_run)) await sendReplies();
+        return rows.map(({ kind }) => `a ${kind} command`);
+      }),
     // A worker takes the command within milliseconds, so this is the moment of the repair.
     beforeCommit: (_, meanwhile) =>
       meanwhile()
