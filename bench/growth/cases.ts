@@ -158,6 +158,25 @@ export const CASES: readonly Case[] = [
     ],
   },
   {
+    name: "large-starts",
+    size: 300,
+    unit: "starts of 900 kB",
+    workRatio: 10,
+    heapMb: 512,
+    runs: [
+      {
+        name: "all wait at once",
+        prepare: async (engine, size) => {
+          // The euro sign makes V8 store the text with two bytes per character.
+          const lines = "Price: 5 €. ".padEnd(900_000, "Terms of sale. ");
+          for (let n = 0; n < size; n += 1)
+            await publish(engine, "large-start", 1, () => `order-${n}`, { lines });
+        },
+        work: (engine, size) => commit(engine, 2 * size),
+      },
+    ],
+  },
+  {
     name: "slow-services",
     size: 2_000,
     unit: "sagas",

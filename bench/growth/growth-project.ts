@@ -78,6 +78,11 @@ const large = sagaBuilder("large", { startEvent: "GO" })
   .sleep("review", { durationMs: 86_400_000 })
   .machine();
 
+/** A saga whose input is large. */
+const largeStart = sagaBuilder("large-start", { startEvent: "GO" })
+  .step("file", { invoke: () => setTimeout(SERVICE_MS, "ok") })
+  .machine();
+
 const actors = { item: fromPromise(async ({ input }) => input) };
 
 const timedCall = (target: string) =>
@@ -131,6 +136,7 @@ export function growthProject(receiptTtlMs?: number): Project {
     saga("quick", async () => "ok"),
     saga("slow", () => setTimeout(SERVICE_MS, "ok")),
     large,
+    largeStart,
     fromXState(timed),
     fromXState(fanOut),
   ];

@@ -87,6 +87,8 @@ export async function createDeployment(
       const embeds = !applications.get(deployment.version)?.isRunning();
       const env = {
         ...settings,
+        // So that every event is loaded separately. An application would hand over no start with so little memory.
+        ...(!embeds && { SAGASCOPE_IN_FLIGHT_MB: "2" }),
         TEST_FAULT_PROJECT: JSON.stringify({
           seed,
           faults,

@@ -86,6 +86,7 @@ const schema = z.object({
   SAGASCOPE_BATCHES_MAX: optionalCount(1, 6),
   /** The memory for a worker's cached instances, in megabytes. */
   SAGASCOPE_CACHE_MB: optionalCount(1, 65_536),
+  SAGASCOPE_IN_FLIGHT_MB: optionalCount(1, 65_536),
   /** Fallback polling interval for work that arrived without a notification. */
   SAGASCOPE_SWEEP_MS: optionalCount(10, 60_000),
   /** How long a stopping worker may take to finish its in-flight work. Unfinished work is released. */
@@ -161,6 +162,7 @@ export interface WorkerPace {
   readonly batchMax?: number;
   readonly batchesMax?: number;
   readonly cacheMb?: number;
+  readonly inFlightMb?: number;
   readonly sweepMs?: number;
   readonly stopMs?: number;
 }
@@ -216,6 +218,7 @@ export function parseEnv(
       batchMax: data.SAGASCOPE_BATCH_MAX,
       batchesMax: data.SAGASCOPE_BATCHES_MAX,
       cacheMb: data.SAGASCOPE_CACHE_MB,
+      inFlightMb: data.SAGASCOPE_IN_FLIGHT_MB,
       sweepMs: data.SAGASCOPE_SWEEP_MS,
       stopMs: data.SAGASCOPE_STOP_MS,
     }),

@@ -61,7 +61,7 @@ it("sagas that together exceed a worker's memory wake in small batches, and each
 
   await rows("UPDATE sagascope.timer SET due_at = now()");
   await start(limits);
-  // The budget does not limit the calls that run at once.
+  // The cache's budget does not limit the calls that run at once.
   await expect.poll(() => filed, PATIENT).toHaveLength(subjects.length);
   const batches = await rows(`
     SELECT count(*)::int AS size FROM sagascope.history WHERE states = '{steps.file}'

@@ -1,3 +1,5 @@
+import { defaultInFlightBytes, readBytesOf } from "../kernel/in-flight-bytes.ts";
+
 /** The dispatcher's buffer, batch and concurrency limits. */
 export interface DispatcherLimits {
   /** Maximum buffered deliveries. The same limit applies separately to due timers. */
@@ -15,7 +17,7 @@ export interface DispatcherLimits {
   readonly besideMin: number;
   /** Fallback polling interval for work without a notification: late-committing rows, timers and lost notifications. */
   readonly sweepMs: number;
-  /** The memory for cached instances. What a batch loads, and the backlog of service calls, are limited in proportion. */
+  /** The memory for cached instances. What a batch loads is limited in proportion. */
   readonly cacheBytesMax: number;
   /** The memory for buffered events, running calls and their results. Default: half of the heap's limit. */
   readonly inFlightBytesMax?: number;
@@ -48,7 +50,16 @@ export function nextBatchSize(
 /** Maximum relay results per transaction. It can be high because one statement usually settles them all. */
 export const RELAY_RESULTS_MAX = 1_000;
 
-/** The JSON size of the instances that one batch may load. Planning and writing make several copies of each. */
-export function loadBytesMaxOf({ cacheBytesMax }: DispatcherLimits): number {
-  return Math.ceil(cacheBytesMax / 8);
+/** The limits of a worker, with a default for each one that is not given. */
+export function withDefaultLimits(given?: Partial<DispatcherLimits>): Required<DispatcherLimits> {
+  const inFlightBytesMax = given?.inFlightBytesMax ?? defaultInFlightBytes();
+  return { ...DEFAULT_LIMITS, ...given, inFlightBytesMax };
+}
+
+/**
+ * The JSON size of the instances that one batch may load, and of the results that it may commit. Planning and writing
+ * make several copies of each.
+ */
+export function loadBytesMaxOf({ cacheBytesMax, inFlightBytesMax }: DispatcherLimits): number {
+  return Math.min(Math.ceil(cacheBytesMax / 8), readBytesOf(inFlightBytesMax));
 }

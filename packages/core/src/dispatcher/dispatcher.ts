@@ -20,6 +20,7 @@ import { createHandedStarts } from "./handed-starts.ts";
 import { createDeliveryClaim } from "./lanes/delivery-claim.ts";
 import { createLaneReader } from "./lanes/lane-reader.ts";
 import { createLanes } from "./lanes/lanes.ts";
+import { createLargeEvents } from "./lanes/large-events.ts";
 import { createReadScheduler } from "./lanes/read-scheduler.ts";
 import { createRedeliveryWatch } from "./lanes/redelivery-watch.ts";
 import { shardChangeOf } from "./lanes/shard-change.ts";
@@ -81,12 +82,24 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   let isStopped = true;
   let isClosed = false;
 
+  const largeEvents = createLargeEvents({
+    store,
+    lanes,
+    inFlightBytes: limits.inFlightBytesMax,
+    heldMax: limits.heldMax,
+    nowMs,
+    areCallsBehind: () => effects?.isBehind() === true,
+  });
+  const { envelopeBytesMax } = largeEvents;
+
   const isQuiet = (): boolean =>
     batches.inFlight() + runner.backgroundTasks() + offers.inFlight() + relayResults.length === 0;
 
   const pumpNow = (): void => {
     if (isClosed) return;
     if (!suspects.isAlone() && outage.isOver()) batches.startDue();
+    if (!isStopped && outage.isOver())
+      largeEvents.load()?.then(pump, (error) => failed("deliveries could not be read", error));
     scheduleDue();
     conditions.check();
   };
@@ -116,6 +129,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     lanes,
     cache,
     redeliveries,
+    envelopeBytesMax,
     findFence(subject) {
       // A start must not overtake the backlog of other subjects, or that backlog might never be processed.
       const isBehind = batches.dueCount() >= limits.batchMax;
@@ -159,7 +173,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     lanes,
     claim,
     cache,
-    limits,
+    limits: { ...limits, envelopeBytesMax },
     nowMs,
     onRead: () => (isQuiet() ? pumpNow() : pump()), // an idle worker has nothing to batch with, so it starts immediately
     onOutage: (error) => failed("deliveries could not be read", error),
@@ -246,7 +260,8 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     },
     counts: () => ({ held: lanes.heldDeliveries(), busy: lanes.busyLanes() }),
     progress() {
-      const due = relayResults.length + lanes.dueLaneCount(nowMs());
+      const due =
+        relayResults.length + Math.max(0, lanes.dueLaneCount(nowMs()) - largeEvents.pausedCount());
       const isIsolating = suspects.isAlone() || suspects.isResting() || offers.inFlight() > 0;
       return {
         settledCount: runner.settledCount(),

@@ -6,6 +6,8 @@ import type { EffectRecord } from "../ports/records.ts";
 export interface EffectCalls {
   /** Run calls whose lease this worker holds. */
   start(effects: readonly EffectRecord[]): void;
+  /** Whether calls have used up their memory, so that further calls would have to wait. */
+  isBehind(): boolean;
   /** Report a step that this worker committed, before its calls are started. */
   noteStep(instance: InstanceKey, revision: number): void;
   /** Abort these calls if they are still running, because the states that invoked them were exited. */

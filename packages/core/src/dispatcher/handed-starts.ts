@@ -36,6 +36,8 @@ export function createHandedStarts(deps: {
   readonly lanes: Pick<Lanes, "reserve" | "finish">;
   readonly cache: Pick<InstanceCache, "learn" | "drop">;
   readonly redeliveries: Pick<RedeliveryWatch, "areExpected">;
+  /** A larger start is declined, so that it waits for memory in the store. */
+  readonly envelopeBytesMax?: number | undefined;
   /** The lease of the subject's shard, or undefined if this worker cannot take its start now. */
   readonly findFence: (subject: string) => ShardFence | undefined;
   readonly onAdded: () => void;
@@ -76,6 +78,7 @@ export function createHandedStarts(deps: {
         errors: [],
         dueInMs: 0,
       };
+      if (delivery.envelope.length > (deps.envelopeBytesMax ?? Infinity)) return DECLINED;
       if (waiting.length === 0) timer = setTimeout(declineWaiting, WAIT_MS);
       return new Promise((answer) => {
         waiting.push({ work: { kind: "delivery", delivery }, answer });

@@ -17,31 +17,37 @@ export interface CallBacklog {
    * Whether to release this call to the store instead of holding it in memory.
    *
    * @param waiting - the number of calls already waiting in memory
-   * @param fitting - how many may wait before they take too much memory
+   * @param isFull - whether those calls have used up their memory
    */
-  overflows(effect: EffectRecord, waiting: number, fitting: number): boolean;
+  overflows(effect: EffectRecord, waiting: number, isFull: boolean): boolean;
   /**
    * Record that calls were released or a claim finished. `hasMore` is false if the claim found fewer than it asked for.
    */
   note(hasMore: boolean): void;
   /** Whether a free slot should trigger a claim immediately. */
   hasMore(): boolean;
+  /** Whether calls that were released for lack of memory may still be in the store. */
+  lacksMemory(): boolean;
 }
 
 export function createCallBacklog(): CallBacklog {
   let isOverflowing = false;
   let hasMore = false;
+  let lacksMemory = false;
   return {
-    overflows(effect, waiting, fitting) {
-      if (!isOverflowing && waiting < Math.min(WAITING_MAX, fitting)) return false;
+    overflows(effect, waiting, isFull) {
+      if (!isOverflowing && !isFull && waiting < WAITING_MAX) return false;
       isOverflowing = true;
+      lacksMemory ||= isFull;
       return canWaitInStore(effect);
     },
     note(more) {
       hasMore = more;
       isOverflowing &&= more;
+      lacksMemory &&= more;
     },
     hasMore: () => hasMore,
+    lacksMemory: () => lacksMemory,
   };
 }
 

@@ -11,6 +11,7 @@ export async function claimLimitedFrom(
   service: ServiceLimit,
   limit: number,
   onNext?: (delayMs: number) => void,
+  bytesMax?: number,
 ): Promise<readonly EffectRecord[]> {
   const name = `service "${service.src}" of "${service.machineId}"`;
   if ((service.rate ?? service.perKey) !== undefined && store.reportPermits === undefined)
@@ -21,5 +22,5 @@ export async function claimLimitedFrom(
     throw new Error(
       `${name} has a concurrency limit, but the effect store has no claimLimited method`,
     );
-  return store.claimLimited(service, limit, onNext);
+  return store.claimLimited(service, limit, onNext, bytesMax);
 }

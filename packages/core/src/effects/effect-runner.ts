@@ -1,6 +1,7 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { EffectCalls } from "../dispatcher/effect-calls.ts";
 import { systemTimers } from "../kernel/clock.ts";
+import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import { sleep } from "../kernel/wait.ts";
 import { effectError } from "../planner/effect-error.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -19,15 +20,18 @@ import { isPoisonCall, policyOf, runCall, unknownVersionOf } from "./run-call.ts
 import type { EffectRunnerDependencies } from "./runner-dependencies.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
+import { createWaitingCalls } from "./waiting-calls.ts";
 
 /** Runs service calls outside any transaction, each under its lease, and passes their results to the lanes. */
 export interface EffectRunner extends EffectCalls {
   /** Whether a suspected poison call is running or about to run, in which case no other work may start. */
   isAlone(): boolean;
-  /** The number of free call slots. */
+  /** The number of free call slots; none while calls have used up their memory. */
   room(): number;
+  /** The number of calls that run or wait for a slot. */
+  activeCount(): number;
   /**
-   * Record that a claim of calls finished. If it returned as many calls as requested (`wasFull`), the next claim should
+   * Record that a claim of calls finished. If it reached one of its limits (`wasFull`), the next claim should
    * follow as soon as a slot is free.
    */
   noteClaim(wasFull: boolean): void;
@@ -69,8 +73,8 @@ interface Running {
 }
 
 export function createEffectRunner(given: EffectRunnerDependencies): EffectRunner {
-  const { bytesMax = Number.POSITIVE_INFINITY, heldEffectIds = () => [] } = given;
-  const memory = createCallMemory(bytesMax, heldEffectIds);
+  const { inFlightBytes = Number.POSITIVE_INFINITY, heldEffectIds = () => [] } = given;
+  const memory = createCallMemory(inFlightBytes, heldEffectIds, () => performance.now());
   const deps: EffectRunnerDependencies = {
     ...given,
     onResult(effect, outcome) {
@@ -79,7 +83,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     },
   };
   const running = new Map<string, Running>();
-  const waiting: EffectRecord[] = [];
+  const waiting = createWaitingCalls();
   const released = new Set<Promise<void>>();
   const backlog = createCallBacklog();
   const overflowing = new Set<string>(); // ids being released to the store
@@ -114,7 +118,15 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   const freeSlots = (): number =>
     Math.max(0, (memory.isFull() ? 1 : deps.concurrency) - running.size);
 
-  const room = (): number => Math.max(0, Math.min(freeSlots(), memory.callsMax()) - waiting.length);
+  const isWaitingFull = (): boolean => waiting.bytes() >= memory.waitingBytesMax;
+
+  /** Suspects take no slot, but a worker that has died may have left more of them than fit into this one. */
+  const areSuspectsFull = (): boolean =>
+    suspects.waiting().reduce((sum, { call }) => sum + estimateBytes(call), 0) >=
+    2 * memory.waitingBytesMax;
+
+  const room = (): number =>
+    isWaitingFull() || areSuspectsFull() ? 0 : Math.max(0, freeSlots() - waiting.count());
 
   const askForBacklog = (): void => {
     if (backlog.hasMore() && !stopping && room() > 0 && !memory.isFull()) deps.onBacklog?.();
@@ -152,11 +164,10 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
 
   const enqueue = (effects: readonly EffectRecord[]): void => {
     const excess: EffectRecord[] = [];
-    memory.noteCalls(effects);
-    const fitting = freeSlots() + memory.callsMax();
     for (const effect of effects) {
+      if (isWaitingFull()) pump();
       const isExcess =
-        deps.onBacklog !== undefined && backlog.overflows(effect, waiting.length, fitting);
+        deps.onBacklog !== undefined && backlog.overflows(effect, waiting.count(), isWaitingFull());
       (isExcess ? excess : waiting).push(effect);
     }
     for (const { id } of excess) overflowing.add(id);
@@ -167,7 +178,8 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     });
   };
 
-  const launch = (effect: EffectRecord): Promise<void> => {
+  const launch = (effect: EffectRecord, bytes = 0): Promise<void> => {
+    const freeMemory = memory.begin(effect, bytes);
     const controller = new CallControl();
     const ended = runCall(callDeps, effect, controller)
       .catch((error) =>
@@ -175,6 +187,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
       )
       .then(() => {
         if (running.get(effect.id)?.controller === controller) running.delete(effect.id);
+        freeMemory();
         mailboxes.noteReturn(effect);
         pump();
         askForBacklog();
@@ -186,8 +199,9 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   };
 
   const pump = (): void => {
-    while (!stopping && !suspects.isAlone() && waiting.length > 0 && freeSlots() > 0) {
-      void launch(waiting.shift() as EffectRecord);
+    while (!stopping && !suspects.isAlone() && waiting.count() > 0 && freeSlots() > 0) {
+      const next = waiting.shift();
+      if (next !== undefined) void launch(next.effect, next.bytes);
     }
   };
 
@@ -210,12 +224,12 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   });
 
   const forget = (isMeant: (effect: EffectRecord) => boolean): void => {
-    waiting.splice(0, waiting.length, ...waiting.filter((effect) => !isMeant(effect)));
+    waiting.remove(isMeant);
     suspects.remove(isMeant);
     mailboxes.remove(isMeant);
   };
 
-  const queued = (): readonly EffectRecord[] => [...waiting, ...suspects.waiting()];
+  const queued = (): readonly EffectRecord[] => [...waiting.effects(), ...suspects.waiting()];
 
   const runnerIds = (): readonly string[] => [
     ...running.keys(),
@@ -283,6 +297,9 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     isAlone: suspects.isAlone,
 
     room,
+    activeCount: () => running.size + waiting.count(),
+    isBehind: () =>
+      backlog.lacksMemory() || isWaitingFull() || (running.size > 0 && memory.isFull()),
     noteClaim: backlog.note,
     reportLimited: admission.report,
 
@@ -291,7 +308,11 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     async renew(alsoIds) {
       await admission.report({ renew: true });
       const asked = [...running.values()];
-      const others = new Set([...waiting, ...callbacks.effects(), ...mailboxes.waiting()]);
+      const others = new Set([
+        ...waiting.effects(),
+        ...callbacks.effects(),
+        ...mailboxes.waiting(),
+      ]);
       const ids = [...heldIds(), ...alsoIds];
       mailboxes.prune(ids);
       if (ids.length === 0) return;
@@ -321,7 +342,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     async stop(deadlineMs) {
       stopping = true;
       release([
-        ...waiting.splice(0),
+        ...waiting.remove(() => true),
         ...suspects.remove(() => true),
         ...mailboxes.remove(() => true),
         ...callbacks.stop(() => true),

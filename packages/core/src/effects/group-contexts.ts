@@ -1,3 +1,4 @@
+import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 
@@ -15,28 +16,50 @@ export interface GroupContext {
   readonly forMasking: JsonObject;
 }
 
-/** Caches the contexts of recently used groups, so that a worker reads each once rather than once per item. */
-export function createGroupContexts(read: (groupId: string) => Promise<JsonObject | undefined>) {
-  const contexts = new Map<string, Promise<GroupContext>>();
+interface Entry {
+  readonly context: Promise<GroupContext>;
+  /** Zero until the context has been read. */
+  bytes: number;
+}
+
+/**
+ * Caches the contexts of recently used groups, so that a worker reads each once rather than once per item.
+ *
+ * @param bytesMax - the memory that they may take together. The most recent one is kept whatever its size.
+ */
+export function createGroupContexts(
+  read: (groupId: string) => Promise<JsonObject | undefined>,
+  bytesMax: number,
+) {
+  const entries = new Map<string, Entry>();
+  const evict = (): void => {
+    let total = [...entries.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+    for (const [groupId, { bytes }] of entries) {
+      if (entries.size === 1 || (entries.size <= GROUPS_MAX && total <= bytesMax)) return;
+      entries.delete(groupId);
+      total -= bytes;
+    }
+  };
   const load = async (groupId: string): Promise<GroupContext> => {
     try {
       const whole = toJsonValue((await read(groupId)) ?? {}) as JsonObject;
+      const entry = entries.get(groupId);
+      if (entry !== undefined) entry.bytes = estimateBytes(whole);
+      evict();
       return { whole, forMasking: withoutLargeParts(whole) as JsonObject };
     } catch (error) {
-      contexts.delete(groupId);
+      entries.delete(groupId);
       throw error;
     }
   };
   return {
     get(groupId: string): Promise<GroupContext> {
-      const context = contexts.get(groupId) ?? load(groupId);
-      contexts.delete(groupId);
-      contexts.set(groupId, context);
-      const [oldest = groupId] = contexts.keys();
-      if (contexts.size > GROUPS_MAX) contexts.delete(oldest);
-      return context;
+      const entry = entries.get(groupId) ?? { context: load(groupId), bytes: 0 };
+      entries.delete(groupId);
+      entries.set(groupId, entry);
+      return entry.context;
     },
-    delete: (groupId: string): void => void contexts.delete(groupId),
+    delete: (groupId: string): void => void entries.delete(groupId),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { ItemGroup } from "../charts/logic.ts";
 import { remainingOf } from "../dispatcher/batches/undone-step.ts";
+import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { ItemsFailedError } from "../planner/errors.ts";
 import type { MachineRuntime } from "../planner/machines/machine-runtime.ts";
@@ -11,6 +12,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import {
   countOfItems,
   groupKeyOf,
+  type ItemOfGroup,
   type ItemRecord,
   itemKeyOf,
   itemRef,
@@ -27,6 +29,7 @@ import {
 import { callLabel } from "../sagas/call-labels.ts";
 import type { ModelStep } from "../sagas/saga-model.ts";
 import { failuresMaxOf, type ItemOutcome } from "../sagas/tolerance.ts";
+import { TRACKED_BYTES_MIN } from "./call-memory.ts";
 
 /** Maximum failed items named in their group's error. */
 const NAMED_MAX = 10;
@@ -132,7 +135,9 @@ export function planGroupStart(
   const { id: groupId, token, machineId, subject, revision } = group;
   const tolerate = runtime.saga?.calls.get(group.ref)?.tolerate;
   const failuresMax = tolerate && failuresMaxOf(tolerate, items.length + succeeded);
-  const effects = items.map((item) => itemWrite(runtime, group, src, item, failuresMax));
+  const contextBytes = estimateBytes(group.call.context);
+  const shared = { failuresMax, ...(contextBytes >= TRACKED_BYTES_MIN && { contextBytes }) };
+  const effects = items.map((item) => itemWrite(runtime, group, src, item, shared));
   const open = Math.min(concurrency, items.length);
   const progress = { total: items.length + succeeded, succeeded, failed: 0, open };
   const waiting = effects.slice(open).map(({ ref }) => ref);
@@ -155,7 +160,7 @@ function itemWrite(
   }: EffectRecord,
   src: string,
   { index, item, result, stepIdempotencyKey, reusedKey, isRepeated }: PlannedItem,
-  failuresMax: number | undefined,
+  shared: Pick<ItemOfGroup, "failuresMax" | "contextBytes">,
 ): EffectWrite {
   // A limit's key may come from the context, so it is computed before the context is removed.
   const write = withQueue(runtime, subject, {
@@ -171,7 +176,7 @@ function itemWrite(
         groupId,
         index,
         result,
-        failuresMax,
+        ...shared,
         ...(reusedKey && { groupKey: idempotencyKey }),
       },
       ...childFieldOf(runtime, src),

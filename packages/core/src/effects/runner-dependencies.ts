@@ -33,8 +33,8 @@ export interface EffectRunnerDependencies {
   readonly findOpenCalls: MailboxDependencies["findOpenCalls"];
   readonly logger: Logger;
   readonly concurrency: number;
-  /** The memory for calls that wait for a slot or a commit; see `CallMemory`. Unlimited if absent. */
-  readonly bytesMax?: number;
+  /** The worker's memory for work in flight; see `CallMemory`. Unlimited if absent. */
+  readonly inFlightBytes?: number | undefined;
   /** The calls whose results are not committed yet. */
   readonly heldEffectIds?: () => readonly string[];
   /** Receives a call's final result, to be added to the instance's lane. */

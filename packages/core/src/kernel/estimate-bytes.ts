@@ -15,7 +15,8 @@ export function estimateBytes(value: unknown): number {
   return BYTES_PER_CHARACTER * estimateLength(value);
 }
 
-function estimateLength(value: unknown): number {
+/** Roughly the length of a value's JSON. */
+export function estimateLength(value: unknown): number {
   if (typeof value === "string") return VALUE_LENGTH + value.length;
   if (typeof value !== "object" || value === null) return VALUE_LENGTH;
   const known = cachedTexts.get(value)?.length ?? wideLengths.get(value);

@@ -76,6 +76,8 @@ export interface DeliveryRequest {
    * immediately.
    */
   readonly claimWith?: readonly string[];
+  /** Larger envelopes are left to {@link LaneStore.readEnvelopes}. Set only if the store has that method. */
+  readonly envelopeBytesMax?: number | undefined;
 }
 
 /** Selects either only the named lanes, or all lanes except those. */
@@ -95,6 +97,16 @@ export interface LaneStore {
    * crash may be attributed to.
    */
   readDeliveries(request: DeliveryRequest): Promise<readonly DeliveryRecord[]>;
+
+  /**
+   * The envelopes of the first of these deliveries, in the same order, up to and including the one that reaches
+   * `bytesMax`. An entry is undefined if its delivery no longer exists. Without this method, a worker limits its
+   * buffered deliveries only in number.
+   */
+  readEnvelopes?(
+    ids: readonly string[],
+    bytesMax: number,
+  ): Promise<readonly (string | undefined)[]>;
 
   /** Record which deliveries this worker may be handling, replacing its previous claim. */
   holdDeliveries(ids: readonly string[], alone: boolean): Promise<void>;
@@ -200,11 +212,13 @@ export interface EffectStore extends Partial<ItemStore> {
    * counts as a crash, and its unfinished attempt counts only if the call ran in isolation.
    *
    * @param except - services whose queues are left to `claimLimited`
+   * @param bytesMax - once the JSON of the claimed calls reaches this size, the store may claim no more
    */
   claimEffects(
     shards: readonly number[],
     limit: number,
     except?: readonly ServiceLimit[],
+    bytesMax?: number,
   ): Promise<readonly EffectRecord[]>;
   /**
    * Like `claimEffects`, but for the queues of one service, within its limits and atomically across workers. It takes
@@ -217,6 +231,7 @@ export interface EffectStore extends Partial<ItemStore> {
     service: ServiceLimit,
     limit: number,
     onNext?: (delayMs: number) => void,
+    bytesMax?: number,
   ): Promise<readonly EffectRecord[]>;
   /** Whether calls of a limited service are due and not leased. Without this method, a scheduled run does not wait for them. */
   hasQueuedCalls?(service: ServiceLimit): Promise<boolean>;

@@ -17,6 +17,8 @@ export interface ItemOfGroup {
   readonly groupKey?: string;
   /** How many of the group's items may fail before it stops; default 0. */
   readonly failuresMax?: number;
+  /** The memory that the group's context takes while any of its items runs. Set only if the context is large. */
+  readonly contextBytes?: number;
   /** For a compensation: what the item's call returned. */
   readonly result?: JsonValue;
   /** Whether the group had stopped when this attempt began. Not stored. */

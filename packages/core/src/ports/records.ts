@@ -37,6 +37,8 @@ export interface DeliveryRecord {
   readonly topic: string;
   /** The envelope as it was sent. */
   readonly envelope: string;
+  /** Set if the read left the envelope out because of its size. `envelope` is then empty until it has been loaded. */
+  readonly isLarge?: boolean;
   /** Set for a start that a client in this process handed over. Neither its event nor its delivery has a row. */
   readonly unstored?: Envelope;
   /** The event's sequence number in the store. Unlike the envelope's id, it is unique. */

@@ -1,6 +1,8 @@
 import { createEffectRunner, type EffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
 import type { EffectRunnerDependencies } from "../effects/runner-dependencies.ts";
+import { estimateBytes } from "../kernel/estimate-bytes.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Work } from "../planner/work/work.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import { divideLimit, findIndivisible } from "../projects/divide-limits.ts";
@@ -20,7 +22,7 @@ const LOST_CALL_SEARCH_DELAY_MS = 500;
 interface Scheduler
   extends Pick<
     EffectRunnerDependencies,
-    "concurrency" | "bytesMax" | "onParked" | "onSuspect" | "onBacklog" | "onEnded"
+    "concurrency" | "inFlightBytes" | "onParked" | "onSuspect" | "onBacklog" | "onEnded"
   > {
   /** Whether a clock from the options is corrected to the store's. The system clock always is. */
   readonly followsStoreClock: boolean;
@@ -83,12 +85,15 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
     }),
   );
 
+  const bytesMax = readBytesOf(calls.inFlightBytes);
   const claimStored = async (shards: readonly number[]): Promise<number> => {
-    const admitted = await claimLimitedCalls(stores.effects, effects, limits, claimIn);
+    const admitted = await claimLimitedCalls(stores.effects, effects, limits, claimIn, bytesMax);
     const room = effects.room();
     if (room === 0) return admitted;
-    const claimed = await stores.effects.claimEffects(shards, room, limits);
-    effects.noteClaim(claimed.length === room);
+    const claimed = await stores.effects.claimEffects(shards, room, limits, bytesMax);
+    effects.noteClaim(
+      claimed.length === room || estimateBytes(claimed.map(({ call }) => call)) >= bytesMax,
+    );
     effects.start(claimed);
     return admitted + claimed.length;
   };

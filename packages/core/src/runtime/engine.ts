@@ -1,7 +1,7 @@
 import type { InputReport } from "../dead-letters/input-report.ts";
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { createDispatcher, type Dispatcher } from "../dispatcher/dispatcher.ts";
-import { DEFAULT_LIMITS, type DispatcherLimits } from "../dispatcher/dispatcher-limits.ts";
+import { type DispatcherLimits, withDefaultLimits } from "../dispatcher/dispatcher-limits.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { every, type PeriodicTask } from "../kernel/every.ts";
@@ -128,7 +128,7 @@ export function createEngineWith(
 ): MonitoredEngine {
   const { logger, stallMs = DEFAULT_STALL_MS } = options;
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
-  const dispatcherLimits = { ...DEFAULT_LIMITS, ...options.limits };
+  const dispatcherLimits = withDefaultLimits(options.limits);
   const feeds = createEngineFeeds(options);
   const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
   const registration = createRegistration(options.stores.workers, options);
@@ -141,7 +141,7 @@ export function createEngineWith(
     {
       followsStoreClock: true,
       concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,
-      bytesMax: dispatcherLimits.cacheBytesMax,
+      inFlightBytes: dispatcherLimits.inFlightBytesMax,
       add: (work) => dispatcher.add(work),
       heldEffectIds: () => dispatcher.heldEffectIds(),
       claimIn: (delayMs) => claims.runIn(delayMs),
@@ -198,6 +198,7 @@ export function createEngineWith(
     clock: env.clock,
     keys: options.keys,
     sources: parts.sources,
+    limits: options.limits,
     reportMs: 2 * timings.balanceMs,
   });
   const progress = watchProgress({

@@ -15,12 +15,13 @@ export async function claimLimitedCalls(
   effects: Pick<EffectRunner, "room" | "start" | "reportLimited">,
   limits: readonly ServiceLimit[],
   onNext?: (delayMs: number) => void,
+  bytesMax?: number,
 ): Promise<number> {
   if (limits.length > 0) await effects.reportLimited();
   let started = 0;
   for (const limit of limits) {
     const room = effects.room();
-    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room, onNext);
+    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room, onNext, bytesMax);
     effects.start(claimed);
     started += claimed.length;
   }

@@ -31,6 +31,7 @@ export function createRoundBuffer(
   lanes: Lanes,
   nowMs: () => number,
   heldMax: number,
+  envelopeBytesMax: number | undefined,
 ): RoundBuffer {
   let shards: readonly ShardFence[] = [];
   let lastId = 0n; // the highest delivery id when the run began
@@ -44,6 +45,7 @@ export function createRoundBuffer(
       shards,
       exceptIds: lanes.heldDeliveryIds(),
       limit,
+      envelopeBytesMax,
       lanes: only ? { kind: "only", names: only } : { kind: "except", names: lanes.withBacklog() },
     });
     const deliveries = only ? read.filter(({ id }) => BigInt(id) <= lastId) : read;

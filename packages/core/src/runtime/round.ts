@@ -5,7 +5,9 @@ import { settleResult } from "../dispatcher/batches/settle-result.ts";
 import { traceResults } from "../dispatcher/batches/trace-work.ts";
 import { fireTimerInIsolation } from "../dispatcher/failures/try-alone.ts";
 import type { DeliveryClaim } from "../dispatcher/lanes/delivery-claim.ts";
+import { AT_ONCE } from "../dispatcher/lanes/lane.ts";
 import type { Lanes } from "../dispatcher/lanes/lanes.ts";
+import type { LargeEvents } from "../dispatcher/lanes/large-events.ts";
 import { ALWAYS_EXPECTED } from "../dispatcher/lanes/redelivery-watch.ts";
 import type { TimerReader } from "../dispatcher/lanes/timer-reader.ts";
 import { createRelayRunner } from "../dispatcher/relays/relay-runner.ts";
@@ -35,6 +37,8 @@ type BatchWork = Exclude<Work, CommandWork>;
 export interface RoundContext extends EngineAssembly {
   readonly lanes: Lanes;
   readonly stock: RoundBuffer;
+  readonly largeEvents: LargeEvents;
+  readonly loadBytesMax: number | undefined;
   readonly timers: TimerReader;
   readonly keeper: ShardKeeper;
   readonly claim: DeliveryClaim;
@@ -68,6 +72,11 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
     return true;
   };
   for (;;) {
+    const loading = room > 0 ? context.largeEvents.load() : undefined;
+    if (loading !== undefined) {
+      await loading;
+      continue;
+    }
     const works = takeReady(context, room);
     room -= works.filter(({ kind }) => kind === "delivery").length;
     if (works.length > 0) {
@@ -114,7 +123,8 @@ async function runSuspectCall({ effects }: RoundContext): Promise<boolean> {
 /** @param room - how many more deliveries this round may handle. At zero, only call results are taken. */
 function takeReady(context: RoundContext, room: number): readonly Work[] {
   const { lanes, nowMs, isAwaitingCalls } = context;
-  if (room <= 0) return lanes.takeReady(BATCH_MAX, nowMs(), "results");
+  if (room <= 0 || context.effects.isBehind())
+    return lanes.takeReady(BATCH_MAX, nowMs(), "results");
   const ready = lanes.takeReady(Math.min(room, BATCH_MAX), nowMs());
   if (ready.length > 0 || isAwaitingCalls()) return ready;
   const suspect = lanes.findSuspect(nowMs());
@@ -148,10 +158,10 @@ async function commit(
   tally: Tally,
   batch: readonly BatchWork[],
 ): Promise<void> {
-  const { parts, stores, lanes, stock, effects, nowMs, notify } = context;
+  const { parts, stores, lanes, stock, effects, nowMs, notify, loadBytesMax } = context;
   const { env, prepareCharts } = parts;
   const offered = await offerRelays(parts, batch);
-  const deps = { env, store: stores.lanes, prepareCharts, ...UNCACHED };
+  const deps = { env, store: stores.lanes, prepareCharts, loadBytesMax, ...UNCACHED };
   const outcome = await runBatch(deps, offered, async () => undefined);
   traceResults(outcome.results);
   for (const result of outcome.results) {
@@ -160,6 +170,7 @@ async function commit(
     tally.add(result);
     notify(result);
   }
+  for (const work of outcome.leftOver ?? []) lanes.putBack(work, AT_ONCE);
   effects.start(outcome.effects);
 }
 

@@ -1,11 +1,14 @@
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
+import type { DispatcherLimits } from "../dispatcher/dispatcher-limits.ts";
 import { createDeliveryClaim } from "../dispatcher/lanes/delivery-claim.ts";
 import { createLanes } from "../dispatcher/lanes/lanes.ts";
+import { createLargeEvents } from "../dispatcher/lanes/large-events.ts";
 import { createTimerReader } from "../dispatcher/lanes/timer-reader.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { createChangeSignal } from "../kernel/change-signal.ts";
 import { systemClock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { defaultInFlightBytes, readBytesOf } from "../kernel/in-flight-bytes.ts";
 import { createCommandPoller } from "./command-poller.ts";
 import { assembleEngine } from "./engine-assembly.ts";
 import type { EnginePartsOptions } from "./engine-parts.ts";
@@ -48,6 +51,7 @@ export interface OnceRunnerOptions extends EnginePartsOptions {
   readonly concurrency?: number;
   /** Maximum envelopes handled per run; default 1,000. */
   readonly deliveriesMax?: number;
+  readonly limits?: Pick<DispatcherLimits, "inFlightBytesMax">;
   readonly sleepers?: Sleepers;
   /** Returns the ids of envelopes stored since the last call that have no consumer. */
   readonly takeIgnored?: () => readonly string[];
@@ -180,9 +184,13 @@ export function createRoundContext(
   const nowMs = () => clock.now().getTime();
   const changes = createChangeSignal();
   const lanes = createLanes();
+  // On a simulated clock, the order of work must not depend on the heap, and a call that waits for memory may never start.
+  const inFlightBytes =
+    options.limits?.inFlightBytesMax ?? (sleepers ? undefined : defaultInFlightBytes());
   const assembly = assembleEngine(options, {
     followsStoreClock: false, // the caller's clock may be simulated
     concurrency,
+    inFlightBytes: sleepers ? undefined : inFlightBytes,
     add: lanes.add,
     heldEffectIds: lanes.heldEffectIds,
     claimIn: () => undefined, // a round claims whenever it runs out of work
@@ -198,7 +206,21 @@ export function createRoundContext(
     dispatcher: lanes,
     onEffects: () => undefined,
   });
-  const stock = createRoundBuffer(stores.lanes, lanes, nowMs, HELD_MAX);
+  const largeEvents = createLargeEvents({
+    store: stores.lanes,
+    lanes,
+    inFlightBytes,
+    heldMax: HELD_MAX,
+    nowMs,
+    areCallsBehind: effects.isBehind,
+  });
+  const stock = createRoundBuffer(
+    stores.lanes,
+    lanes,
+    nowMs,
+    HELD_MAX,
+    largeEvents.envelopeBytesMax,
+  );
   const keeper = createShardKeeper(stores.workers, {
     idleAmong: (shards) => shards.filter((shard) => !lanes.isBusyIn(shard)),
     setShards: stock.setShards,
@@ -208,11 +230,13 @@ export function createRoundContext(
     ...assembly,
     lanes,
     stock,
+    largeEvents,
+    loadBytesMax: inFlightBytes && readBytesOf(inFlightBytes),
     timers: createTimerReader(stores.lanes, lanes, { readMax: TIMERS_READ_MAX, heldMax: HELD_MAX }),
     keeper,
     claim: createDeliveryClaim(stores.lanes),
     pollCommands: commands.poll,
-    isAwaitingCalls: () => concurrency - effects.room() > (sleepers?.count() ?? 0),
+    isAwaitingCalls: () => Math.min(concurrency, effects.activeCount()) > (sleepers?.count() ?? 0),
     changes,
     nowMs,
     deliveriesMax,

@@ -71,9 +71,12 @@ export function watchStore(
     return operation;
   };
 
+  const readEnvelopes = lanes.readEnvelopes?.bind(lanes);
   return {
     track,
     lanes: {
+      // Counted as a read, because a failure lasts until the next success of its kind, and no other large event may come.
+      readEnvelopes: readEnvelopes && ((...request) => track("read", readEnvelopes(...request))),
       readDeliveries: (request) => track("read", lanes.readDeliveries(request)),
       holdDeliveries: (ids, alone) => track("claim", lanes.holdDeliveries(ids, alone)),
       load: (...request) => track("load", lanes.load(...request)),

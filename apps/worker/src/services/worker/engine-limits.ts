@@ -8,6 +8,7 @@ export function engineLimitsFromEnv({
   batchMax,
   batchesMax,
   cacheMb,
+  inFlightMb,
   sweepMs,
 }: WorkerPace): Pick<EngineOptions, "limits" | "effectConcurrency"> {
   return {
@@ -16,6 +17,7 @@ export function engineLimitsFromEnv({
       ...(batchMax === undefined ? {} : { batchMax }),
       ...(batchesMax === undefined ? {} : { batchesMax }),
       ...(cacheMb === undefined ? {} : { cacheBytesMax: cacheMb * 2 ** 20 }),
+      ...(inFlightMb === undefined ? {} : { inFlightBytesMax: inFlightMb * 2 ** 20 }),
       ...(sweepMs === undefined ? {} : { sweepMs }),
     },
     ...(callsMax === undefined ? {} : { effectConcurrency: callsMax }),

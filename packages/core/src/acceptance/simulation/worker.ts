@@ -167,6 +167,8 @@ export async function startWorker(
       keys: KEYS,
       share: world.backend.share,
       concurrency: 1_000,
+      // With this budget, some workers load all but the smallest events separately.
+      limits: tickNow() % 3 === 1 ? { inFlightBytesMax: 32_000_000 } : {},
       newId: createIdMinter({ clock }),
       random: () => 1,
       logger: jsonLogger((line) => world.log.push({ ...JSON.parse(line), tick: tickNow() })),

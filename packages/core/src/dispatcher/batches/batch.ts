@@ -1,3 +1,4 @@
+import { estimateLength } from "../../kernel/estimate-bytes.ts";
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
 import type { Plan } from "../../planner/plan.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
@@ -53,11 +54,28 @@ export async function runBatch(
 ): Promise<BatchOutcome> {
   const prepared = await prepareAll(deps, works);
   const [loaded] = await Promise.all([loadUnknown(deps, prepared), hold()]);
-  const { leftOut } = loaded;
+  const leftOut = withLargeResults(prepared, loaded.leftOut, deps.loadBytesMax);
   if (leftOut.length === 0) return runLoaded(deps, prepared, loaded, followers);
   const fitting = prepared.filter((item) => !leftOut.includes(item));
   const outcome = await runLoaded(deps, fitting, loaded, followers);
   return { ...outcome, leftOver: leftOut.map(({ work }) => work) };
+}
+
+/** `leftOut`, and the results of calls that come after `bytesMax` of other results. */
+function withLargeResults(
+  prepared: readonly PreparedWork[],
+  leftOut: readonly PreparedWork[],
+  bytesMax = Number.POSITIVE_INFINITY,
+): readonly PreparedWork[] {
+  let bytes = 0;
+  return prepared.filter((item) => {
+    const { work } = item;
+    if (leftOut.includes(item)) return true;
+    if (work.kind !== "effect-result" || work.outcome.kind !== "answered") return false;
+    if (bytes >= bytesMax) return true;
+    bytes += estimateLength(work.outcome.output);
+    return false;
+  });
 }
 
 async function runLoaded(

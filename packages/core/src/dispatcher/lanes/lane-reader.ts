@@ -13,6 +13,7 @@ const CLAIMED_MAX = 64;
 export interface ReaderLimits {
   readonly heldMax: number;
   readonly readMax: number;
+  readonly envelopeBytesMax?: number | undefined;
 }
 
 /** Reads deliveries and due timers from the store into the lanes, one read at a time. */
@@ -83,6 +84,7 @@ export function createLaneReader(deps: {
       shards,
       exceptIds: lanes.heldDeliveryIds(),
       limit,
+      envelopeBytesMax: limits.envelopeBytesMax,
       lanes: only ? { kind: "only", names: only } : { kind: "except", names: lanes.withBacklog() },
     });
     if (epoch !== startedIn) return undefined;
@@ -106,6 +108,7 @@ export function createLaneReader(deps: {
       exceptIds: lanes.heldDeliveryIds(),
       limit,
       lanes: { kind: "except", names: lanes.withBacklog() },
+      envelopeBytesMax: limits.envelopeBytesMax,
       claimWith: claiming.alsoIds,
     });
     claiming.wrote(deliveries.map(({ id }) => id));

@@ -70,6 +70,11 @@ export function isSuspect(delivery: DeliveryRecord): boolean {
   return delivery.deliveries > delivery.attempts;
 }
 
+/** Whether a delivery cannot run yet, because its envelope is large and is still in the store. */
+export function lacksEnvelope({ isLarge, envelope }: DeliveryRecord): boolean {
+  return isLarge === true && envelope === "";
+}
+
 /** A suspected poison message: work that may have crashed a worker, and so runs in isolation. */
 export type Suspect = Extract<Work, { readonly kind: "delivery" | "timer" }>;
 
@@ -105,7 +110,7 @@ export function suspectOf(
   }
   const [head] = queue;
   if (head === undefined || !isSuspect(head) || !isDue(notBeforeMs)) return undefined;
-  return { kind: "delivery", delivery: head };
+  return lacksEnvelope(head) ? undefined : { kind: "delivery", delivery: head };
 }
 
 /** Take a suspected timer out of its lane. A suspected delivery stays at the head of the queue until it is settled. */
@@ -146,7 +151,7 @@ function takeUrgent(
 function headOf({ queue, notBeforeMs }: Lane, nowMs: number): Work | undefined {
   const [delivery] = queue;
   if (delivery === undefined || notBeforeMs > nowMs || isSuspect(delivery)) return undefined;
-  return { kind: "delivery", delivery };
+  return lacksEnvelope(delivery) ? undefined : { kind: "delivery", delivery };
 }
 
 /**
@@ -168,6 +173,7 @@ export function followingIn(
   } else if (current.kind === "delivery" && urgent.length === 0 && queue[0] === current.delivery) {
     for (const delivery of queue.slice(1, countMax + 1)) {
       if (delivery.attempts > 0 || delivery.dueInMs > 0 || isSuspect(delivery)) break;
+      if (lacksEnvelope(delivery)) break;
       following.push({ kind: "delivery", delivery });
     }
   }

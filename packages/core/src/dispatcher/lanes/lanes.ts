@@ -83,6 +83,10 @@ export interface Lanes {
   putBack(work: Work, notBeforeMs: number): void;
   /** Replace a buffered delivery with its current stored state. */
   update(delivery: DeliveryRecord): void;
+  /** The large deliveries that are due and first in their lanes, longest waiting first. */
+  largeHeads(nowMs: number): readonly DeliveryRecord[];
+  /** Give a large delivery its envelope, or drop it if it no longer exists. {@link Lanes.putBack} frees the envelope again. */
+  setEnvelope(id: string, envelope: string | undefined): void;
   /** Drop the queued deliveries of shards that are no longer leased. */
   dropShards(shards: ReadonlySet<number>): void;
   isBusyIn(shard: number): boolean;
@@ -110,6 +114,7 @@ export function createLanes(): Lanes {
   const heldEffects = new Map<string, string>(); // work key → call id
   const ready = createReadyLanes();
   const withMore = new Set<Lane>();
+  const largeIds = new Set<string>(); // may contain deliveries that are no longer buffered
   let busy = 0;
   let timers = 0; // buffered timers
 
@@ -207,6 +212,7 @@ export function createLanes(): Lanes {
     }
     insertInOrder(lane.queue, delivery);
     laneByDeliveryId.set(delivery.id, lane);
+    if (delivery.isLarge) largeIds.add(delivery.id);
     if (lane.queue[0] === delivery && !isDoingDelivery(lane)) {
       lane.notBeforeMs = nowMs + delivery.dueInMs;
     }
@@ -214,7 +220,29 @@ export function createLanes(): Lanes {
     return true;
   };
 
+  const setEnvelope: Lanes["setEnvelope"] = (id, envelope) => {
+    const lane = laneByDeliveryId.get(id);
+    const delivery = lane?.queue.find((one) => one.id === id);
+    if (lane === undefined || delivery === undefined) return;
+    if (envelope === undefined) remove(lane, { kind: "delivery", delivery });
+    else lane.queue[lane.queue.indexOf(delivery)] = { ...delivery, envelope };
+    settleLane(lane);
+  };
+
   return {
+    setEnvelope,
+
+    largeHeads(nowMs) {
+      const heads: DeliveryRecord[] = [];
+      for (const id of largeIds) {
+        const lane = laneByDeliveryId.get(id);
+        const head = lane?.queue[0];
+        if (lane === undefined) largeIds.delete(id);
+        else if (head?.id === id && lane.notBeforeMs <= nowMs) heads.push(head);
+      }
+      return heads;
+    },
+
     add(work) {
       const key = workKey(work);
       if (heldKeys.has(key)) return;
@@ -309,6 +337,12 @@ export function createLanes(): Lanes {
       const lane = laneOfWork(work);
       if (isDelivery(work)) lane.notBeforeMs = notBeforeMs;
       else lane.urgent.unshift({ work, notBeforeMs });
+      if (isDelivery(work) && work.delivery.isLarge) {
+        const { id } = work.delivery;
+        setEnvelope(id, "");
+        // Move it to the end, so that deliveries that keep failing do not take every turn.
+        if (largeIds.delete(id)) largeIds.add(id);
+      }
       release(lane);
     },
 

@@ -9,7 +9,7 @@ import { keyOf } from "../table.ts";
 import { findEnvelope } from "./find-envelope.ts";
 import { findMember } from "./find-members.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
-import { readDeliveries } from "./read-deliveries.ts";
+import { readDeliveries, readEnvelopes } from "./read-deliveries.ts";
 import { findKeyCalls, findPastLetters, readLedger } from "./read-ledger.ts";
 import { readTimerOrder } from "./timer-order.ts";
 import { toTimerRecord } from "./to-timer-record.ts";
@@ -27,6 +27,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
       );
       return read.map((delivery) => ({ ...delivery, instance: instanceOf(db, delivery) }));
     },
+    readEnvelopes: async (ids, bytesMax) => readEnvelopes(db, ids, bytesMax),
     holdDeliveries: async (deliveryIds, alone) =>
       db.transaction(() => db.claims.put(workerId, { workerId, project, deliveryIds, alone })),
     load: async (instances, receipts) => loadWork(db, instances, receipts),

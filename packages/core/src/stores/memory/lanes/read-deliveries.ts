@@ -19,6 +19,7 @@ export function readDeliveries(
   const fences = new Map(held.map((fence) => [fence.shard, fence]));
   const except = new Set(request.exceptIds);
   const isAsked = laneTest(request.lanes);
+  const { envelopeBytesMax = Number.POSITIVE_INFINITY } = request;
   const order = readTimerOrder(db);
   return db.deliveries
     .rows()
@@ -34,7 +35,25 @@ export function readDeliveries(
     .map((row) => ({
       ...toRecord(db, row, fences.get(row.shard) as ShardFence),
       ...(order.waitsForTimer(row) ? { waitsForTimer: true } : {}),
+      ...(row.envelope.length > envelopeBytesMax ? { envelope: "", isLarge: true } : {}),
     }));
+}
+
+/** See `LaneStore.readEnvelopes`. */
+export function readEnvelopes(
+  db: MemoryDatabase,
+  ids: readonly string[],
+  bytesMax: number,
+): readonly (string | undefined)[] {
+  const byId = new Map(db.deliveries.rows().map((row) => [String(row.id), row.envelope]));
+  const envelopes: (string | undefined)[] = [];
+  let bytes = 0;
+  for (const id of ids) {
+    if (bytes >= bytesMax) break;
+    envelopes.push(byId.get(id));
+    bytes += byId.get(id)?.length ?? 0;
+  }
+  return envelopes;
 }
 
 function toRecord(db: MemoryDatabase, row: DeliveryRow, fence: ShardFence): DeliveryRecord {

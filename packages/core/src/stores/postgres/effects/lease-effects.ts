@@ -1,4 +1,5 @@
 import { NOW } from "../now.ts";
+import { isReferringSql } from "../results/referring-text.ts";
 import { withDeath } from "../worker-died.ts";
 
 /** The worker that claims calls. In a claim statement, $1 is its id, $2 its lease duration and $3 its project. */
@@ -28,3 +29,17 @@ export const LEASE = `
  */
 export const CLAIMABLE = `
   project = $3 AND status = 'pending' AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp())`;
+
+/**
+ * An array of the first ids of the query `ids`, up to and including the call with which their JSON reaches `bytesMax`. The
+ * recursion measures no call beyond that.
+ */
+export const callsWithin = (ids: string, bytesMax: string): string => `ARRAY(
+  WITH RECURSIVE candidates AS MATERIALIZED (SELECT ARRAY(${ids}) AS ids), taken (n, bytes) AS (
+    SELECT 1, 0::bigint
+    UNION ALL
+    SELECT n + 1, bytes + (
+      SELECT octet_length((CASE WHEN ${isReferringSql("m.call")} THEN sagascope.whole(m.call, true) ELSE m.call END)::text)
+      FROM sagascope.effect m WHERE m.id = ids[n])
+    FROM taken, candidates WHERE n < cardinality(ids) AND bytes < ${bytesMax}::bigint)
+  SELECT ids[n] FROM taken, candidates WHERE n <= cardinality(ids) AND bytes < ${bytesMax})`;

@@ -10,7 +10,7 @@ import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limit
 import { NOW } from "../now.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
-import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
+import { CLAIMABLE, callsWithin, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { countInFlight, countInWindow, windowStart } from "./permit-counts.ts";
 
 /**
@@ -76,10 +76,12 @@ const LIST_READY = `
   LIMIT $4`;
 
 const ADMIT = `
-  WITH chosen AS MATERIALIZED (
-    SELECT c.id, c.queue FROM unnest($6::text[], $7::int[]) AS share (queue, allowed) CROSS JOIN LATERAL (
-      SELECT id, queue FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = share.queue
+  WITH allowed AS MATERIALIZED (
+    SELECT c.id, c.queue, c.due_at FROM unnest($6::text[], $7::int[]) AS share (queue, allowed) CROSS JOIN LATERAL (
+      SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = share.queue
       ORDER BY due_at LIMIT share.allowed FOR UPDATE SKIP LOCKED) c
+  ), chosen AS MATERIALIZED (
+    SELECT id, queue FROM allowed WHERE id = ANY (${callsWithin("SELECT id FROM allowed ORDER BY due_at", "$10")})
   ), permits AS (
     INSERT INTO sagascope.call_permit (machine_id, src, queue, effect_id, worker_id, held_until, sent_at)
     SELECT $4, $5, queue, id, $1, ${LEASE_END}, ${LEASE_END} FROM chosen
@@ -130,9 +132,9 @@ export function postgresLimitedCalls(
   owner: EffectOwner,
 ): Pick<EffectStore, "claimLimited" | "hasQueuedCalls" | "queueCalls" | "reportPermits"> {
   return {
-    claimLimited: (service, limit, onNext = () => undefined) =>
+    claimLimited: (service, limit, onNext = () => undefined, bytesMax = Number.MAX_SAFE_INTEGER) =>
       pool.transaction("claim limited service calls", (sql) =>
-        admit(sql, owner, service, limit, onNext),
+        admit(sql, owner, service, limit, onNext, bytesMax),
       ),
 
     async hasQueuedCalls(service) {
@@ -168,6 +170,7 @@ async function admit(
   service: ServiceLimit,
   limit: number,
   onNext: (delayMs: number) => void,
+  bytesMax: number,
 ): Promise<readonly EffectRecord[]> {
   const { machineId, src, concurrency, rate, perKey } = service;
   const declared = JSON.stringify(declaredLimitsOf(service));
@@ -194,7 +197,7 @@ async function admit(
     ...[workerId, effectLeaseMs, project, machineId, src],
     shares.map(({ queue }) => queue),
     shares.map(({ allowed }) => allowed),
-    ...[usage.leasedIds, Number.isFinite(concurrency)],
+    ...[usage.leasedIds, Number.isFinite(concurrency), bytesMax],
   ]);
   if (hasMore && rows.length > 0) onNext(0);
   return rows.map(toEffect);

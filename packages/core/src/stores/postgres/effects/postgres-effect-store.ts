@@ -7,7 +7,7 @@ import type { SqlPool } from "../sql.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
-import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
+import { CLAIMABLE, callsWithin, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
@@ -26,7 +26,7 @@ const CLAIM_EFFECTS = `
       WHERE ${CLAIMABLE} AND queue > gap.after AND queue < gap.before AND shard = ANY ($4::smallint[])
       ORDER BY queue, due_at LIMIT $5 FOR UPDATE SKIP LOCKED) c
   ) ${LEASE}
-  WHERE e.id = ANY (ARRAY(SELECT id FROM unlimited UNION ALL SELECT id FROM stranded LIMIT $5))
+  WHERE e.id = ANY (${callsWithin("SELECT id FROM unlimited UNION ALL SELECT id FROM stranded LIMIT $5", "$9")})
   RETURNING ${CLAIMED_COLUMNS}`;
 
 const FIND_OUTSIDE =
@@ -108,7 +108,7 @@ export function postgresEffectStore(
     ...postgresCallProgress(sql, owner),
     ...postgresCallLookups(sql, owner),
 
-    claimEffects: async (shards, limit, except = []) => {
+    claimEffects: async (shards, limit, except = [], bytesMax = Number.MAX_SAFE_INTEGER) => {
       const ranges = except.map(queueRangeOf);
       const rows = await sql.query<EffectRow>("claim service calls", CLAIM_EFFECTS, [
         owner.workerId,
@@ -119,6 +119,7 @@ export function postgresEffectStore(
         ["", ...ranges.map(({ end }) => end).sort()],
         [...ranges.map(({ first }) => first).sort(), "~"],
         floor.current(),
+        bytesMax,
       ]);
       return rows.map(toEffect);
     },

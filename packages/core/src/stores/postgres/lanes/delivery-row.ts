@@ -7,9 +7,13 @@ import { toInstanceRecord } from "./load-work.ts";
 /**
  * Columns of a delivery `d` and its event `e`. Values that are usually zero or empty are returned as NULL, because
  * every other value costs the worker a string allocation.
+ *
+ * @param bytesMax - a parameter with the size above which the envelope is NULL. The stored size is tested first, because
+ *   that reads no large value.
  */
-export const DELIVERY_COLUMNS = `
-  d.id, d.shard, d.kind = 'relay', d.sink, d.subject, d.topic, e.envelope,
+export const deliveryColumns = (bytesMax: string): string => `
+  d.id, d.shard, d.kind = 'relay', d.sink, d.subject, d.topic,
+  CASE WHEN pg_column_size(e.envelope) <= ${bytesMax}::bigint AND octet_length(e.envelope::text) <= ${bytesMax} THEN e.envelope END,
   CASE WHEN d.kind <> 'relay' THEN (
     SELECT r.event FROM sagascope.subscription r WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink) END,
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
@@ -17,7 +21,7 @@ export const DELIVERY_COLUMNS = `
   ${waitsForTimer("d")}, d.event_seq`;
 
 /**
- * Columns of a delivery's instance `i`, which follow {@link DELIVERY_COLUMNS}. A snapshot that is large or has references is left
+ * Columns of a delivery's instance `i`, which follow {@link deliveryColumns}. A snapshot that is large or has references is left
  * to the batch, which limits what it loads.
  */
 export const INSTANCE_COLUMNS = `
@@ -70,6 +74,7 @@ export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[
     attempts: Number(row[AT.attempts] ?? 0),
     errors: errors ? JSON.parse(errors) : [],
     dueInMs: Math.max(0, Number(row[AT.dueInMs] ?? 0)),
+    ...(row[AT.envelope] === null ? { isLarge: true } : {}),
     ...(row[AT.waitsForTimer] === "t" ? { waitsForTimer: true } : {}),
     instance: row.length > AT.instance ? instanceOf(row) : undefined,
   };

@@ -14,6 +14,7 @@ import { createDeliveryFloor } from "./delivery-floor.ts";
 import { holdDeliveries } from "./hold-deliveries.ts";
 import { loadWork } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
+import { readEnvelopes } from "./read-envelopes.ts";
 
 /**
  * {@link LaneStore} for one worker, on PostgreSQL.
@@ -31,6 +32,7 @@ export function postgresLaneStore(
   const timerFloor = createDueFloor(sql, "timer", committer.project);
   return {
     readDeliveries: (request) => readDeliveries(reader, request),
+    readEnvelopes: (ids, bytesMax) => readEnvelopes(sql, ids, bytesMax),
     holdDeliveries: (ids, alone) => holdDeliveries(relaxed, committer, ids, alone),
     load: (instances, receipts, bytesMax) => loadWork(sql, instances, receipts, bytesMax),
     commit: async (commits) => {

@@ -1,5 +1,5 @@
-/** The statements of `readDeliveries`. $1: the project; $2: the tokens by shard; $4: the limit. */
-import { DELIVERY_COLUMNS, INSTANCE_COLUMNS } from "./delivery-row.ts";
+/** The statements of `readDeliveries`. $1: the project; $2: the tokens by shard; $4: the limit; last: `envelopeBytesMax`. */
+import { deliveryColumns, INSTANCE_COLUMNS } from "./delivery-row.ts";
 
 /** Whether the lane of delivery `w` is not among the excluded lanes in $5 and $6. */
 const IS_LANE_WANTED =
@@ -81,7 +81,7 @@ export const READ_HEAD = `
     SELECT w.* FROM ${HEAD} w
     WHERE w.project = $1 AND (SELECT tokens FROM held)[w.shard + 1] IS NOT NULL AND ${IS_WANTED}
     ORDER BY w.id LIMIT $4
-  ) ${selectWithView(DELIVERY_COLUMNS)}`;
+  ) ${selectWithView(deliveryColumns("$9"))}`;
 
 /**
  * Like `READ_HEAD`, for a few deliveries, but also claims them ($9: the worker, $10: the ids it already holds) and
@@ -98,7 +98,7 @@ const readAndClaim = (isWanted: string) => `
     SELECT $9, $1, $10::bigint[] || ARRAY (SELECT id FROM mine), false WHERE EXISTS (SELECT FROM mine)
     ON CONFLICT (worker_id) DO UPDATE
       SET delivery_ids = excluded.delivery_ids, alone = excluded.alone, claimed_at = clock_timestamp()
-  ) ${selectWithView(`${DELIVERY_COLUMNS}, ${INSTANCE_COLUMNS}`, "LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject AND d.kind <> 'relay'")}`;
+  ) ${selectWithView(`${deliveryColumns("$11")}, ${INSTANCE_COLUMNS}`, "LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject AND d.kind <> 'relay'")}`;
 
 export const READ_AND_CLAIM = readAndClaim(IS_WANTED);
 /**
@@ -161,7 +161,7 @@ export const READ_SHARDS = `
            coalesce(${skipped("first", "$7")}, ${SKIPPED_IN_SHARD}, ARRAY(SELECT id FROM floors ORDER BY place)::text) END,
          found.*
   FROM (SELECT) one
-  LEFT JOIN (SELECT ${DELIVERY_COLUMNS} ${FOUND} OFFSET 0) found ON true
+  LEFT JOIN (SELECT ${deliveryColumns("$10")} ${FOUND} OFFSET 0) found ON true
   ORDER BY found.id`;
 
 /** Reads only the given lanes ($5 and $6), each from its start in its shard's index. */
@@ -179,4 +179,4 @@ export const READ_LANES = `
     WHERE w.token IS NOT NULL
     ORDER BY w.id LIMIT $4
   )
-  SELECT ${skipped("first", "$7")}, ${DELIVERY_COLUMNS} ${FOUND} ORDER BY d.id`;
+  SELECT ${skipped("first", "$7")}, ${deliveryColumns("$8")} ${FOUND} ORDER BY d.id`;

@@ -47,8 +47,8 @@ export async function readDeliveries(
   const wantsAll = exceptIds.length + (lanes?.names.length ?? 0) === 0;
   const claiming = wantsAll ? READ_AND_CLAIM_ANY : READ_AND_CLAIM;
   const rows = await (claimWith === undefined
-    ? send(reader.sql, READ_HEAD, values)
-    : send(reader.relaxed, claiming, [...values, reader.workerId, claimWith]));
+    ? send(reader.sql, READ_HEAD, request, values)
+    : send(reader.relaxed, claiming, request, [...values, reader.workerId, claimWith]));
   const viewText = rows[0]?.[0];
   if (viewText === SKIPPED) return readFromStart(reader, request);
   // The view is missing only if the first delivery's event is missing. Read shard by shard instead, because the floor
@@ -90,14 +90,17 @@ async function readBeyond(
 }
 
 function readLanes(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
-  return send(reader.sql, READ_LANES, [...valuesOf(reader, request), reader.floor.id]);
+  return send(reader.sql, READ_LANES, request, [...valuesOf(reader, request), reader.floor.id]);
 }
 
 async function readShards(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
   const { id, settledId, shardFloors } = reader.floor;
   const leftOut = request.lanes?.names ?? [];
   const floors = [id, shardFloors.find(leftOut) ?? "{}", leftOut.length === 0 ? "0" : settledId];
-  const rows = await send(reader.sql, READ_SHARDS, [...valuesOf(reader, request), ...floors]);
+  const rows = await send(reader.sql, READ_SHARDS, request, [
+    ...valuesOf(reader, request),
+    ...floors,
+  ]);
   const viewText = rows[0]?.[0];
   if (viewText && viewText !== SKIPPED) shardFloors.keep(leftOut, viewText);
   return rows;
@@ -106,9 +109,11 @@ async function readShards(reader: Reader, request: DeliveryRequest): Promise<rea
 async function send(
   sql: SqlSession,
   text: string,
-  values: readonly StatementValue[],
+  { envelopeBytesMax = Number.MAX_SAFE_INTEGER }: DeliveryRequest,
+  first: readonly StatementValue[],
 ): Promise<readonly TextRow[]> {
   const operation = "read deliveries";
+  const values = [...first, envelopeBytesMax];
   const [rows = []] = await sql.batch(operation, [{ operation, text, values }]);
   return rows;
 }

@@ -1,0 +1,77 @@
+import { readBytesOf } from "../../kernel/in-flight-bytes.ts";
+import type { LaneStore } from "../../ports/engine-store.ts";
+import type { DeliveryRecord } from "../../ports/records.ts";
+import { lacksEnvelope } from "./lane.ts";
+import type { Lanes } from "./lanes.ts";
+
+const LOADED_MAX = 200;
+/** The group of the deliveries to machines. No relay has this name. */
+const MACHINES = "";
+
+/**
+ * Bounds the memory of buffered events. A large event is buffered without its envelope, which is loaded when it is the
+ * event's turn and there is room. It therefore keeps its place in its lane, and delays no small event of another lane.
+ */
+export interface LargeEvents {
+  /** The size above which a read leaves an envelope out; undefined if every envelope is read at once. */
+  readonly envelopeBytesMax: number | undefined;
+  /** Load the envelopes that fit. @returns undefined if none is needed or fits, or if a load is in flight */
+  load(): Promise<void> | undefined;
+  /** How many due events wait for service calls to end. */
+  pausedCount(): number;
+}
+
+export function createLargeEvents(deps: {
+  readonly store: Pick<LaneStore, "readEnvelopes">;
+  readonly lanes: Pick<Lanes, "largeHeads" | "setEnvelope">;
+  readonly inFlightBytes: number | undefined;
+  readonly heldMax: number;
+  readonly nowMs: () => number;
+  /** Whether calls are waiting for memory. Events for machines then wait too, because they would make more calls. */
+  readonly areCallsBehind: () => boolean;
+}): LargeEvents {
+  const { store, lanes, inFlightBytes, nowMs } = deps;
+  const bytesMax = readBytesOf(inFlightBytes);
+  let loading: Promise<void> | undefined;
+
+  const read = async (ids: readonly string[], freeBytes: number): Promise<void> => {
+    const envelopes = (await store.readEnvelopes?.(ids, freeBytes)) ?? [];
+    for (const [at, envelope] of envelopes.entries()) lanes.setEnvelope(ids[at] ?? "", envelope);
+  };
+
+  /** The machines and each relay have an equal part of the memory, so that a slow relay delays only its own events. */
+  const readNext = (heads: readonly DeliveryRecord[]): Promise<void> | undefined => {
+    const groups = new Set(heads.map(groupOf));
+    for (const group of groups) {
+      if (group === MACHINES && deps.areCallsBehind()) continue;
+      const own = heads.filter((head) => groupOf(head) === group);
+      const usedBytes = own.reduce((sum, { envelope }) => sum + envelope.length, 0);
+      const freeBytes = Math.ceil(bytesMax / groups.size) - usedBytes;
+      const ids = own.filter(lacksEnvelope).map(({ id }) => id);
+      if (freeBytes > 0 && ids.length > 0) return read(ids.slice(0, LOADED_MAX), freeBytes);
+    }
+    return undefined;
+  };
+
+  return {
+    // A buffer that is full of smaller envelopes takes at most a quarter of the budget, at two bytes per character.
+    envelopeBytesMax:
+      store.readEnvelopes && inFlightBytes !== undefined
+        ? Math.ceil(inFlightBytes / 8 / deps.heldMax)
+        : undefined,
+    load() {
+      const heads = loading ? [] : lanes.largeHeads(nowMs());
+      if (heads.length === 0) return undefined;
+      loading = readNext(heads)?.finally(() => {
+        loading = undefined;
+      });
+      return loading;
+    },
+    pausedCount: () =>
+      deps.areCallsBehind() ? lanes.largeHeads(nowMs()).filter(lacksEnvelope).length : 0,
+  };
+}
+
+function groupOf({ kind, sink }: DeliveryRecord): string {
+  return kind === "relay" ? sink : MACHINES;
+}
