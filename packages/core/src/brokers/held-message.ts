@@ -1,18 +1,22 @@
 import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
 import { isError } from "../kernel/realm.ts";
 import type { UndecodableMessage } from "./broker.ts";
 import type { Arrival } from "./broker-driver.ts";
 import type { MessageIdentities, MessageIdentity } from "./message-identity.ts";
-import { type ReadSettings, rawMessageOf, readArrival } from "./read-arrival.ts";
+import { type ReadArrival, type ReadSettings, rawMessageOf, readArrival } from "./read-arrival.ts";
 
 /** A received message that is buffered or in flight. */
 export interface Held {
   readonly arrival: Arrival;
   readonly lane: string;
-  readonly envelope: Envelope | undefined;
+  /** Undefined if the message is not an envelope. */
+  readonly envelope: (() => Envelope) | undefined;
+  /** The size of the body, or of the envelope that `decode` made of it if that is larger. */
+  readonly bytes: number;
   readonly isStructured: boolean;
   /** Whether `decode` asked to acknowledge the message without storing it. */
   readonly isSkipped: boolean;
@@ -21,15 +25,28 @@ export interface Held {
   redeliveries: number;
   renewedAtMs: number;
   isLost: boolean;
+  /** Whether the message is undecodable, and an attempt to store it has failed. */
+  isUnstored: boolean;
 }
 
-/** Decode a received message. An undecodable one gets its own lane, so that it blocks no other message. */
-export function toHeld(arrival: Arrival, settings: ReadSettings, nowMs: number): Held {
+/**
+ * Decode a received message. An undecodable one gets its own lane, so that it blocks no other message.
+ *
+ * @param hasRoom - if false, only bytes are kept, which are outside the heap, and they are parsed again on dispatch
+ */
+export function toHeld(
+  arrival: Arrival,
+  settings: ReadSettings,
+  nowMs: number,
+  hasRoom = true,
+): Held {
   const read = readArrival(arrival, settings);
   const isEnvelope = read.kind === "envelope";
+  const keep: typeof keepBytes = hasRoom ? keepParsed : keepBytes;
   return {
     arrival,
-    envelope: isEnvelope ? read.envelope : undefined,
+    envelope: isEnvelope ? keep(read, arrival, settings) : undefined,
+    bytes: Math.max(arrival.body.byteLength, isEnvelope ? (read.mappedText?.length ?? 0) : 0),
     isStructured: isEnvelope && read.isStructured,
     isSkipped: read.kind === "skipped",
     problem: read.kind === "undecodable" ? read.error : undefined,
@@ -37,6 +54,27 @@ export function toHeld(arrival: Arrival, settings: ReadSettings, nowMs: number):
     redeliveries: arrival.redeliveries ?? 0,
     renewedAtMs: nowMs,
     isLost: false,
+    isUnstored: false,
+  };
+}
+
+type Decoded = Extract<ReadArrival, { readonly kind: "envelope" }>;
+
+function keepParsed({ envelope }: Decoded): () => Envelope {
+  return () => envelope;
+}
+
+/** Never calls `decode` again, because it may return another envelope. */
+function keepBytes(
+  { mappedText }: Decoded,
+  arrival: Arrival,
+  { maxBytes }: ReadSettings,
+): () => Envelope {
+  const mapped = mappedText === undefined ? undefined : Buffer.from(mappedText);
+  return () => {
+    if (mapped !== undefined) return readEnvelope(mapped.toString());
+    // Without `decode`, the same bytes always give the same result.
+    return (readArrival(arrival, { maxBytes }) as Decoded).envelope;
   };
 }
 

@@ -3,14 +3,19 @@ export interface Lanes<Item> {
   add(lane: string, item: Item): void;
   /** The next item of an idle lane. The lane is then busy until {@link free} or {@link putBack}. */
   take(nowMs: number): Item | undefined;
-  /** Take further items of the lane that {@link take} has just served. It is busy until each is freed or put back. */
-  takeMore(lane: string, taken: Item, max: number): readonly Item[];
+  /**
+   * Take further items of the lane that {@link take} has just served, until they reach either limit. It is busy until
+   * each is freed or put back.
+   */
+  takeMore(lane: string, taken: Item, max: number, bytesMax?: number): readonly Item[];
   /** Finish one in-flight item of the lane. */
   free(lane: string): void;
   /** Return an in-flight item to the head of its lane, in the order of its run, and block the lane until `dueAtMs`. */
   putBack(lane: string, item: Item, dueAtMs: number): void;
   /** Number of queued items. */
   size(): number;
+  /** Total size of the queued items. */
+  bytes(): number;
   /** The earliest due time of a delayed lane; undefined if there is none. */
   nextDueMs(): number | undefined;
   /** Remove all queued items, or those that match the predicate. */
@@ -31,14 +36,17 @@ interface Lane<Item> {
 /**
  * Create empty lanes. The cost of an operation does not depend on the number of lanes, except for operations that scan
  * all queued or delayed lanes.
+ *
+ * @param bytesOf - an item's size, which must not change while it is queued
  */
-export function createLanes<Item>(): Lanes<Item> {
+export function createLanes<Item>(bytesOf: (item: Item) => number = () => 0): Lanes<Item> {
   const lanes = new Map<string, Lane<Item>>();
   /** Ready lanes, as a two-stack queue. */
   let front: string[] = [];
   let ready: string[] = [];
   const delayed = new Set<string>();
   let waiting = 0;
+  let bytes = 0;
 
   const laneOf = (name: string): Lane<Item> => {
     const known = lanes.get(name);
@@ -67,6 +75,7 @@ export function createLanes<Item>(): Lanes<Item> {
     add(name, item) {
       const lane = laneOf(name);
       lane.items.push(item);
+      bytes += bytesOf(item);
       waiting += 1;
       if (lane.items.length === 1 && lane.busy === 0) ready.push(name);
     },
@@ -79,13 +88,21 @@ export function createLanes<Item>(): Lanes<Item> {
         if (item === undefined) continue;
         lane.busy = 1;
         waiting -= 1;
+        bytes -= bytesOf(item);
         return item;
       }
       return undefined;
     },
-    takeMore(name, taken, max) {
+    takeMore(name, taken, max, bytesMax = Infinity) {
       const lane = laneOf(name);
-      const more = lane.items.splice(0, max);
+      const bytesBefore = bytes;
+      let count = 0;
+      for (const item of lane.items) {
+        if (count >= max || bytesBefore - bytes >= bytesMax) break;
+        count += 1;
+        bytes -= bytesOf(item);
+      }
+      const more = lane.items.splice(0, count);
       if (more.length > 0) lane.ranks = new Map([taken, ...more].map((item, at) => [item, at]));
       lane.busy += more.length;
       waiting -= more.length;
@@ -102,12 +119,14 @@ export function createLanes<Item>(): Lanes<Item> {
       const rankOf = (one: Item) => lane.ranks?.get(one) ?? Infinity;
       const at = lane.items.findIndex((other) => rankOf(other) >= rankOf(item));
       lane.items.splice(at < 0 ? lane.items.length : at, 0, item);
+      bytes += bytesOf(item);
       waiting += 1;
       finishOne(lane);
       lane.dueAtMs = dueAtMs;
       delayed.add(name);
     },
     size: () => waiting,
+    bytes: () => bytes,
     nextDueMs() {
       let least: number | undefined;
       for (const name of delayed) {
@@ -126,6 +145,7 @@ export function createLanes<Item>(): Lanes<Item> {
         if (lane.busy === 0) lanes.delete(name);
       }
       waiting -= removed.length;
+      for (const item of removed) bytes -= bytesOf(item);
       return removed;
     },
     waiting: () => [...lanes.values()].flatMap(({ items }) => items),

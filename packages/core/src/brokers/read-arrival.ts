@@ -14,7 +14,11 @@ import { bodyJson } from "./message-field.ts";
 export const STRUCTURED_CONTENT_TYPE = "application/cloudevents+json; charset=utf-8";
 
 export type ReadArrival =
-  | ({ readonly kind: "envelope" } & ReadMessage)
+  | ({
+      readonly kind: "envelope";
+      /** The envelope's JSON, if `decode` made it. */
+      readonly mappedText?: string;
+    } & ReadMessage)
   | { readonly kind: "skipped" }
   | { readonly kind: "undecodable"; readonly error: unknown };
 
@@ -80,9 +84,11 @@ function mapMessage(content: Content, decode: DecodeMessage<"skip">): ReadArriva
     const mapped = decode(rawMessageOf(content));
     if (mapped === undefined) return undefined;
     if (mapped === "skip") return { kind: "skipped" };
+    const mappedText = encodeEnvelope(mapped);
     return {
       kind: "envelope",
-      envelope: readEnvelope(encodeEnvelope(mapped)),
+      envelope: readEnvelope(mappedText),
+      mappedText,
       isStructured: false,
     };
   } catch (error) {

@@ -2,8 +2,9 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 import { createBroadcast } from "./broadcast.ts";
 import type { BrokerDelivery, BrokerSubscription, SubscribeOptions } from "./broker.ts";
-import type { BrokerDriver, BrokerSource, Inflow } from "./broker-driver.ts";
+import type { BrokerDriver, BrokerSource } from "./broker-driver.ts";
 import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
+import { createByteWindow, type SizedInflow } from "./byte-window.ts";
 import type { ConnectionWatch, WatchedPart } from "./connection-watch.ts";
 import { BrokerUnavailableError, MessageNotStoredError } from "./errors.ts";
 import {
@@ -36,6 +37,8 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
    * subject's later ones. A failed acknowledgement then causes only a duplicate.
    */
   readonly isPipelined?: boolean;
+  /** The size at which fetching stops, and at which `take` ends a batch; unlimited by default. */
+  readonly windowBytesMax?: number;
   /** Called with the number of messages that the broker deleted before they were read. */
   readonly onExpired?: (messages: number) => void;
   readonly onUndecodable?: StoreUndecodable;
@@ -83,7 +86,9 @@ export interface SubscriptionInUse extends IntakeSubscription {
 export function createSubscription(parts: SubscriptionParts): SubscriptionInUse {
   const { driver, topic, settings, maxBytes, watch, clock } = parts;
   const { idleMs, windowMax = DEFAULT_WINDOW, isPipelined = false } = settings;
-  const lanes = createLanes<Held>();
+  // A few large messages that can never be stored must not stop the topic, so only `windowMax` limits those.
+  const lanes = createLanes<Held>((held) => (held.isUnstored ? 0 : held.bytes));
+  const byteWindow = createByteWindow(settings.windowBytesMax ?? Infinity, lanes.bytes);
   const inFlight = new Map<BrokerDelivery, Held>();
   const changes = createBroadcast();
   const identities = createMessageIdentities();
@@ -110,14 +115,21 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const used = (): number =>
     lanes.size() + inFlight.size + recording.size + Math.max(0, acking - windowMax);
 
-  const inflow: Inflow = {
-    room: () => (isClosed || releasing.size > 0 ? 0 : Math.max(0, windowMax - used())),
+  const inflow: SizedInflow = {
+    room: () =>
+      isClosed || releasing.size > 0
+        ? 0
+        : Math.max(0, Math.min(windowMax - used(), byteWindow.room())),
+    roomBytes: byteWindow.roomBytes,
     push(arrivals) {
+      const bytesBefore = lanes.bytes();
       for (const arrival of arrivals) {
-        const held = toHeld(arrival, { maxBytes, decode: settings.decode }, clock.nowMs());
+        const hasRoom = byteWindow.roomBytes() > 0;
+        const held = toHeld(arrival, { maxBytes, decode: settings.decode }, clock.nowMs(), hasRoom);
         if (isClosed) late.push(ignoring(held.arrival.release(false)));
         else lanes.add(held.lane, held);
       }
+      byteWindow.fetched(arrivals.length, lanes.bytes() - bytesBefore);
       changes.notify();
     },
     changed: () => changes.next(),
@@ -197,6 +209,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   const record = async (held: Held): Promise<void> => {
     recording.add(held);
+    byteWindow.addInFlight(held.bytes);
     try {
       if (!held.isSkipped) await reportUndecodable(held, identities, parts).then(storing.worked);
       await held.arrival.ack().then(settling.worked, (error: unknown) => {
@@ -207,6 +220,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       lanes.free(held.lane);
     } catch (error) {
       storing.failed(new MessageNotStoredError(error));
+      held.isUnstored = true;
       // Do not retry with `idleMs: 0`, because a subscription that only drains the backlog would then never end.
       const retryAtMs = idleMs === 0 ? Infinity : clock.nowMs() + STORE_RETRY_MS;
       if (held.isLost) lanes.free(held.lane);
@@ -214,15 +228,16 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       else lanes.putBack(held.lane, held, retryAtMs);
     } finally {
       recording.delete(held);
+      byteWindow.addInFlight(-held.bytes);
       changes.notify();
     }
   };
 
-  const dispatch = (held: Held, envelope: Envelope): BrokerDelivery => {
+  const dispatch = (held: Held, envelope: () => Envelope): BrokerDelivery => {
     const attempt = held.redeliveries;
     const delivery: BrokerDelivery = {
       topic,
-      envelope: stampAttempt(envelope, attempt),
+      envelope: stampAttempt(envelope(), attempt),
       body: held.arrival.body,
       isStructured: held.isStructured,
       raw: () => rawMessageOf(held.arrival),
@@ -232,19 +247,23 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         settle(delivery, requeue ? { kind: "requeue", delayMs } : { kind: "ack" }),
     };
     inFlight.set(delivery, held);
+    byteWindow.addInFlight(held.bytes);
     parts.onDispatched(delivery);
     return delivery;
   };
 
   const dispatchUpTo = (max: number): readonly BrokerDelivery[] => {
     const out: BrokerDelivery[] = [];
-    while (out.length < max) {
+    while (out.length < max && byteWindow.dispatchBytes() > 0) {
       const held = lanes.take(clock.nowMs());
       if (held === undefined) break;
       if (isLeaseStale(held)) startLaneRelease(held);
       else if (held.envelope === undefined) void record(held);
       else {
-        const more = isPipelined ? lanes.takeMore(held.lane, held, max - out.length - 1) : [];
+        const bytesLeft = byteWindow.dispatchBytes() - held.bytes;
+        const more = isPipelined
+          ? lanes.takeMore(held.lane, held, max - out.length - 1, bytesLeft)
+          : [];
         for (const one of [held, ...more]) out.push(dispatch(one, one.envelope ?? held.envelope));
       }
     }
@@ -271,12 +290,14 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   /** Acknowledge a message, and let its subject continue meanwhile. */
   const ackAhead = async (held: Held): Promise<void> => {
     acking += 1;
+    byteWindow.addAcking(held.bytes);
     lanes.free(held.lane);
     changes.notify();
     try {
       await held.arrival.ack();
     } finally {
       acking -= 1;
+      byteWindow.addAcking(-held.bytes);
     }
   };
 
@@ -284,6 +305,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     const held = inFlight.get(delivery);
     if (held === undefined) return;
     inFlight.delete(delivery);
+    byteWindow.addInFlight(-held.bytes);
     try {
       if (held.isLost) {
         throw new BrokerUnavailableError(
@@ -370,7 +392,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         await close();
         break;
       }
-      const wakeAtMs = Math.min(lanes.nextDueMs() ?? Infinity, idleAtMs ?? Infinity);
+      const dueAtMs = byteWindow.dispatchBytes() > 0 ? lanes.nextDueMs() : undefined;
+      const wakeAtMs = Math.min(dueAtMs ?? Infinity, idleAtMs ?? Infinity);
       await changedOrAt(changed, wakeAtMs - nowMs);
     }
     return [];

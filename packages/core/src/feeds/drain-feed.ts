@@ -7,6 +7,7 @@ import { createTally, type FeedCycleResult, type Tally } from "./tally.ts";
 export interface DrainParts {
   readonly partition: FeedPartition;
   readonly batchSize: number;
+  readonly batchBytesMax?: number;
   /** The envelope types to deliver, matched exactly; undefined for all types. */
   readonly types: readonly string[] | undefined;
   readonly source: FeedSource;
@@ -28,8 +29,9 @@ export async function drainFeed(parts: DrainParts): Promise<FeedCycleResult> {
   const lineage = await openStream(parts, tally);
   if (lineage === undefined) return tally.result("completed");
   if (!(await loadCursor(parts, tally))) return tally.result("lease_unavailable");
+  let limit = parts.batchSize;
   for (let pages = 0; !parts.isStopping(); pages += 1) {
-    const page = await readPage(parts, tally);
+    const page = await readPage(parts, tally, limit);
     if (page.scannedTo === undefined) break;
     const isLeader = pages === 0 || (await lease.renewIfDue());
     if (!isLeader || !(await parts.handover.deliverPage(page, lineage, tally))) {
@@ -37,9 +39,11 @@ export async function drainFeed(parts: DrainParts): Promise<FeedCycleResult> {
       logger.warn("a feed's lease was lost: another worker leads", { ...partition });
       return tally.result("lease_lost");
     }
-    if (page.records.length < parts.batchSize) {
+    if (!page.isCut && page.records.length < limit) {
       tally.heldBack((await source.advance(partition.topic)).isHeldBack);
     }
+    // The store measures every event that is asked for, so after a cut page ask for few more than fitted.
+    limit = Math.min(parts.batchSize, page.isCut ? page.records.length + 1 : 2 * limit);
   }
   return tally.result("completed");
 }
@@ -79,11 +83,12 @@ async function loadCursor(
 }
 
 async function readPage(
-  { source, partition, batchSize, types, logger }: DrainParts,
+  { source, partition, batchBytesMax: bytesMax, types, logger }: DrainParts,
   tally: Tally,
+  limit: number,
 ): Promise<FeedPage> {
   const after = tally.cursor() ?? 0n;
-  const page = await source.readPage({ ...partition, after, limit: batchSize, types });
+  const page = await source.readPage({ ...partition, after, limit, bytesMax, types });
   const { gone } = page;
   if (gone > 0) {
     logger.error("events were deleted before a feed could deliver them", { ...partition, gone });

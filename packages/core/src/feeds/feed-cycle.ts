@@ -44,6 +44,7 @@ export interface FeedCycleState {
 export interface FeedCycleOptions {
   readonly definition: FeedDefinition;
   readonly settings: FeedSettings;
+  readonly batchBytesMax?: number;
   readonly partition: FeedPartition;
   readonly stores: FeedStores;
   readonly sink: SinkInUse;
@@ -89,6 +90,7 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
     handover,
     logger,
     batchSize: settings.batchSize,
+    batchBytesMax: options.batchBytesMax,
     types: definition.types,
     cursors: stores.cursors,
     isStopping: () => isStopping,

@@ -28,6 +28,7 @@ export interface PartitionParts {
   readonly timers: Timers;
   readonly newId: () => string;
   readonly nowMs: () => number;
+  readonly batchBytesMax?: number;
 }
 
 /**
@@ -52,7 +53,7 @@ function createPartition(
   partition: number,
   siblings: readonly RunningPartition[],
 ): RunningPartition {
-  const { stores, logger, timers, nowMs } = parts;
+  const { stores, logger, timers, nowMs, batchBytesMax } = parts;
   const { partitions, timeoutMs } = settings;
   const name: FeedPartition = { feed: feed.name, topic: feed.topic, partition, partitions };
   const context = { project: parts.project.name, ...name };
@@ -60,7 +61,14 @@ function createPartition(
   const letters = { ...context, capture, clock, newId };
   const sink = createSinkInUse({ sink: feed.sink, context, timeoutMs, timers });
   const both = { partition: name, settings, sink, logger };
-  const cycle = createFeedCycle({ ...both, definition: feed, stores, letters, nowMs });
+  const cycle = createFeedCycle({
+    ...both,
+    definition: feed,
+    stores,
+    letters,
+    nowMs,
+    batchBytesMax,
+  });
   const worker = createFeedWorker({
     ...both,
     cycle,

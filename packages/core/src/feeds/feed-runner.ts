@@ -1,6 +1,7 @@
 import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { type Clock, systemClock, systemTimers, type Timers } from "../kernel/clock.ts";
 import { newId } from "../kernel/ids.ts";
+import { divideReadBytes, readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -46,6 +47,8 @@ export interface FeedRunnerOptions {
   readonly newId?: () => string;
   /** This process's monotonic time in milliseconds, used to decide when to renew leases. */
   readonly nowMs?: () => number;
+  /** The size of all partitions' batches together; by default derived from the heap's limit. Each admits one event. */
+  readonly bytesMax?: number;
 }
 
 /**
@@ -55,8 +58,13 @@ export interface FeedRunnerOptions {
 export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
   const { project, logger } = options;
   const feeds = project.feeds ?? [];
+  const partitions = feeds.reduce(
+    (sum, feed, index) => sum + feedSettingsOf(feed, `feeds[${index}]`).partitions,
+    0,
+  );
   const all = createPartitions({
     ...options,
+    batchBytesMax: divideReadBytes(options.bytesMax ?? readBytesOf(), partitions),
     capture: createLetterCapture(project, options.keys),
     clock: options.clock ?? systemClock,
     timers: options.timers ?? systemTimers,

@@ -30,6 +30,8 @@ export interface FeedPageRequest extends FeedPartition {
   /** The last delivered position; 0 for none. */
   readonly after: bigint;
   readonly limit: number;
+  /** The size of the page's envelopes together. A larger event is returned alone. A store may ignore this limit. */
+  readonly bytesMax?: number;
   /** Exact envelope types; undefined for all. */
   readonly types: readonly string[] | undefined;
 }
@@ -44,6 +46,8 @@ export interface FeedPage {
   readonly scannedTo: bigint | undefined;
   /** Number of events deleted from the store before this feed delivered them. */
   readonly gone: number;
+  /** Whether `bytesMax` ended the page. */
+  readonly isCut?: boolean;
 }
 
 /**

@@ -1,5 +1,9 @@
 import type { ExpiredMessages } from "../brokers/broker-driver.ts";
-import type { DeadLetterQueue, DeadLetterReader } from "../brokers/dead-letter-queue.ts";
+import type {
+  DeadLetterQueue,
+  DeadLetterReader,
+  FailedMessage,
+} from "../brokers/dead-letter-queue.ts";
 import { isOutage } from "../brokers/errors.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { importedLetter } from "../dead-letters/imported-letter.ts";
@@ -7,6 +11,8 @@ import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import { upToWeight } from "../kernel/group-calls.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { sleep } from "../kernel/wait.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
@@ -30,6 +36,8 @@ export interface ImportOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly outcomes: ReadOutcomes;
+  /** The size of the messages in one commit; by default derived from the heap's limit. */
+  readonly bytesMax?: number;
 }
 
 /**
@@ -68,6 +76,19 @@ export async function importDeadLetters(
     }
   };
 
+  const fitting = upToWeight<FailedMessage>(
+    ({ message }) => message.body.byteLength,
+    options.bytesMax ?? readBytesOf(),
+  );
+  /** Bodies are outside the heap, but sealing and writing them makes copies on it. */
+  const commitInParts = async (batch: readonly FailedMessage[]): Promise<void> => {
+    const context = { project, source, queue: origin, capture, at: clock.now() };
+    for (const rest = [...batch]; rest.length > 0; ) {
+      const part = rest.splice(0, fitting(rest).length);
+      await commit(part.map((failed) => importedLetter(failed, context)));
+    }
+  };
+
   const acknowledge = async (reader: DeadLetterReader): Promise<void> => {
     try {
       await reader.ack();
@@ -88,8 +109,7 @@ export async function importDeadLetters(
       isLast = signal.aborted; // after an abort, read once more to collect messages that the broker has already sent
       const batch = await reader.read(signal);
       if (batch.length > 0) {
-        const context = { project, source, queue: origin, capture, at: clock.now() };
-        await commit(batch.map((failed) => importedLetter(failed, context)));
+        await commitInParts(batch);
         await acknowledge(reader);
       } else if (signal.aborted || performance.now() - ackRefusedAtMs < REFUSED_ACK_MS) continue;
       const state = reader.state?.();

@@ -11,6 +11,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { systemClock } from "../kernel/clock.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import { jsonLogger, silentLogger } from "../kernel/logger.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
@@ -29,7 +30,7 @@ afterEach(async () => {
 /** An intake over a store whose failures the test controls. */
 function begin(
   fail: (events: readonly ReceivedEvent[]) => void = () => undefined,
-  { driverOf = memoryDriver, logger = silentLogger, hasKeys = true } = {},
+  { driverOf = memoryDriver, logger = silentLogger, hasKeys = true, bytesMax = readBytesOf() } = {},
 ) {
   const server = createMemoryBrokerServer();
   const broker = createBroker(driverOf(server));
@@ -55,6 +56,7 @@ function begin(
     capture: createLetterCapture(project, hasKeys ? KEYS : undefined),
     clock: systemClock,
     logger,
+    bytesMax,
   });
   started.push(intake);
   return { server, broker, stored, letters, intake };
@@ -100,6 +102,19 @@ const numbersOf = (events: readonly ReceivedEvent[]) =>
   events.map(({ envelope }) => (envelope.data as { n: number }).n);
 
 describe("a broker intake", () => {
+  it("stores messages that exceed its byte budget one at a time, in order across an outage", async () => {
+    const sizes: number[] = [];
+    const { driverOf } = backlogOf(["a", "a", "a", "a"]);
+    const failSecond = ({ length }: readonly ReceivedEvent[]): void => {
+      if (sizes.push(length) === 2) throw new StoreUnavailableError("receive");
+    };
+    const { intake, stored } = begin(failSecond, { driverOf, bytesMax: 1 });
+    intake.start();
+    await eventually("all messages", async () => stored.length === 4);
+    expect(numbersOf(stored)).toEqual([0, 1, 2, 3]);
+    expect(sizes).toEqual([1, 1, 1, 1, 1]);
+  });
+
   it("stores a subject's messages in batches without waiting for acknowledgements, up to two windows of them", async () => {
     let open = (): void => undefined;
     const gate = new Promise<void>((resolve) => {

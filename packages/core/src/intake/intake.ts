@@ -16,6 +16,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { waitAtMost } from "../kernel/wait.ts";
@@ -59,6 +60,8 @@ export interface IntakeOptions {
   readonly capture: LetterCapture;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** The size of the messages that are buffered or being stored; by default derived from the heap's limit. */
+  readonly bytesMax?: number;
 }
 
 /**
@@ -230,6 +233,7 @@ export function createIntake(options: IntakeOptions): Intake {
     start() {
       subscription ??= subscribe({
         windowMax: BATCH_MAX,
+        windowBytesMax: options.bytesMax ?? readBytesOf(),
         isPipelined: true,
         onExpired: watch.expired,
         logger,

@@ -9,3 +9,11 @@ export function defaultInFlightBytes(): number {
 export function readBytesOf(inFlightBytes: number = defaultInFlightBytes()): number {
   return Math.ceil(inFlightBytes / 32);
 }
+
+/** A reader always admits one event, which may be this large, so a smaller part would only shrink batches of small ones. */
+const PART_BYTES_MIN = 1024 * 1024;
+
+/** Each reader's part of `readBytes`, for readers that run at the same time and must not wait for each other. */
+export function divideReadBytes(readBytes: number, readers: number): number {
+  return Math.min(readBytes, Math.max(PART_BYTES_MIN, Math.ceil(readBytes / readers)));
+}

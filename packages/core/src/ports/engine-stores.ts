@@ -57,9 +57,9 @@ export interface UpkeepStore {
   /** Roll up older hourly tallies into daily ones. */
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
-  indexFields?(): Promise<boolean>;
+  indexFields?(bytesMax?: number): Promise<boolean>;
   /** Assign failed sagas to their failure groups. @returns whether more failed sagas are ready */
-  groupFailures?(): Promise<boolean>;
+  groupFailures?(bytesMax?: number): Promise<boolean>;
   /** End the operator commands that wait for a child saga which has stopped again. */
   endBlockedCommands?(): Promise<void>;
   /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */

@@ -2,6 +2,7 @@ import { createFeedRunner, type FeedNotifications } from "../feeds/feed-runner.t
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -27,6 +28,7 @@ export function createEngineFeeds(options: {
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly clock?: Clock;
+  readonly limits?: { readonly inFlightBytesMax?: number };
 }): EngineFeeds {
   const { project, feeds: stores, keys, logger, clock } = options;
   if ((project.feeds ?? []).length === 0) return NONE;
@@ -49,6 +51,7 @@ export function createEngineFeeds(options: {
     keys,
     logger,
     hints,
+    bytesMax: readBytesOf(options.limits?.inFlightBytesMax),
     ...(clock === undefined ? {} : { clock }),
   });
   return {

@@ -8,6 +8,7 @@ import { joiningLanes } from "../intake/join-dead-letters.ts";
 import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import type { PeriodicTask } from "../kernel/every.ts";
+import { divideReadBytes, readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OpenSource } from "../operations/operation-dependencies.ts";
@@ -37,11 +38,14 @@ export function createEngineIntakes(options: {
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly clock?: Clock;
+  readonly limits?: { readonly inFlightBytesMax?: number };
   /** How often the status reports are stored. */
   readonly reportMs: number;
 }): EngineIntakes {
   const { project, stores, capture, keys, logger, clock = systemClock } = options;
-  const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger };
+  const readers = (project.intakes?.length ?? 0) + (project.deadLetterSources?.length ?? 0);
+  const bytesMax = divideReadBytes(readBytesOf(options.limits?.inFlightBytesMax), readers);
+  const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger, bytesMax };
   const intakes = (project.intakes ?? []).map((intake) =>
     createIntake({ ...parts, intake, store: stores.intake }),
   );

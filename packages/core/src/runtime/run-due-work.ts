@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { createFeedRunner } from "../feeds/feed-runner.ts";
 import { every } from "../kernel/every.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import { DEFAULT_TIMINGS, type EngineOptions } from "./engine.ts";
 import { nextAdmissionMs } from "./next-admission.ts";
 import type { RoundContext } from "./round.ts";
@@ -104,9 +105,10 @@ async function runRounds(
 }
 
 /** @returns the names of the feeds that failed */
-async function deliverFeeds({ project, feeds: stores, keys, logger }: EngineOptions) {
+async function deliverFeeds({ project, feeds: stores, keys, logger, limits }: EngineOptions) {
   if (stores === undefined || !project.feeds?.length) return [];
-  const feeds = createFeedRunner({ project, stores, keys, logger });
+  const bytesMax = readBytesOf(limits?.inFlightBytesMax);
+  const feeds = createFeedRunner({ project, stores, keys, logger, bytesMax });
   const runs = await feeds.runOnce().finally(() => feeds.stop(0));
   const failed = runs.filter((run) => run.kind === "failed");
   for (const { feed, partition, error } of failed) {

@@ -1,4 +1,5 @@
 import { every, type PeriodicTask } from "../kernel/every.ts";
+import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import type { UpkeepStore } from "../ports/engine-stores.ts";
@@ -32,6 +33,7 @@ interface UpkeepOptions {
   readonly env: Pick<PlanEnvironment, "machines">;
   readonly retention?: EngineRetention;
   readonly upkeepMs: number;
+  readonly limits?: { readonly inFlightBytesMax?: number };
   readonly logger: Logger;
 }
 
@@ -45,6 +47,7 @@ type UpkeepTask = readonly [
 function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTask[] {
   const { project, env, retention, upkeepMs, logger } = options;
   const store = options.stores.upkeep;
+  const bytesMax = readBytesOf(options.limits?.inFlightBytesMax);
   const hasFields = project.machines.some(({ searchable }) => searchable?.length);
   const hasSagas = project.machines.some((machine) => {
     const lookup = env.machines.current(machineIdOf(machine));
@@ -57,12 +60,12 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
     [RECORD_MS, () => store.recordPipes(), "queue statistics could not be recorded"],
     [
       hasFields ? FIELDS_MS : TALLY_MS,
-      () => store.indexFields?.(),
+      () => store.indexFields?.(bytesMax),
       "searchable fields could not be indexed",
     ],
     [
       hasSagas ? FAILURES_MS : TALLY_MS,
-      () => store.groupFailures?.(),
+      () => store.groupFailures?.(bytesMax),
       "failed sagas could not be grouped",
     ],
     [BLOCKED_MS, () => store.endBlockedCommands?.(), "blocked commands could not be ended"],

@@ -1,6 +1,7 @@
 import { newId } from "../../kernel/ids.ts";
 import { checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
+import type { SizedInflow } from "../byte-window.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createPullSource } from "../pull-source.ts";
 import { createTopicCache } from "../topic-cache.ts";
@@ -30,7 +31,7 @@ export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: strin
         effect: `reads through consumer group '${group}' and deletes nothing`,
         layout: { protocol: "redis", addresses: [key], group, field: field ?? "event" },
         check: () => check(key),
-        open(inflow) {
+        open(inflow: SizedInflow) {
           const consumer = newId();
           const stream = createRedisShard({
             send,
@@ -48,7 +49,7 @@ export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: strin
             close: async () => undefined,
             async pull(max) {
               await groups.ensure(key);
-              return stream.take(max).catch((error: unknown) => {
+              return stream.take(max, inflow.roomBytes?.()).catch((error: unknown) => {
                 groups.forget(key);
                 throw error;
               });

@@ -7,7 +7,8 @@ export type SendRedis = (command: readonly RedisArgument[]) => Promise<unknown>;
 
 /** One stream of a topic, as one consumer sees it. */
 export interface RedisShard {
-  take(max: number): Promise<readonly Arrival[]>;
+  /** Fetch entries until they reach either limit. The first is returned whatever its size. */
+  take(max: number, bytesMax?: number): Promise<readonly Arrival[]>;
   renew(): Promise<void>;
   held(): number;
 }
@@ -83,9 +84,10 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
   };
 
   return {
-    async take(max) {
+    async take(max, bytesMax = Infinity) {
+      const bytes = Math.min(Math.max(1, Math.ceil(bytesMax)), Number.MAX_SAFE_INTEGER);
       const ids = `,${[...held].join(",")},`;
-      const answer = await run(TAKE, String(leaseMs), String(max), ids);
+      const answer = await run(TAKE, String(leaseMs), String(max), ids, String(bytes));
       return (answer as readonly unknown[]).map(toArrival);
     },
     async renew() {

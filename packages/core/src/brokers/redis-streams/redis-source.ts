@@ -1,5 +1,6 @@
 import { newId } from "../../kernel/ids.ts";
-import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
+import type { Arrival, BrokerSource } from "../broker-driver.ts";
+import type { SizedInflow } from "../byte-window.ts";
 import { createPullSource } from "../pull-source.ts";
 import { createRedisShard, type RedisShard, type SendRedis } from "./redis-shard.ts";
 import { CONSUMER_HEARTBEAT } from "./shard-scripts.ts";
@@ -26,7 +27,7 @@ const POLL_INTERVAL_MS = 25;
 const MEMBERSHIP_REFRESH_MS = 500;
 
 /** Pulls from the shards assigned to this consumer. A topic's shards are divided among its live consumers. */
-export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): BrokerSource {
+export function createRedisSource(inflow: SizedInflow, parts: RedisSourceParts): BrokerSource {
   const { send, topic, settings, ensure } = parts;
   const { keyPrefix, group, shards, leaseMs } = settings;
   const consumer = newId();
@@ -60,7 +61,10 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
       turn += 1;
       const asked = assigned.map((_, at) => assigned[(at + turn) % assigned.length]).slice(0, max);
       const each = Math.max(1, Math.floor(max / Math.max(1, asked.length)));
-      const answers = await Promise.allSettled(asked.map((shard) => shard?.take(each) ?? []));
+      const bytesEach = (inflow.roomBytes?.() ?? Infinity) / asked.length;
+      const answers = await Promise.allSettled(
+        asked.map((shard) => shard?.take(each, bytesEach) ?? []),
+      );
       // Keep the successful shards' messages even if another shard failed. A shard marks the messages that it returns
       // as held, and never returns them again.
       const taken = answers.flatMap((one) => (one.status === "fulfilled" ? one.value : []));

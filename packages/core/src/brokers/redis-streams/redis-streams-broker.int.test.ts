@@ -1,10 +1,12 @@
 import { createClient } from "redis";
 import { describe, expect, it } from "vitest";
+import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { newId } from "../../kernel/ids.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { isRedisMissing, TEST_REDIS_URL } from "../../testing/fixtures/test-redis.ts";
 import { brokerContract } from "../broker.contract.ts";
+import type { IntakeSubscribeOptions } from "../subscription.ts";
 import { redisStreamsBroker } from "./redis-streams-broker.ts";
 
 const isMissing = await isRedisMissing();
@@ -40,6 +42,41 @@ describe.skipIf(isMissing)(
         };
       },
     });
+
+    it.each(["new", "released"])(
+      "ends the first fetch of %s entries at the byte window",
+      async (kind) => {
+        const keyPrefix = `sagascope-test-${newId()}`;
+        const broker = redisStreamsBroker({ url: TEST_REDIS_URL, keyPrefix, shards: 1 });
+        const client = await createClient({ url: TEST_REDIS_URL }).connect();
+        try {
+          for (const [n, size] of [1, 1, 10_000, 10_000, 50_000, 1].entries()) {
+            const data = { text: "€".padEnd(size) };
+            await broker.publish(
+              "t",
+              createEnvelope({ id: String(n), type: "t", source: "/s", subject: "a", data }),
+            );
+          }
+          if (kind === "released") {
+            const earlier = broker.subscribe("t");
+            await eventually("a whole fetch", async () => broker.held("t") === 6);
+            await earlier.close();
+          }
+          const settings: IntakeSubscribeOptions = { windowBytesMax: 15_000, isPipelined: true };
+          const subscription = broker.subscribe("t", settings);
+          for (const ids of [["0", "1", "2", "3"], ["4"], ["5"]]) {
+            const batch = await subscription.take(500);
+            expect(batch.map(({ envelope }) => envelope.id)).toEqual(ids);
+            expect(broker.held("t")).toBe(0);
+            await Promise.all(batch.map((delivery) => delivery.ack()));
+          }
+        } finally {
+          await broker.close();
+          await client.del(await client.keys(`${keyPrefix}*`));
+          client.destroy();
+        }
+      },
+    );
 
     it("reports a shard count mismatch instead of silently delivering nothing [BRK-32]", async () => {
       const own = { url: TEST_REDIS_URL, keyPrefix: `sagascope-test-${newId()}` };

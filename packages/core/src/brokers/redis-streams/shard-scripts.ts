@@ -1,3 +1,5 @@
+import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
+
 /**
  * Atomically fetches a consumer's next entries from one shard. A shard belongs to the consumer that has pending entries
  * in it. Other consumers get nothing, so two consumers never hold the same subject. Before reading new entries, the
@@ -5,12 +7,16 @@
  * entries that it does not hold because the reply was lost.
  *
  * KEYS: stream. ARGV: group, consumer, lease in ms, maximum count, the ids this consumer holds as one string with
- * commas around each. Returns entries as {id, earlier deliveries, fields}.
+ * commas around each, the size in bytes at which to stop. Returns entries as {id, earlier deliveries, fields}.
  */
 export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
 local lease, room, held = tonumber(ARGV[3]), tonumber(ARGV[4]), ARGV[5]
-local taken = {}
+local taken, bytesLeft = {}, tonumber(ARGV[6])
+local function take(id, times, fields)
+  taken[#taken + 1] = {id, times, fields}
+  for at = 2, #fields, 2 do bytesLeft = bytesLeft - #fields[at] end
+end
 -- Scan past every in-flight entry. A pending entry that is missed here would be overtaken by the new entries read below.
 local _, commas = string.gsub(held, ',', ',')
 local pendingMax = room + commas + 300
@@ -20,23 +26,25 @@ for _, entry in ipairs(pending) do
   local id, owner, idle, times = entry[1], entry[2], entry[3], entry[4]
   if owner == me and string.find(held, ',' .. id .. ',', 1, true) then
     -- already in flight in this consumer
-  elseif (owner ~= me and idle < lease) or #taken == room then
+  elseif (owner ~= me and idle < lease) or #taken == room or bytesLeft <= 0 then
     return taken -- later entries must wait, to keep the order
   else
     local claimed = redis.call('XCLAIM', stream, group, me, 0, id)
     if claimed[1] then
-      taken[#taken + 1] = {id, times, claimed[1][2]}
+      take(id, times, claimed[1][2])
     else
       redis.call('XACK', stream, group, id) -- the entry was trimmed, so there is nothing to deliver
     end
   end
 end
-if #taken >= room or #pending == pendingMax then return taken end
-local answer = redis.call('XREADGROUP', 'GROUP', group, me, 'COUNT', room - #taken, 'STREAMS', stream, '>')
-if answer and answer[1] then
-  for _, entry in ipairs(answer[1][2]) do
-    taken[#taken + 1] = {entry[1], 0, entry[2]}
-  end
+if #pending == pendingMax then return taken end
+while #taken < room and bytesLeft > 0 do
+  -- A read counts as a delivery, so ask only for as many entries as fit if each has the largest size.
+  local count = math.min(room - #taken, math.ceil(bytesLeft / ${DEFAULT_MAX_BYTES}))
+  local answer = redis.call('XREADGROUP', 'GROUP', group, me, 'COUNT', count, 'STREAMS', stream, '>')
+  local entries = answer and answer[1] and answer[1][2] or {}
+  for _, entry in ipairs(entries) do take(entry[1], 0, entry[2]) end
+  if #entries < count then break end
 end
 return taken
 `;

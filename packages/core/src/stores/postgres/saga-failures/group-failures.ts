@@ -1,3 +1,4 @@
+import { readBytesOf } from "../../../kernel/in-flight-bytes.ts";
 import { groupFailure } from "../../../operations/failures/failure-group.ts";
 import {
   failedChildIn,
@@ -9,9 +10,14 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { RESTART_EVENT, SAGA_STATES } from "../../../sagas/saga-names.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
-import { FAILED_FAMILY, type FailedSaga, readFailedSagas } from "./read-failed-sagas.ts";
+import {
+  countFittingSagas,
+  FAILED_FAMILY,
+  type FailedSaga,
+  readFailedSagas,
+} from "./read-failed-sagas.ts";
 
-/** Failed sagas grouped per batch; limited because each snapshot is read into memory. */
+/** Failed sagas grouped per batch, unless their snapshots are large. */
 const BATCH = 200;
 /** Bounds the walk through a family, in case its links form a cycle. */
 const DEPTH_MAX = 100;
@@ -78,20 +84,32 @@ const WRITE_GROUPS = `
  * A failure that has spread through a family counts once. It belongs to the highest saga that it failed, which is the
  * one to restart, and is grouped by the step and error of the deepest.
  *
+ * @param bytesMax - the size of the snapshots that one statement reads
  * @returns whether another batch may be waiting
  */
-export async function groupFailures(sql: Sql): Promise<boolean> {
+export async function groupFailures(sql: Sql, bytesMax: number = readBytesOf()): Promise<boolean> {
   const keys = await sql.query<InstanceKey>("list ungrouped failures", LIST_UNGROUPED);
   if (keys.length === 0) return false;
-  const failed = (await readFailedSagas(sql, keys)).filter(({ isCancelled }) => !isCancelled);
-  const highest = await follow(sql, failed, ({ snapshot }) => parentOf(snapshot), hasFailedWith);
-  const roots = await deleteDescendants(sql, [...byKey(highest).values()]);
+  const fitting = keys.slice(0, await countFittingSagas(sql, keys, bytesMax));
+  const failed = (await readFailedSagas(sql, fitting)).filter(({ isCancelled }) => !isCancelled);
+  const highest = await follow(
+    sql,
+    failed,
+    ({ snapshot }) => parentOf(snapshot),
+    hasFailedWith,
+    bytesMax,
+  );
+  const ready = await deleteDescendants(sql, [...byKey(highest).values()]);
   const causes = await follow(
     sql,
-    roots,
+    ready,
     ({ snapshot, calls }) => failedChildIn(snapshot, calls),
     ({ isCancelled }) => !isCancelled,
+    bytesMax,
   );
+  const roots = ready.slice(0, causes.length);
+  const isCut =
+    fitting.length < keys.length || highest.length < failed.length || roots.length < ready.length;
   const redaction = await readDisplayRedaction(sql);
   const groups = roots.map((root, at) => {
     const cause = causes[at] ?? root;
@@ -111,26 +129,32 @@ export async function groupFailures(sql: Sql): Promise<boolean> {
       groups.map((group) => group?.[column].replaceAll("\0", "") ?? null),
     ),
   ]);
-  return keys.length === BATCH && (written?.count ?? 0) > 0;
+  return (isCut || keys.length === BATCH) && (written?.count ?? 0) > 0;
 }
 
-/** For each saga, the last failed saga that its links lead to. It passes through cancelled sagas that it `accepts`. */
+/**
+ * For each saga, the last failed saga that its links lead to. It passes through cancelled sagas that it `accepts`.
+ * The result ends before the first saga whose link does not fit in `bytesMax`.
+ */
 async function follow(
   sql: Sql,
   sagas: readonly FailedSaga[],
   linkOf: (saga: FailedSaga) => InstanceKey | undefined,
   accepts: (next: FailedSaga, from: FailedSaga) => boolean,
+  bytesMax: number,
 ): Promise<readonly FailedSaga[]> {
   let reached = sagas;
   let failed = sagas;
   for (let depth = 0; depth < DEPTH_MAX; depth += 1) {
     const links = reached.map(linkOf);
-    const linked = byKey(
-      await readFailedSagas(
-        sql,
-        links.flatMap((link) => link ?? []),
-      ),
-    );
+    const keys = [...byKey(links.flatMap((link) => link ?? [])).values()];
+    const [leftOut] = keys.splice(await countFittingSagas(sql, keys, bytesMax));
+    if (leftOut !== undefined) {
+      const end = links.findIndex((link) => link !== undefined && keyOf(link) === keyOf(leftOut));
+      reached = reached.slice(0, end);
+      failed = failed.slice(0, end);
+    }
+    const linked = byKey(await readFailedSagas(sql, keys));
     const next = reached.map((from, at) => {
       const to = links[at] && linked.get(keyOf(links[at]));
       return to && failureIn(to.snapshot) && accepts(to, from) ? to : from;

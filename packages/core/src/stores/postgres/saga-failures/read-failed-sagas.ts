@@ -1,5 +1,6 @@
 import type { FailedCall } from "../../../operations/failures/step-failure.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { fittingSnapshots } from "../results/fitting-snapshots.ts";
 import type { Sql } from "../sql.ts";
 
 /** An instance that has ended in `failed` or `compensationFailed`. */
@@ -55,6 +56,25 @@ export const FAILED_FAMILY = `
     SELECT p.root_machine_id, p.root_subject, i.machine_id, i.subject
     FROM family p, LATERAL (${childrenOf("p")}) c, sagascope.instance i
     WHERE i.machine_id = c."machineId" AND i.subject = c.subject AND ${IS_FAILED_OR_CANCELLED})`;
+
+const COUNT_FITTING = `
+  WITH RECURSIVE ${fittingSnapshots(`i.machine_id = ($1::text[])[n + 1] AND ${IS_FAILED_OR_CANCELLED}`)}
+  SELECT max(n) AS count FROM fitting`;
+
+/** How many of the leading keys {@link readFailedSagas} can read until it reaches `bytesMax`; at least one, if there is any. */
+export async function countFittingSagas(
+  sql: Sql,
+  keys: readonly InstanceKey[],
+  bytesMax: number,
+): Promise<number> {
+  if (keys.length <= 1) return keys.length;
+  const [row] = await sql.query<{ count: number }>("read sizes of failed sagas", COUNT_FITTING, [
+    keys.map(({ machineId }) => machineId),
+    keys.map(({ subject }) => subject),
+    bytesMax,
+  ]);
+  return row?.count ?? 1;
+}
 
 /** Read those of these instances that have failed or were cancelled. */
 export async function readFailedSagas(

@@ -1,7 +1,8 @@
+import { readBytesOf } from "../../../kernel/in-flight-bytes.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { type IndexedField, writeFieldValues } from "./write-field-values.ts";
 
-/** Instances per statement: each snapshot is read into memory. */
+/** Instances per transaction. */
 const BATCH = 200;
 const DELETED_MAX = 5_000;
 /** Maximum transactions per `indexFields` call, so that a long backfill does not delay a worker's shutdown. */
@@ -57,15 +58,20 @@ interface FieldRow extends IndexedField {
  *
  * @returns whether more work is ready
  */
-export async function indexFields(pool: SqlPool, project: string): Promise<boolean> {
+export async function indexFields(
+  pool: SqlPool,
+  project: string,
+  bytesMax: number = readBytesOf(),
+): Promise<boolean> {
   if ((await pool.query("check searchable fields", HAS_WORK, [project])).length === 0) return false;
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
-    if (!(await pool.transaction("index fields", (sql) => indexBatch(sql, project)))) return false;
+    if (!(await pool.transaction("index fields", (sql) => indexBatch(sql, project, bytesMax))))
+      return false;
   }
   return true;
 }
 
-async function indexBatch(sql: Sql, project: string): Promise<boolean> {
+async function indexBatch(sql: Sql, project: string, bytesMax: number): Promise<boolean> {
   const [lock] = await sql.query<{ locked: boolean }>("lock field index", TRY_LOCK, [project]);
   if (!lock?.locked) return false;
   const all = await sql.query<FieldRow>("list searchable fields", LIST_FIELDS, [project]);
@@ -73,8 +79,8 @@ async function indexBatch(sql: Sql, project: string): Promise<boolean> {
   for (const machineId of new Set(all.map((field) => field.machineId))) {
     const own = all.filter((field) => field.machineId === machineId);
     const fields = own.filter(({ retired }) => !retired);
-    const hasChanges = await indexChanges(sql, machineId, fields);
-    more.push(hasChanges, await backfill(sql, machineId, fields));
+    const hasChanges = await indexChanges(sql, machineId, fields, bytesMax);
+    more.push(hasChanges, await backfill(sql, machineId, fields, bytesMax));
     // Do not delete retired fields while the machine has queued changes. The queue is found only through a field, so
     // deleting the last field would orphan it.
     if (hasChanges) continue;
@@ -83,19 +89,29 @@ async function indexBatch(sql: Sql, project: string): Promise<boolean> {
   return more.includes(true);
 }
 
-async function indexChanges(sql: Sql, machineId: string, fields: readonly FieldRow[]) {
+async function indexChanges(
+  sql: Sql,
+  machineId: string,
+  fields: readonly FieldRow[],
+  bytesMax: number,
+) {
   const subjects = await subjectsOf(sql, TAKE_CHANGES, [machineId]);
-  await writeFieldValues(sql, machineId, fields, subjects);
+  await writeFieldValues(sql, machineId, fields, subjects, bytesMax);
   return subjects.length === BATCH;
 }
 
 /** Fields that were declared together share one pass over the instances. */
-async function backfill(sql: Sql, machineId: string, fields: readonly FieldRow[]) {
+async function backfill(
+  sql: Sql,
+  machineId: string,
+  fields: readonly FieldRow[],
+  bytesMax: number,
+) {
   const from = fields.find(({ backfillFrom }) => backfillFrom !== null)?.backfillFrom;
   if (from === undefined) return false;
   const due = fields.filter(({ backfillFrom }) => backfillFrom === from);
   const subjects = await subjectsOf(sql, NEXT_SUBJECTS, [machineId, from]);
-  await writeFieldValues(sql, machineId, due, subjects);
+  await writeFieldValues(sql, machineId, due, subjects, bytesMax);
   const next = subjects.length === BATCH ? subjects.at(-1) : null;
   await sql.query("move backfill", MOVE_BACKFILL, [due.map(({ id }) => id), next]);
   return true;

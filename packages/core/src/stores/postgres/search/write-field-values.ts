@@ -4,6 +4,7 @@ import { isReferring } from "../../../ports/referring-form.ts";
 import { createDisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { fieldEntriesOf } from "../../../projects/searchable-fields.ts";
 import { readDeclaredNames } from "../projects/read-declared-names.ts";
+import { fittingSnapshots } from "../results/fitting-snapshots.ts";
 import type { Sql } from "../sql.ts";
 
 /** A searchable field with the redaction settings of its machine. */
@@ -14,8 +15,9 @@ export interface IndexedField {
   readonly redaction: unknown;
 }
 
-const READ_SNAPSHOTS =
-  "SELECT subject, sagascope.whole(snapshot, true) AS snapshot FROM sagascope.instance WHERE machine_id = $1 AND subject = ANY ($2)";
+const READ_SNAPSHOTS = `
+  WITH RECURSIVE ${fittingSnapshots("i.machine_id = $1")}
+  SELECT ($2::text[])[n] AS subject, whole AS snapshot FROM fitting WHERE n > 0`;
 
 /** Writes only differences: most steps change no searchable field. */
 const WRITE_VALUES = `
@@ -34,38 +36,54 @@ const WRITE_VALUES = `
   SELECT *, $1 FROM (SELECT * FROM wanted EXCEPT SELECT field_id, key, subject, value, whole FROM stored) changed
   ON CONFLICT (field_id, key, subject) DO UPDATE SET value = excluded.value, whole = excluded.whole`;
 
-/** Index the current values of some fields of some instances of one machine. */
+/** Index the current values of some fields of some instances of one machine, reading about `bytesMax` at a time. */
 export async function writeFieldValues(
   sql: Sql,
   machineId: string,
   fields: readonly IndexedField[],
   subjects: readonly string[],
+  bytesMax: number,
 ): Promise<void> {
+  const rest = [...new Set(subjects)];
+  while (rest.length > 0)
+    rest.splice(0, await writeFitting(sql, machineId, fields, rest, bytesMax));
+}
+
+/** @returns how many of the leading subjects are done; at least one */
+async function writeFitting(
+  sql: Sql,
+  machineId: string,
+  fields: readonly IndexedField[],
+  subjects: readonly string[],
+  bytesMax: number,
+): Promise<number> {
   const [first] = fields;
-  if (first === undefined || subjects.length === 0) return;
+  if (first === undefined) return subjects.length;
   const names = await readDeclaredNames(sql);
   const redactor = createDisplayRedaction(
     [{ machineId, settings: first.redaction }],
     () => names,
   ).of(machineId);
-  const distinct = new Set(subjects);
   const instances = await sql.query<{ subject: string; snapshot: { context?: unknown } | null }>(
     "read snapshots to index",
     READ_SNAPSHOTS,
-    [machineId, [...distinct]],
+    [machineId, subjects, bytesMax],
   );
   // An instance with a missing result keeps the values that it had.
-  for (const { subject, snapshot } of instances)
-    if (isReferring(snapshot)) distinct.delete(subject);
+  const replaced = instances.flatMap(({ subject, snapshot }) =>
+    isReferring(snapshot) ? [] : [subject],
+  );
   const rows = instances.flatMap(({ subject, snapshot }) => {
+    if (snapshot === null) return [];
     const masked = redactWhatFits(redactor, maskKeptErrors(snapshot)?.context).value;
     return fields.flatMap(({ id, field }) =>
-      fieldEntriesOf(field, snapshot?.context, masked).map((entry) => ({ id, subject, ...entry })),
+      fieldEntriesOf(field, snapshot.context, masked).map((entry) => ({ id, subject, ...entry })),
     );
   });
   const columns = (["id", "key", "subject", "value", "whole"] as const).map((name) =>
     rows.map((row) => row[name]),
   );
   const ids = fields.map(({ id }) => id);
-  await sql.query("write field values", WRITE_VALUES, [machineId, ids, [...distinct], ...columns]);
+  await sql.query("write field values", WRITE_VALUES, [machineId, ids, replaced, ...columns]);
+  return instances.length;
 }

@@ -73,8 +73,8 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
         folded = row?.folded ?? 0;
       } while (folded === FOLDED_MAX);
     },
-    indexFields: () => indexFields(sql, project),
-    groupFailures: () => groupFailures(sql),
+    indexFields: (bytesMax) => indexFields(sql, project, bytesMax),
+    groupFailures: (bytesMax) => groupFailures(sql, bytesMax),
     endBlockedCommands: () => endBlockedCommands(sql, project),
     rollUpTallies: async () => {
       await sql.query("roll up tallies", "SELECT sagascope.roll_up_letter_tallies()");
