@@ -5,6 +5,7 @@ import { openPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { MigrationError } from "./errors.ts";
 import {
+  findInheritAdvice,
   INSUFFICIENT_PRIVILEGE,
   LOCKED_SQLSTATES,
   listTransfers,
@@ -18,7 +19,7 @@ import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 import { checkRequiredRelease, OlderWorkersError, requireRelease } from "./require-release.ts";
 
 export { MigrationError } from "./errors.ts";
-export { listTransfers, transferAdvice } from "./ownership.ts";
+export { findInheritAdvice, listTransfers, transferAdvice } from "./ownership.ts";
 export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
 /**
@@ -111,7 +112,7 @@ export async function migrate(
     await transferExisting(client);
     return await applyAll(client, files, options);
   } catch (error) {
-    throw client === undefined ? error : await withTransferAdvice(client, error);
+    throw client === undefined ? error : await withPrivilegeAdvice(client, error);
   } finally {
     client?.release();
     await pool.end();
@@ -141,16 +142,25 @@ async function applyAll(
   return applied;
 }
 
-/** If a privilege was missing and other roles own some objects, add the statements that only those roles can run. */
-async function withTransferAdvice(client: pg.PoolClient, error: unknown): Promise<unknown> {
+/** If a privilege was missing because of a membership or an owner, add the statements that correct it. */
+async function withPrivilegeAdvice(client: pg.PoolClient, error: unknown): Promise<unknown> {
   const cause = error instanceof MigrationError ? error.cause : error;
   if (!(cause instanceof Error) || sqlStateOf(cause) !== INSUFFICIENT_PRIVILEGE) return error;
-  const transfers = (await listTransfers(client)).filter(({ isAllowed }) => !isAllowed);
-  if (transfers.length === 0) return error;
-  const advice = `${cause.message}. The schema's owner does not own all of its objects. Before you migrate again, ${transferAdvice(transfers)}`;
+  const fix = await findPrivilegeAdvice(client);
+  if (fix === undefined) return error;
+  const advice = `${cause.message}. ${fix}`;
   return error instanceof MigrationError
     ? new MigrationError(error.migration, `could not be applied: ${advice}`, { cause })
     : new MigrationError("_prisma_migrations", `could not be read: ${advice}`, { cause });
+}
+
+async function findPrivilegeAdvice(client: pg.PoolClient): Promise<string | undefined> {
+  const inherit = await findInheritAdvice(client);
+  if (inherit !== undefined)
+    return `This role does not inherit the privileges of the schema's owner. Before you migrate again, ${inherit}`;
+  const transfers = (await listTransfers(client)).filter(({ isAllowed }) => !isAllowed);
+  if (transfers.length === 0) return undefined;
+  return `The schema's owner does not own all of its objects. Before you migrate again, ${transferAdvice(transfers)}`;
 }
 
 /**

@@ -13,6 +13,8 @@ export interface Transfer {
   readonly statement: string;
   /** Whether the current role may run the statement. */
   readonly isAllowed: boolean;
+  /** What an administrator must run before `role` may run the statement; null if nothing. */
+  readonly grant: string | null;
 }
 
 /** The names of Sagascope's own objects. Others in the schema belong to the application, and keep their owner. */
@@ -24,6 +26,11 @@ const NAMES = [
     (key) => /^(?:table|sequence|function) (\w+)/.exec(key)?.[1] ?? [],
   ),
 ];
+
+/** From PostgreSQL 16 on, each membership has the options `INHERIT` and `SET`. */
+const HAS_OPTIONS = "current_setting('server_version_num')::int >= 160000";
+/** The privilege on a role that is needed to give it an object. */
+const SET_ROLE = `CASE WHEN ${HAS_OPTIONS} THEN 'SET' ELSE 'MEMBER' END`;
 
 /**
  * An object goes to the schema's owner, or else a partition to its table's owner, but only if its present owner
@@ -42,7 +49,9 @@ const LIST_TRANSFERS = `
     SELECT 'FUNCTION', format('%I(%s)', proname, oidvectortypes(proargtypes)), pronamespace, proowner, NULL
     FROM pg_proc WHERE proname = ANY ($1::name[])
   )
-  SELECT pg_get_userbyid(o.owner) AS role, pg_has_role(o.owner, 'USAGE') AS "isAllowed",
+  SELECT pg_get_userbyid(o.owner) AS role, pg_has_role(o.owner, 'USAGE') AND pg_has_role(t.owner, ${SET_ROLE}) AS "isAllowed",
+         CASE WHEN NOT pg_has_role(o.owner, t.owner, ${SET_ROLE})
+              THEN format('GRANT %s TO %s WITH SET TRUE;', t.owner::regrole, o.owner::regrole) END AS "grant",
          format('ALTER %s sagascope.%s OWNER TO %I;', o.kind, o.name, pg_get_userbyid(t.owner)) AS statement
   FROM object o JOIN pg_namespace n ON n.oid = o.schema AND n.nspname = 'sagascope'
   CROSS JOIN LATERAL (
@@ -50,6 +59,15 @@ const LIST_TRANSFERS = `
                 WHEN pg_has_role(o.owner, o.table_owner, 'USAGE') THEN o.table_owner END AS owner) t
   WHERE t.owner <> o.owner
   ORDER BY o.kind IN ('VIEW', 'FUNCTION'), o.name`;
+
+/** A member that has its own privileges on the schema, and owns the tables, needs to inherit nothing. */
+const FIND_INHERIT_GRANT = `
+  SELECT format(CASE WHEN ${HAS_OPTIONS} THEN 'GRANT %1$s TO %2$I WITH INHERIT TRUE, SET TRUE;'
+                     ELSE 'ALTER ROLE %2$I INHERIT; GRANT %1$s TO %2$I;' END, n.nspowner::regrole, current_user) AS "grant"
+  FROM pg_namespace n
+  WHERE n.nspname = 'sagascope' AND pg_has_role(n.nspowner, 'MEMBER') AND NOT pg_has_role(n.nspowner, 'USAGE')
+    AND (NOT (has_schema_privilege(n.oid, 'USAGE') AND has_schema_privilege(n.oid, 'CREATE'))
+         OR EXISTS (SELECT FROM pg_class c WHERE c.relnamespace = n.oid AND c.relowner = n.nspowner AND c.relname = ANY ($1::name[])))`;
 
 export const INSUFFICIENT_PRIVILEGE = "42501";
 /** The SQLSTATEs of a lock timeout and a deadlock. */
@@ -86,7 +104,7 @@ export async function transferCreated(
   const known = new Set(before.map(({ statement }) => statement));
   for (const { statement, isAllowed } of await listTransfers(client)) {
     if (!isAllowed || known.has(statement)) continue;
-    // From PostgreSQL 16 on, a membership may forbid the transfer. The migration itself is still valid then.
+    // The transfer is refused if the new owner lacks CREATE on the schema. The migration itself is still valid then.
     await client.query(
       `DO $$ BEGIN ${statement} EXCEPTION WHEN insufficient_privilege THEN NULL; END $$`,
     );
@@ -98,7 +116,21 @@ export function transferAdvice(transfers: readonly Transfer[]): string {
   return [...new Set(transfers.map(({ role }) => role))]
     .map((owner) => {
       const own = transfers.filter(({ role }) => role === owner);
-      return `as role '${owner}' or a superuser, run: ${own.map(({ statement }) => statement).join(" ")}`;
+      const grants = [...new Set(own.flatMap(({ grant }) => grant ?? []))];
+      const advice = `as role '${owner}' or a superuser, run: ${own.map(({ statement }) => statement).join(" ")}`;
+      return grants.length === 0 ? advice : `${grantAdvice(grants.join(" "))}\nthen, ${advice}`;
     })
     .join("\n");
+}
+
+/** What to run if the current role is a member of the schema's owner, and lacks privileges because it inherits none. */
+export async function findInheritAdvice(
+  client: pg.Pool | pg.PoolClient,
+): Promise<string | undefined> {
+  const [row] = (await client.query<{ grant: string }>(FIND_INHERIT_GRANT, [NAMES])).rows;
+  return row && grantAdvice(row.grant);
+}
+
+function grantAdvice(statements: string): string {
+  return `as the administrator who created the roles, run: ${statements}`;
 }

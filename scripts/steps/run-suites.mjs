@@ -25,13 +25,14 @@ const PROGRESS_REPORTERS = process.env.SAGASCOPE_TEST_PROGRESS
   ? [fromRoot("scripts/steps/progress-reporter.mjs")]
   : [];
 
-/** The integration tests whose result depends on the server version: migrations, SQL and query plans. */
+/** The integration tests whose result depends on the server version: migrations, roles, SQL and query plans. */
 const VERSION_DEPENDENT = [
   "prisma/src/",
   "packages/core/src/stores/postgres/",
   "packages/core/src/runtime/engine.int",
   "apps/web/src/server/reads/",
   "apps/web/src/server/access/limited-role",
+  "apps/worker/src/cli/separate-roles",
   "scripts/compatibility/",
   "bench/read-plans",
 ];
@@ -43,9 +44,10 @@ const RABBITMQ_CONTRACTS = [
   "packages/core/src/runtime/rabbitmq-round-trip",
 ];
 
-/** What CI repeats on PostgreSQL 15 and RabbitMQ 4: the migrations, the engine's SQL and query plans, and the broker contract. */
+/** What CI repeats on PostgreSQL 15 and RabbitMQ 4: the migrations, the roles, the engine's SQL and query plans, and the broker contract. */
 const VERSION_SAMPLE = [
   "prisma/src/migrate.int",
+  "apps/worker/src/cli/separate-roles.slow.int",
   "packages/core/src/stores/postgres/postgres-engine-stores.int",
   "packages/core/src/stores/postgres/due-work-plans.int",
   "packages/core/src/runtime/engine.int",

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createClient, defineProject, sagaBuilder, silentLogger } from "@sagascope/core";
@@ -6,14 +6,18 @@ import { endAbandonedSessions } from "@sagascope/core/internal";
 import { fromPgPool, openPool } from "@sagascope/core/postgres";
 import { createTestDatabase } from "@sagascope/core/testing";
 import { MIGRATIONS_DIR, migrate } from "@sagascope/database/migrate";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { compactPartition } from "../../../../packages/core/src/stores/postgres/retention/compact-partition.ts";
 import { runOnce } from "../index.ts";
 import { checkDatabaseState } from "../services/doctor/check-database-state.ts";
 import { runHere } from "./testing/run-here.ts";
 
-const ROLES = ["owner", "worker", "operator"] as const;
+const ROLES = ["owner", "worker", "operator", "administrator"] as const;
 type Role = (typeof ROLES)[number];
+
+const GUIDE = new URL("../../../../docs/how-to/managed-postgresql.md", import.meta.url);
+const [CREATE_OWNER = "", CREATE_MEMBER = ""] =
+  readFileSync(GUIDE, "utf8").match(/(?<=```sql\n)[^`]+/g) ?? [];
 
 /** The first migration of 0.5.0, which alters every partition. */
 const LZ4 = "20261230000000";
@@ -37,36 +41,55 @@ function withNextMigration(folder: string): string {
   return folder;
 }
 
-/** A database that grants nothing to PUBLIC, with an owner of the schema and two members of it, as in the guide. */
+/**
+ * A database that grants nothing to PUBLIC. An administrator who is no superuser has run the guide's statements in it,
+ * for an owner of the schema and two members.
+ */
 async function provision() {
   const database = await createTestDatabase({ migrated: false });
   const name = new URL(database.url).pathname.slice(1);
   const roleOf = (role: Role) => `${name}_${role}`;
-  const [owner, worker, operator] = ROLES.map(roleOf);
+  const [owner, administrator] = [roleOf("owner"), roleOf("administrator")];
   await database.pool.query(`
-    CREATE ROLE ${owner} LOGIN PASSWORD 'test';
-    CREATE ROLE ${worker} LOGIN PASSWORD 'test' IN ROLE ${owner};
-    CREATE ROLE ${operator} LOGIN PASSWORD 'test' IN ROLE ${owner};
-    REVOKE ALL ON DATABASE ${name} FROM PUBLIC; DROP SCHEMA public;
-    GRANT CONNECT ON DATABASE ${name} TO ${owner};
-    CREATE SCHEMA sagascope AUTHORIZATION ${owner}`);
+    CREATE ROLE ${administrator} LOGIN PASSWORD 'test' CREATEROLE CREATEDB;
+    ALTER DATABASE ${name} OWNER TO ${administrator};
+    REVOKE ALL ON DATABASE ${name} FROM PUBLIC; DROP SCHEMA public`);
   const folders = mkdtempSync(path.join(tmpdir(), "sagascope-roles-"));
   onTestFinished(async () => {
     const all = ROLES.map(roleOf).join(", ");
-    await database.pool.query(`DROP OWNED BY ${all} CASCADE; DROP ROLE ${all}`);
+    await database.pool.query(
+      `ALTER DATABASE ${name} OWNER TO CURRENT_USER; DROP OWNED BY ${all} CASCADE; DROP ROLE ${all}`,
+    );
     await database.drop();
     rmSync(folders, { recursive: true });
   });
   const urlOf = (role: Role) =>
     Object.assign(new URL(database.url), { username: roleOf(role), password: "test" }).href;
+  const runAs = async (role: Role, text: string): Promise<void> => {
+    const pool = openPool(urlOf(role));
+    await pool.query(text).finally(() => pool.end());
+  };
+  const createMember = (role: Role) => CREATE_MEMBER.replace("shop_worker", roleOf(role));
+  await runAs(
+    "administrator",
+    `${CREATE_OWNER}${createMember("worker")}${createMember("operator")}`
+      .replaceAll(/(?<!SCHEMA )\bsagascope\b/g, owner)
+      .replaceAll(/\bshop\b/g, name)
+      .replaceAll("…", "test"),
+  );
   return {
+    name,
     roleOf,
     urlOf,
     admin: async (text: string) => (await database.pool.query(text)).rows,
     notOwned: async () => (await database.pool.query(NOT_OWNED, [owner])).rows,
-    async runAs(role: Role, text: string) {
-      const pool = openPool(urlOf(role));
-      await pool.query(text).finally(() => pool.end());
+    runAs,
+    /** Run the statements in a message, each as the role that it names. */
+    async follow(advice = "") {
+      const steps = [...advice.matchAll(/as (?:the administrator|role '(\w+)').*?, run: (.+)/g)];
+      expect(steps, advice).not.toEqual([]);
+      for (const [, named, statements = ""] of steps)
+        await runAs(ROLES.find((role) => roleOf(role) === named) ?? "administrator", statements);
     },
     cli: (role: Role, line: string) => runHere({ DATABASE_URL: urlOf(role) }, line.split(" ")),
     /** A folder with the migrations whose names sort before `end`. */
@@ -173,6 +196,61 @@ it("a member that migrates first gives its objects to the schema's owner, except
 
   expect((await cli("worker", "migrate")).code).toBe(0);
   expect(await notOwned()).toEqual([{ name: "invoice" }, { name: "total" }]);
+});
+
+/** The ways in which this server can restrict a membership. */
+async function listRestrictions(): Promise<readonly string[]> {
+  const database = await createTestDatabase({ migrated: false });
+  const { rows } = await database.pool.query("SHOW server_version_num");
+  await database.drop();
+  return Number(rows[0].server_version_num) < 160_000
+    ? ["NOINHERIT"]
+    : ["SET FALSE", "INHERIT FALSE", "INHERIT FALSE, SET FALSE"];
+}
+
+describe.each(await listRestrictions())("a member with %s", (restriction) => {
+  async function provisionRestricted() {
+    const scene = await provision();
+    const [owner, worker] = [scene.roleOf("owner"), scene.roleOf("worker")];
+    const restrict =
+      restriction === "NOINHERIT"
+        ? `ALTER ROLE ${worker} NOINHERIT`
+        : `GRANT ${owner} TO ${worker} WITH ${restriction}`;
+    await scene.runAs(
+      "administrator",
+      `${restrict}; GRANT CONNECT ON DATABASE ${scene.name} TO ${worker}`,
+    );
+    return scene;
+  }
+
+  it("is given statements by doctor, after which the schema's owner owns everything", async () => {
+    const { urlOf, notOwned, follow, cli, migrationsBefore } = await provisionRestricted();
+    const faults = async () =>
+      (await checkDatabaseState(urlOf("worker"))).filter(
+        ({ what, state }) =>
+          state !== "ok" && !["workers", "admins", "oldest release"].includes(what),
+      );
+    await migrate(urlOf("owner"), migrationsBefore(LZ4));
+    await cli("worker", "migrate");
+
+    const found = await faults();
+    expect(found).toHaveLength(1);
+    await follow(found[0]?.mend);
+    await migrate(urlOf("worker"));
+    expect(await faults()).toEqual([]);
+    expect(await notOwned()).toEqual([]);
+  });
+
+  it("makes a migration fail with statements after which it succeeds", async () => {
+    const { urlOf, notOwned, follow, migrationsBefore } = await provisionRestricted();
+    const installAndUpgrade = async () => {
+      await migrate(urlOf("worker"), migrationsBefore(LZ4));
+      await migrate(urlOf("operator"));
+    };
+    await follow((await installAndUpgrade().catch((error) => error))?.message);
+    await installAndUpgrade();
+    expect(await notOwned()).toEqual([]);
+  });
 });
 
 it("a worker ends another role's abandoned session only with the documented grants", async () => {

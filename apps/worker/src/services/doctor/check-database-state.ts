@@ -7,7 +7,7 @@ import {
   sampleSealed,
 } from "@sagascope/core/internal";
 import { fromPg, openPool } from "@sagascope/core/postgres";
-import { listTransfers, transferAdvice } from "@sagascope/database/migrate";
+import { findInheritAdvice, listTransfers, transferAdvice } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { plural } from "../plural.ts";
@@ -43,6 +43,8 @@ export async function checkDatabaseState(
   const pool = openPool(databaseUrl, CONSOLE_POOL);
   const found = [ok("database", "reachable")];
   try {
+    const membership = await checkMembership(pool);
+    if (membership.length > 0) return [...found, ...membership];
     found.push(...(await checkConnections(databaseUrl, directUrl)));
     found.push(...(await checkOwners(pool)));
     const citus = await checkCitus(pool);
@@ -107,6 +109,13 @@ async function checkStorage(pool: pg.Pool): Promise<readonly Finding[]> {
       "add disk space, or raise its storage quota",
     ),
   ];
+}
+
+async function checkMembership(pool: pg.Pool): Promise<readonly Finding[]> {
+  const advice = await findInheritAdvice(pool);
+  if (advice === undefined) return [];
+  const found = "this role is a member of the schema's owner, but does not inherit its privileges";
+  return [problem("database access", found, advice)];
 }
 
 async function checkOwners(pool: pg.Pool): Promise<readonly Finding[]> {
