@@ -1,8 +1,12 @@
 import { readFileSync } from "node:fs";
+import {
+  siblingsOf,
+  siblingTokensProblem,
+  siblingUrlsProblem,
+} from "@sagascope/core/internal/siblings";
 import { z } from "zod";
 import { SECOND_FACTOR_RULES } from "./auth/second-factor-rule.ts";
 import { flag, groupRoles, sessionLength } from "./auth/sign-in-settings.ts";
-import { siblingsOf, siblingTokens, siblingUrls } from "./siblings/sibling-settings.ts";
 
 const optionalText = z
   .string()
@@ -83,8 +87,8 @@ const schema = z
       z.coerce.number().int().min(1).max(100_000_000).default(60_000),
     ),
     /** The consoles of other deployments to include in searches, and an API token for each. */
-    SAGASCOPE_SIBLINGS: siblingUrls,
-    SAGASCOPE_SIBLING_TOKENS: siblingTokens,
+    SAGASCOPE_SIBLINGS: checkedText(siblingUrlsProblem),
+    SAGASCOPE_SIBLING_TOKENS: checkedText(siblingTokensProblem),
     /** The number of proxies in front of the console, each of which adds an address to `X-Forwarded-For`. */
     SAGASCOPE_PROXIES: z.preprocess(
       emptyIsUnset,
@@ -184,6 +188,15 @@ function readSecret(name: string, file: string): string {
     const { code } = error as NodeJS.ErrnoException;
     throw new Error(`the console's environment is unusable: ${name}_FILE cannot be read (${code})`);
   }
+}
+
+function checkedText(
+  problemOf: (text: string | undefined) => string | undefined,
+): typeof optionalText {
+  return optionalText.superRefine((text, context) => {
+    const message = problemOf(text);
+    if (message !== undefined) context.addIssue({ code: "custom", message });
+  });
 }
 
 function emptyIsUnset(text: unknown): unknown {

@@ -1,10 +1,10 @@
+import type { Sibling, SiblingFailure } from "@sagascope/core/internal/siblings";
 import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { z } from "zod";
 import type { SearchKind } from "../reads/search/parse-query.ts";
 import type { SearchAnswer } from "../reads/search/search.ts";
 import type { SearchHit } from "../reads/search/search-hit.ts";
-import { callSibling, type SiblingFailure } from "./call-sibling.ts";
-import type { Sibling } from "./sibling-settings.ts";
+import { callForUser } from "./call-for-user.ts";
 import type { SiblingUser } from "./sibling-user.ts";
 
 /** A sibling console's search results with absolute links, or the reason why the search failed. */
@@ -43,7 +43,7 @@ export async function askSibling(
   timeoutMs?: number,
 ): Promise<SiblingAnswer> {
   const problem = "a sibling console could not be searched";
-  const found = await callSibling(
+  const found = await callForUser(
     sibling,
     { path: "search.forUser", input, answer, problem },
     timeoutMs,

@@ -1,11 +1,11 @@
 import { listInputs, listStalledWork } from "@sagascope/core/internal";
+import type { Sibling, SiblingFailure } from "@sagascope/core/internal/siblings";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import type { DatabaseHandles } from "../access/narrow-database.ts";
 import { listIncidents } from "../reads/incidents/list-incidents.ts";
 import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
-import { callSibling, type SiblingFailure } from "./call-sibling.ts";
-import type { Sibling } from "./sibling-settings.ts";
+import { callForUser } from "./call-for-user.ts";
 import type { SiblingUser } from "./sibling-user.ts";
 
 const count = z.number().int().nonnegative();
@@ -45,7 +45,7 @@ export async function askForIncidents(
   input: SiblingUser,
 ): Promise<SiblingIncidents> {
   const problem = "a sibling console's incidents could not be read";
-  const found = await callSibling(sibling, {
+  const found = await callForUser(sibling, {
     path: "incidents.forUser",
     input,
     answer: summary,

@@ -1,4 +1,5 @@
 // How a user of one console is represented on a sibling.
+import { type Sibling, type SiblingFailure, siblingsOf } from "@sagascope/core/internal/siblings";
 import { TRPCError } from "@trpc/server";
 import { z } from "zod";
 import { type Actor, mayDo } from "../access/actor.ts";
@@ -6,8 +7,6 @@ import { type DatabaseHandles, narrowDatabase } from "../access/narrow-database.
 import { findUserActor } from "../auth/find-actor.ts";
 import { database } from "../database/database.ts";
 import { env } from "../env.ts";
-import type { SiblingFailure } from "./call-sibling.ts";
-import { type Sibling, siblingsOf } from "./sibling-settings.ts";
 
 export const siblingUserSchema = z.object({
   email: z.string().max(320),

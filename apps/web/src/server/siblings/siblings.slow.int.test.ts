@@ -171,6 +171,12 @@ describe("searching a sibling console", () => {
     ["an error", 503, "its own words", "it answered HTTP 503"],
     ["a page that is not JSON", 200, "<html>", "could not be read"],
     [
+      "more than 1 MiB",
+      200,
+      JSON.stringify({ result: { data: { json: { groups: [] } } } }).padEnd(1_048_577),
+      "could not be read",
+    ],
+    [
       "a link to another host",
       200,
       JSON.stringify({ result: { data: { json: { groups } } } }),

@@ -72,8 +72,11 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
   const issuer = variables.SAGASCOPE_OIDC_ISSUER || undefined;
   const tokensFile = variables.SAGASCOPE_SIBLING_TOKENS_FILE;
   const siblings = {
-    urls: variables.SAGASCOPE_SIBLINGS,
-    tokens: tokensFile ? readSecretFile(tokensFile) : variables.SAGASCOPE_SIBLING_TOKENS,
+    SAGASCOPE_PUBLIC_URL: variables.SAGASCOPE_PUBLIC_URL,
+    SAGASCOPE_SIBLINGS: variables.SAGASCOPE_SIBLINGS,
+    SAGASCOPE_SIBLING_TOKENS: tokensFile
+      ? readSecretFile(tokensFile)
+      : variables.SAGASCOPE_SIBLING_TOKENS,
   };
   const shares = databaseUrl ? await checkShares(databaseUrl, env.share, siblings) : [];
   const services = await Promise.all([

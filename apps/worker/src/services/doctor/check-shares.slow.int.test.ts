@@ -1,4 +1,5 @@
 import { identifyDatabase } from "@sagascope/core/internal";
+import type { SiblingSettings } from "@sagascope/core/internal/siblings";
 import { fromPg } from "@sagascope/core/postgres";
 import { createTestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
@@ -15,10 +16,14 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 /** @param consoles - each console's share; `own` serves this database, and `down` does not answer */
-async function check(consoles: Readonly<Record<string, string | null>>, configured = 1) {
-  vi.stubGlobal("fetch", async ({ hostname }: URL, { headers }: { headers: Headers }) => {
-    const name = hostname.replace(".test", "");
-    if (name === "down" || headers.get("authorization") !== `Bearer t-${name}`)
+async function check(
+  consoles: Readonly<Record<string, string | null>>,
+  configured = 1,
+  settings: SiblingSettings = {},
+) {
+  vi.stubGlobal("fetch", async (url: string, { headers }: RequestInit) => {
+    const name = new URL(url).hostname.replace(".test", "");
+    if (name === "down" || new Headers(headers).get("authorization") !== `Bearer t-${name}`)
       throw new Error("no answer");
     const json = { share: consoles[name], databaseId: name === "own" ? ownId : name };
     return Response.json({ result: { data: { json } } });
@@ -28,8 +33,9 @@ async function check(consoles: Readonly<Record<string, string | null>>, configur
     database.url,
     { index: configured, count: 3 },
     {
-      urls: names.map((name) => `${name}=https://${name}.test`).join(),
-      tokens: names.map((name) => `${name}=t-${name}`).join(),
+      SAGASCOPE_SIBLINGS: names.map((name) => `${name}=https://${name}.test`).join(),
+      SAGASCOPE_SIBLING_TOKENS: names.map((name) => `${name}=t-${name}`).join(),
+      ...settings,
     },
   );
   return findings.map(({ state, found }) => `${state}: ${found}`);
@@ -45,7 +51,7 @@ it("reports a doubled share, a missing one, and a console that is down", async (
   expect(await check({ own: "1/3", copy: "1/3", two: "2/3", down: "3/3" })).toEqual([
     "problem: share 1/3 is held by 2 databases: this database, console 'copy'",
     "problem: no console that answered holds share 3/3",
-    "warning: console 'down' did not report a share",
+    "warning: console 'down' did not report a share: it could not be reached",
   ]);
 });
 
@@ -58,5 +64,25 @@ it("says that it cannot check the others without siblings", async () => {
 it("reports a setting that differs from the stored share", async () => {
   expect(await check({}, 2)).toEqual([
     "problem: SAGASCOPE_SHARE is 2/3, but this database holds share 1/3",
+  ]);
+});
+
+it("needs no token for its own console, but asks it if there is one", async () => {
+  const consoles = { copy: "1/3", two: "2/3", three: "3/3" };
+  const own = { SAGASCOPE_PUBLIC_URL: "https://copy.test" };
+  expect(
+    await check(consoles, 1, { ...own, SAGASCOPE_SIBLING_TOKENS: "two=t-two,three=t-three" }),
+  ).toEqual(["ok: this database holds share 1/3, and each share has one database"]);
+  expect(await check(consoles, 1, own)).toEqual([
+    "problem: share 1/3 is held by 2 databases: this database, console 'copy'",
+  ]);
+});
+
+it.each<[SiblingSettings, string]>([
+  [{ SAGASCOPE_SIBLINGS: "two=http://two.test" }, "SAGASCOPE_SIBLINGS must list https:// URLs"],
+  [{ SAGASCOPE_SIBLING_TOKENS: "t-two" }, "SAGASCOPE_SIBLING_TOKENS must be comma-separated pairs"],
+])("warns of %j, which a console refuses", async (settings, reason) => {
+  expect(await check({ two: "2/3" }, 1, settings)).toEqual([
+    expect.stringContaining(`warning: the other shares were not checked: ${reason}`),
   ]);
 });

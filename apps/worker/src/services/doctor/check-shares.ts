@@ -1,26 +1,26 @@
 import { type DatabaseIdentity, identifyDatabase } from "@sagascope/core/internal";
 import { readShare, type Share, shareText } from "@sagascope/core/internal/share";
+import {
+  callSibling,
+  type Sibling,
+  type SiblingSettings,
+  siblingsOf,
+  siblingTokensProblem,
+  siblingUrlsProblem,
+} from "@sagascope/core/internal/siblings";
 import { fromPg, openPool } from "@sagascope/core/postgres";
 import { z } from "zod";
-import { fetchWithUrlCredentials } from "./check-reachable.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const WHAT = "shares";
-const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 
 const identity = z.object({ share: z.string().nullable(), databaseId: z.string() });
-const response = z.object({ result: z.object({ data: z.object({ json: identity }) }) });
 
-/** The values of `SAGASCOPE_SIBLINGS` and `SAGASCOPE_SIBLING_TOKENS`. */
-export interface SiblingSettings {
-  readonly urls: string | undefined;
-  readonly tokens: string | undefined;
-}
-
-/** A console's name, and what it reported; `database` is undefined if it did not answer. */
+/** A console's name, and either the database that it reported or why it reported none. */
 interface Holder {
   readonly name: string;
-  readonly database: DatabaseIdentity | undefined;
+  readonly database?: DatabaseIdentity;
+  readonly failed?: string;
 }
 
 /**
@@ -30,7 +30,7 @@ interface Holder {
 export async function checkShares(
   databaseUrl: string,
   configured: Share | undefined,
-  { urls, tokens }: SiblingSettings,
+  settings: SiblingSettings,
 ): Promise<readonly Finding[]> {
   const pool = openPool(databaseUrl, { max: 1, name: "sagascope-cli" });
   const own = await identifyDatabase(fromPg(pool)).catch(() => undefined);
@@ -46,13 +46,9 @@ export async function checkShares(
     const found = `SAGASCOPE_SHARE is ${shareText(configured)}, but this database holds share ${own.share}`;
     return [problem(WHAT, found, "correct SAGASCOPE_SHARE or DATABASE_URL")];
   }
-  const tokenOf = pairsOf(tokens);
-  const siblings = await Promise.all(
-    [...pairsOf(urls)].map(async ([name, url]) => ({
-      name: `console '${name}'`,
-      database: await askConsole(url, tokenOf.get(name) ?? ""),
-    })),
-  );
+  const invalid = checkSettings(settings);
+  if (invalid.length > 0) return invalid;
+  const siblings = await Promise.all(consolesOf(settings).map(askConsole));
   return judgeShares(share, [{ name: "this database", database: own }, ...siblings]);
 }
 
@@ -79,7 +75,6 @@ function judgeShares(own: Share, holders: readonly Holder[]): readonly Finding[]
       ),
     );
   const missing = all.filter(({ names }) => names.length === 0).map(({ share }) => share);
-  const silent = holders.filter(({ database }) => database === undefined).map(({ name }) => name);
   const held = `this database holds share ${shareText(own)}`;
   if (missing.length > 0 && holders.length === 1) {
     const fix = "set SAGASCOPE_SIBLINGS and SAGASCOPE_SIBLING_TOKENS, as for the console";
@@ -91,30 +86,35 @@ function judgeShares(own: Share, holders: readonly Holder[]): readonly Finding[]
       "start the workers and the console of each share, and list it in SAGASCOPE_SIBLINGS";
     findings.push(problem(WHAT, `no console that answered holds share ${missing.join(", ")}`, fix));
   }
-  if (silent.length > 0) {
+  for (const { name, failed } of holders) {
+    if (failed === undefined) continue;
     const fix =
       "check that it runs this release, its https:// URL, and its token in SAGASCOPE_SIBLING_TOKENS";
-    findings.push(warning(WHAT, `${silent.join(", ")} did not report a share`, fix));
+    findings.push(warning(WHAT, `${name} did not report a share: ${failed}`, fix));
   }
   return findings.length > 0 ? findings : [ok(WHAT, `${held}, and each share has one database`)];
 }
 
-function pairsOf(text = ""): ReadonlyMap<string, string> {
-  const pairs = text.split(/[,\n]/).map((pair) => /^([^=]+)=(.+)$/.exec(pair.trim()));
-  return new Map(
-    pairs.filter((pair) => pair !== null).map(([, name = "", value = ""]) => [name, value]),
+function checkSettings(settings: SiblingSettings): readonly Finding[] {
+  const reasons = {
+    SAGASCOPE_SIBLINGS: siblingUrlsProblem(settings.SAGASCOPE_SIBLINGS),
+    SAGASCOPE_SIBLING_TOKENS: siblingTokensProblem(settings.SAGASCOPE_SIBLING_TOKENS),
+  };
+  const fix = "correct it; a console does not start with this value";
+  return Object.entries(reasons).flatMap(([name, reason]) =>
+    reason ? [warning(WHAT, `the other shares were not checked: ${name} ${reason}`, fix)] : [],
   );
 }
 
-/** Like a console, this sends the token only over HTTPS or to this machine, and follows no redirect. */
-async function askConsole(address: string, token: string): Promise<DatabaseIdentity | undefined> {
-  try {
-    const url = new URL("/api/trpc/shares.own", new URL(address).origin);
-    if (url.protocol !== "https:" && !LOOPBACK.includes(url.hostname)) return undefined;
-    const headers = { authorization: `Bearer ${token}` };
-    const answer = await fetchWithUrlCredentials(url, { headers, redirect: "manual" });
-    return response.parse(await answer.json()).result.data.json;
-  } catch {
-    return undefined;
-  }
+/** The deployment's own console needs no token. With one it is asked too, because it may serve another database. */
+function consolesOf(settings: SiblingSettings): readonly Sibling[] {
+  const others = new Set(siblingsOf(settings).map(({ name }) => name));
+  const all = siblingsOf({ ...settings, SAGASCOPE_PUBLIC_URL: undefined });
+  return all.filter(({ name, token }) => others.has(name) || token !== "");
+}
+
+async function askConsole(sibling: Sibling): Promise<Holder> {
+  const name = `console '${sibling.name}'`;
+  const found = await callSibling(sibling, { path: "shares.own", answer: identity });
+  return "failed" in found ? { name, failed: found.failed } : { name, database: found };
 }

@@ -1,8 +1,8 @@
+import { siblingsOf } from "@sagascope/core/internal/siblings";
 import { z } from "zod";
 import { env } from "../../env.ts";
 import { search } from "../../reads/search/search.ts";
 import { askSibling, type SiblingAnswer } from "../../siblings/ask-sibling.ts";
-import { siblingsOf } from "../../siblings/sibling-settings.ts";
 import { onBehalfOf, siblingUserSchema, viewOfUser } from "../../siblings/sibling-user.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
