@@ -11,6 +11,13 @@ export interface Wrapped {
   readonly json: unknown;
   /** EventBridge's `detail-type`. */
   readonly type?: string;
+  /**
+   * EventBridge's `id`, or else SNS's `MessageId`. A repeated delivery keeps it, but is a new message to each service
+   * further on.
+   */
+  readonly id?: string | undefined;
+  /** The whole EventBridge event. */
+  readonly event?: unknown;
 }
 
 /**
@@ -31,7 +38,8 @@ export function findWrapped(outer: RawMessage, json: unknown): Wrapped | undefin
   const headers = { ...outer.headers, ...Object.fromEntries(attributes) };
   const message = { ...outer, headers, body: Buffer.from(text) };
   const inner = bodyJson(message.body);
-  return findDetail(message, inner) ?? { message, json: inner };
+  const wrapped: Wrapped = findDetail(message, inner) ?? { message, json: inner };
+  return { ...wrapped, id: wrapped.id ?? textOf(field("MessageId")) };
 }
 
 function findDetail(outer: RawMessage, json: unknown): Wrapped | undefined {
@@ -39,5 +47,11 @@ function findDetail(outer: RawMessage, json: unknown): Wrapped | undefined {
   if (typeof type !== "string" || valueAt(json, "/source") === undefined) return undefined;
   const text = memberTexts(bodyText(outer.body) ?? "").get("detail");
   if (text === undefined) return undefined;
-  return { message: { ...outer, body: Buffer.from(text) }, json: valueAt(json, "/detail"), type };
+  return {
+    message: { ...outer, body: Buffer.from(text) },
+    json: valueAt(json, "/detail"),
+    type,
+    id: textOf(valueAt(json, "/id")),
+    event: json,
+  };
 }

@@ -3,8 +3,9 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError, InvalidJsonError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
+import { valueAt } from "../kernel/json-pointer.ts";
 import { isError } from "../kernel/realm.ts";
-import { findWrapped } from "./aws-envelope.ts";
+import { findWrapped, type Wrapped } from "./aws-envelope.ts";
 import type { DecodeMessage, EncodeMessage } from "./broker.ts";
 import {
   bodyJson,
@@ -26,8 +27,8 @@ export interface JsonMapping {
   /** A prefix for the subject: `order-` turns the id 42 into `order-42`. */
   readonly subjectPrefix?: string;
   /**
-   * The field that holds the event id. Default: the broker's message id or position. A RabbitMQ message without an id
-   * gets a new one on every delivery, including redeliveries.
+   * The field that holds the event id. Default: the id of an EventBridge or SNS envelope, or else the broker's message id
+   * or position. A RabbitMQ message without an id gets a new one on every delivery, including redeliveries.
    */
   readonly idFrom?: MessageField;
   /** Default: AMQP's correlation id. */
@@ -104,7 +105,7 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
     const get = (name: (typeof FIELDS)[number]) => find(name) ?? missing(name, mapping[name]);
     const attributes = JSON.stringify({
       specversion: "1.0",
-      id: mapping.idFrom === undefined ? brokerIdOf(message) : get("idFrom"),
+      id: eventIdOf(message, content, mapping),
       source,
       type: find("typeFrom") ?? mapping.type ?? get("typeFrom"),
       subject: `${subjectPrefix}${get("subjectFrom")}`,
@@ -132,6 +133,7 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
 interface Content {
   readonly body: Uint8Array;
   readonly json: unknown;
+  readonly wrapped?: Wrapped;
   read(field: MessageField | undefined): string | undefined;
 }
 
@@ -144,10 +146,23 @@ function contentOf(message: RawMessage, { subjectFrom }: JsonMapping): Content {
   // A function is written for one form of the body, and may throw on the other.
   const readInner: Content["read"] = (field) =>
     typeof field === "function" ? undefined : readField(field, inner.message, inner.json);
-  if (readOuter(subjectFrom) !== undefined) return { body, json, read: readOuter };
+  if (readOuter(subjectFrom) !== undefined) return { body, json, wrapped: inner, read: readOuter };
   const read: Content["read"] = (field) =>
     readInner(field) ?? readOuter(field) ?? (field === "/detail-type" ? inner.type : undefined);
-  return { body: inner.message.body, json: inner.json, read };
+  return { body: inner.message.body, json: inner.json, wrapped: inner, read };
+}
+
+function eventIdOf(
+  message: RawMessage,
+  { wrapped, read }: Content,
+  { idFrom }: JsonMapping,
+): string {
+  if (idFrom === undefined) return wrapped?.id ?? brokerIdOf(message);
+  const inEvent = typeof idFrom === "string" ? textOf(valueAt(wrapped?.event, idFrom)) : undefined;
+  // Unless the detail is a CloudEvent, its `id` may name an entity, whose later events would be dropped as duplicates.
+  const isEventFirst = idFrom === "/id" && valueAt(wrapped?.json, "/specversion") === undefined;
+  const id = isEventFirst ? (inEvent ?? read(idFrom)) : (read(idFrom) ?? inEvent);
+  return id ?? missing("idFrom", idFrom);
 }
 
 function dataOf({ body, headers }: RawMessage): Uint8Array {
