@@ -1,5 +1,8 @@
 import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
 
+/** The most entries that one read assumes to be as small as those before them, and so may return beyond the size limit. */
+const ASSUMED_SMALL_MAX = 8;
+
 /**
  * Atomically fetches a consumer's next entries from one shard. A shard belongs to the consumer that has pending entries
  * in it. Other consumers get nothing, so two consumers never hold the same subject. Before reading new entries, the
@@ -39,8 +42,9 @@ for _, entry in ipairs(pending) do
 end
 if #pending == pendingMax then return taken end
 while #taken < room and bytesLeft > 0 do
-  -- A read counts as a delivery, so ask only for as many entries as fit if each has the largest size.
-  local count = math.min(room - #taken, math.ceil(bytesLeft / ${DEFAULT_MAX_BYTES}))
+  -- A read counts as a delivery, so it cannot be undone. Ask for the entries that fit at any size, or a few at the mean size.
+  local likely = math.min(#taken, ${ASSUMED_SMALL_MAX}, bytesLeft * #taken / math.max(1, ARGV[6] - bytesLeft))
+  local count = math.min(room - #taken, math.ceil(math.max(likely, bytesLeft / ${DEFAULT_MAX_BYTES})))
   local answer = redis.call('XREADGROUP', 'GROUP', group, me, 'COUNT', count, 'STREAMS', stream, '>')
   local entries = answer and answer[1] and answer[1][2] or {}
   for _, entry in ipairs(entries) do take(entry[1], 0, entry[2]) end
