@@ -19,7 +19,7 @@ export interface DispatcherLimits {
   readonly sweepMs: number;
   /** The memory for cached instances. What a batch loads is limited in proportion. */
   readonly cacheBytesMax: number;
-  /** The memory for buffered events, running calls and their results. Default: half of the heap's limit. */
+  /** The memory for buffered events, running calls and their results. Default: about half of the heap. */
   readonly inFlightBytesMax?: number;
 }
 
@@ -61,5 +61,5 @@ export function withDefaultLimits(given?: Partial<DispatcherLimits>): Required<D
  * make several copies of each.
  */
 export function loadBytesMaxOf({ cacheBytesMax, inFlightBytesMax }: DispatcherLimits): number {
-  return Math.min(Math.ceil(cacheBytesMax / 8), readBytesOf(inFlightBytesMax));
+  return Math.ceil(Math.min(cacheBytesMax / 8, readBytesOf(inFlightBytesMax) / 2));
 }

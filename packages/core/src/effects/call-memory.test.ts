@@ -60,12 +60,12 @@ describe("the memory of calls", () => {
   it("spreads out the calls of a service that has returned nothing yet", () => {
     let nowMs = 0;
     const memory = createCallMemory(
-      300_000_000,
+      400_000_000,
       () => [],
       () => nowMs,
     );
     expect(fill(memory, 0)).toHaveLength(50);
-    nowMs = 1_000;
+    nowMs = 5_000;
     expect(fill(memory, 0)).toHaveLength(50);
   });
 

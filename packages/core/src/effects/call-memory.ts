@@ -6,18 +6,19 @@ import type { EffectRecord } from "../ports/records.ts";
 export const TRACKED_BYTES_MIN = 65_536;
 /**
  * A service that has not returned a result yet may return large ones, all at once. Its calls therefore reserve this much
- * (a result of 1 MB) for up to {@link PRESUMED_MS}, which spreads the first of them out on a small heap.
+ * for up to {@link PRESUMED_MS}, which spreads the first of them out on a small heap. It is what a result of 1 MB and its JSON
+ * take at two bytes per character.
  */
-const PRESUMED_BYTES = 3_000_000;
-const PRESUMED_MS = 1_000;
+const PRESUMED_BYTES = 4_000_000;
+const PRESUMED_MS = 5_000;
 /** How many such calls may start together, however small the budget. */
 const PRESUMED_CALLS_MIN = 32;
 /** How much of the expected size of a service's results remains after a smaller result. */
 const DECAY = 0.9;
 
 /**
- * Limits the memory of calls, each of which holds its instance's context. Running calls may take half of the budget. Those
- * that wait for a slot, and those whose results wait for their commit, may take an eighth each.
+ * Limits the memory of calls, each of which holds its instance's context. Running calls and uncommitted results may take
+ * half of the budget, and those results alone an eighth. Calls that wait for a slot may take another eighth.
  */
 export interface CallMemory {
   /** The memory for calls that wait for a slot. */
@@ -62,7 +63,7 @@ export function createCallMemory(
 
   const isOver = (): boolean =>
     resultBytes > waitingBytesMax ||
-    runningBytes + presumed.size * presumedBytes >= runningBytesMax;
+    runningBytes + resultBytes + presumed.size * presumedBytes >= runningBytesMax;
 
   const dropOutdated = (): void => {
     const uncommitted = new Set(results.size > 0 ? uncommittedIds() : []);

@@ -1,8 +1,12 @@
 import { getHeapStatistics } from "node:v8";
 
-/** The default memory for all the work that a process has in flight, as `estimateBytes` counts it: half of the heap's limit. */
+/** The part of the heap's limit that code and V8's young generation take. */
+const RESERVED_BYTES = 128 * 2 ** 20;
+
+/** The default memory for all the work that a process has in flight, as `estimateBytes` counts it: about half of the heap. */
 export function defaultInFlightBytes(): number {
-  return Math.floor(getHeapStatistics().heap_size_limit / 2);
+  const limit = getHeapStatistics().heap_size_limit;
+  return Math.floor(Math.max(limit - RESERVED_BYTES, limit / 4) / 2);
 }
 
 /** The size of the JSON that one reader may load at a time. Parsing, planning and writing make several copies of it. */
