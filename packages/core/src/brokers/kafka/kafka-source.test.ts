@@ -17,7 +17,7 @@ const messageAt = (offset: number): KafkaMessage => ({
 const errorOf = (code: number) => Object.assign(new Error(`code ${code}`), { code });
 
 /** A source over fake consumers that return the messages a test queues. */
-function setup(roomOf: (out: number) => number = (out) => 8 - out) {
+function setup(roomOf: (out: number) => number = (out) => 8 - out, roomBytes = Infinity) {
   const pushed: Arrival[] = [];
   const lost: Arrival[] = [];
   const consumers: {
@@ -56,6 +56,7 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
     {
       ...IDLE_INFLOW,
       room: () => roomOf(pushed.length - settled),
+      roomBytes: () => roomBytes,
       push: (arrivals) => void pushed.push(...arrivals),
       recall: (arrivals) => arrivals.slice(1), // the first message is in flight, so it is not recalled
       lost: (arrivals) => void lost.push(...arrivals),
@@ -98,6 +99,22 @@ describe("a Kafka message source", () => {
     await settle(pushed[0]);
     await until(() => expect(consumers[0]?.log).toEqual(["pause 0,1", "resume 1"]));
     now.mockRestore();
+    await source.close();
+  });
+
+  it("pushes only the bytes that fit, and does not commit past the rest", async () => {
+    const { source, consumers, pushed, committed, settle } = setup((out) => (out > 0 ? 0 : 8), 1);
+    await until(() => expect(consumers).toHaveLength(1));
+    const [consumer] = consumers;
+    consumer?.events.onAssigned([0]);
+    consumer?.next.push(messageAt(10), messageAt(11), messageAt(12));
+    consumer?.onTake.push(() => consumer.events.onEnd(0, 13));
+    for (const count of [1, 2, 3]) {
+      await until(() => expect(pushed).toHaveLength(count));
+      expect(committed.filter(([, offset]) => offset >= 10 + count)).toEqual([]);
+      await settle(pushed.at(-1));
+    }
+    expect(committed.at(-1)).toEqual([0, 13]);
     await source.close();
   });
 

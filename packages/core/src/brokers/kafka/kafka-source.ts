@@ -2,7 +2,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import { sleep } from "../../kernel/wait.ts";
 import { withinTime } from "../../kernel/within-time.ts";
-import type { BrokerSource, Inflow } from "../broker-driver.ts";
+import type { BrokerSource } from "../broker-driver.ts";
+import type { SizedInflow } from "../byte-window.ts";
 import { BrokerNotReadyError, BrokerUnavailableError, isAddressMissing } from "../errors.ts";
 import { SOURCE_BACKOFF } from "../source-backoff.ts";
 import { createExpiryCheck } from "./expired-records.ts";
@@ -64,7 +65,7 @@ const RECOUNT_MS = 5_000;
  * so no unsettled message is skipped. A revoked partition is given up once its in-flight messages are settled, or after
  * `handoverMs`.
  */
-export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): BrokerSource {
+export function createKafkaSource(inflow: SizedInflow, parts: KafkaSourceParts): BrokerSource {
   const stopped = new AbortController();
   const { signal } = stopped;
   const paused = new Set<number>();
@@ -79,7 +80,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   let needsProbe = false;
   let countedAtMs = 0;
   let isBroken = false;
-  /** Messages that arrived while the buffer was full, because the source had to poll for a commit result. */
+  /** Messages that do not fit the buffer: they were larger than expected, or came with a poll for a commit result. */
   let overflow: KafkaMessage[] = [];
   let fullSinceMs: number | undefined;
   let shouldPauseAll = false;
@@ -230,6 +231,15 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     ends.clear();
   };
 
+  /** Push as much of the overflow as fits. The rest stays unparsed, outside the heap. */
+  const pushFitting = (room: number): void => {
+    let bytesLeft = inflow.roomBytes?.() ?? Infinity;
+    let count = 0;
+    do bytesLeft -= overflow[count++]?.value?.byteLength ?? 0;
+    while (bytesLeft > 0 && count < Math.min(room, overflow.length));
+    push(overflow.splice(0, count));
+  };
+
   /** The partitions that are neither paused nor being revoked. */
   const fetching = (): readonly number[] =>
     partitions
@@ -336,7 +346,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     if (isRecreated) await restart(session);
     const room = isFetching ? inflow.room() : 0;
     if (room > 0 && overflow.length > 0) {
-      push(overflow.splice(0, room));
+      pushFitting(room);
       return 0;
     }
     noteRoom(room);
@@ -353,8 +363,9 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     }
     if (answered.size > 0) health.fetched(answered, fetching);
     if (!isFetching) ends.clear(); // the messages before them are discarded
-    if (room > 0) push(messages);
-    else if (isFetching) overflow.push(...messages);
+    if (room > 0 || isFetching)
+      overflow.push(...messages.filter(({ partition }) => partitions.has(partition)));
+    if (room > 0) pushFitting(room);
     if (room > 0 && messages.length > 0) return 0;
     await checkQuiet(session);
     if (!commits.isBusy()) return POLL_INTERVAL_MS;
