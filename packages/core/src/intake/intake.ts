@@ -263,9 +263,10 @@ function identityOf(raw: RawMessage): MessageIdentity | undefined {
   return id === undefined ? undefined : { id, isFirst: false };
 }
 
-async function settleAll(
+/** Not `async`, because a suspended function would keep the whole batch in memory until its last acknowledgement. */
+function settleAll(
   batch: readonly BrokerDelivery[],
   settle: (delivery: BrokerDelivery) => Promise<void>,
 ): Promise<void> {
-  await Promise.allSettled(batch.map(settle));
+  return Promise.allSettled(batch.map(settle)).then(() => undefined);
 }

@@ -1,6 +1,5 @@
 // Warns of class instances whose data JSON does not keep. They are not refused, because a saga may never read them.
 
-import type { Logger } from "./logger.ts";
 import { isPlainPrototype } from "./realm.ts";
 
 /** The `code` field of the warning's log line. */
@@ -19,11 +18,16 @@ interface Owner {
   readonly step?: string;
 }
 
+/** The part of a `Logger` that is needed here. That module depends on this one. */
+interface Warnings {
+  warn(message: string, fields?: Readonly<Record<string, unknown>>): void;
+}
+
 /** @param place - the value that holds the instance, such as `result` */
 export type LossLog = (owner: Owner, place: string, className: string) => void;
 
 /** Logs once for each owner, place and class. */
-export function createLossLog(logger: Pick<Logger, "warn">): LossLog {
+export function createLossLog(logger: Warnings): LossLog {
   const logged = new Set<string>(); // oldest first
   return ({ machineId, step }, place, className) => {
     const key = [machineId, step, place, className].join("\0");
@@ -36,7 +40,7 @@ export function createLossLog(logger: Pick<Logger, "warn">): LossLog {
 }
 
 /** For code that has no logger. Not `process.emitWarning`, which edge runtimes lack. */
-export const consoleWarnings: Pick<Logger, "warn"> = {
+export const consoleWarnings: Warnings = {
   warn: (message, fields) => console.warn(`sagascope: ${message} ${JSON.stringify(fields)}`),
 };
 
