@@ -29,7 +29,8 @@ export interface CallMemory {
    * @returns a function to call when it has ended
    */
   begin(effect: EffectRecord, bytes: number): () => void;
-  noteResult(effect: EffectRecord, outcome: EffectOutcome): void;
+  /** @param callBytes - the size of the call, if it is known */
+  noteResult(effect: EffectRecord, outcome: EffectOutcome, callBytes?: number): void;
   /** Whether running calls or uncommitted results have used up their part, so that no further call should start. */
   isFull(): boolean;
 }
@@ -90,11 +91,11 @@ export function createCallMemory(
         countItem(effect, -1);
       };
     },
-    noteResult({ id, src, call }, outcome) {
+    noteResult({ id, src, call }, outcome, callBytes = estimateBytes(call)) {
       const output = outcome.kind === "answered" ? estimateBytes(outcome.output) : 0;
       if (outcome.kind === "answered")
         expected.set(src, Math.max(output, Math.floor(DECAY * (expected.get(src) ?? 0))));
-      const bytes = estimateBytes(call) + output;
+      const bytes = callBytes + output;
       if (bytes < TRACKED_BYTES_MIN) return;
       resultBytes += bytes - (results.get(id) ?? 0);
       results.set(id, bytes);

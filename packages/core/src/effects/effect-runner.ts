@@ -68,6 +68,7 @@ const MISSING_RESULT_DELAY_MS = 60_000;
 
 interface Running {
   readonly effect: EffectRecord;
+  readonly bytes: number;
   readonly controller: CallControl;
   readonly ended: Promise<void>;
 }
@@ -78,7 +79,8 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   const deps: EffectRunnerDependencies = {
     ...given,
     onResult(effect, outcome) {
-      memory.noteResult(effect, outcome);
+      const own = running.get(effect.id);
+      memory.noteResult(effect, outcome, own?.effect.call === effect.call ? own.bytes : undefined);
       given.onResult(effect, outcome);
     },
   };
@@ -178,7 +180,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     });
   };
 
-  const launch = (effect: EffectRecord, bytes = 0): Promise<void> => {
+  const launch = (effect: EffectRecord, bytes = estimateBytes(effect.call)): Promise<void> => {
     const freeMemory = memory.begin(effect, bytes);
     const controller = new CallControl();
     const ended = runCall(callDeps, effect, controller)
@@ -194,7 +196,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
         if (effect.permitId !== undefined) deps.onLimited?.();
         deps.onEnded?.();
       });
-    running.set(effect.id, { effect, controller, ended });
+    running.set(effect.id, { effect, bytes, controller, ended });
     return ended;
   };
 
