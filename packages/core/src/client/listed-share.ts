@@ -13,7 +13,7 @@ export function wrongShareError(
 ): InvalidConfigError {
   const problem =
     held === undefined
-      ? "holds no share; correct its URL, or start its workers with SAGASCOPE_SHARE"
+      ? "holds no share; correct its URL, or if it is new, start its workers with SAGASCOPE_SHARE"
       : `holds share ${held}; list all databases in the order of their shares`;
   return new InvalidConfigError(
     `databases[${listed.index - 1}]`,

@@ -100,7 +100,7 @@ const ACTIONS = {
   replay: {
     label: "Replay",
     verb: "Replay 1 dead letter",
-    description: "Delivers the original bytes again, with the same id.",
+    description: "Delivers the original event again, with the same id.",
     onStep: ["replay the dead letter", "replaying the dead letter"],
     inBulk: ["Replay {dead letter}", "processed"],
   },

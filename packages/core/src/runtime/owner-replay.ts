@@ -51,8 +51,8 @@ export async function findOwnerReplay(
     return {
       kind: "found",
       name: `${owner} through Kafka's ${through}`,
-      detail: `goes to ${owner} through Kafka's ${through}; its outcome there is not predicted, and a failure becomes a dead letter of that share`,
-      warning: `every other group on ${through} also gets the event, as a CloudEvent in JSON`,
+      detail: `goes to ${owner} through Kafka's ${through}`,
+      warning: `this only forwards the event: check its outcome in ${owner}, where a failure becomes a dead letter; every other group on ${through} also gets the event, as a CloudEvent in JSON`,
       text,
       deliver: await broker.prepareForward(intake.from, subject, text),
     };
