@@ -239,6 +239,55 @@ describe("a sleep with an invalid date", () => {
     expect(await after()).toMatchObject({ state: "completed", letters: [] });
   });
 
+  const resolveFirst = async ({ engine }: Awaited<ReturnType<typeof run>>) => {
+    const [letter] = await engine.openLetters();
+    engine.request({ kind: "resolve", letterId: letter?.id ?? "", reason: "test", dryRun: false });
+  };
+
+  it("lets the wait before it time out once the dead letters of all its events are resolved", async () => {
+    const order = await run(afterWait, "undefined");
+    await order.after(0);
+    for (const n of [1, 2]) await order.engine.client.send("order", "o-1", { type: "OK", n });
+    await order.after();
+    await resolveFirst(order);
+    expect(await order.after()).toMatchObject({
+      state: "steps.approval",
+      letters: ["max_attempts"],
+    });
+    await resolveFirst(order);
+    expect(await order.after()).toMatchObject({ state: "failed", letters: [] });
+    expect(order.shop.books()).toEqual([]);
+  });
+
+  it("lets the request before it time out if its reply's dead letter is resolved", async () => {
+    const add: Add = (saga, code) => [
+      saga.request("before", { ...REQUEST, readOnly: true }),
+      sleep(saga, code),
+    ];
+    const order = await run(add, "undefined");
+    await order.after();
+    await resolveFirst(order);
+    expect(await order.after()).toMatchObject({ state: "failed", letters: [] });
+    expect(order.shop.books()).toEqual([]);
+  });
+
+  it("is reported again after the timeout before it is resolved, until it is fixed", async () => {
+    const wait = { event: "OK", timeoutMs: 1_000, onTimeout: "continue" } as const;
+    const order = await run(
+      (saga, code) => [saga.waitFor("approval", wait), sleep(saga, code)],
+      "undefined",
+    );
+    await order.after();
+    await resolveFirst(order);
+    expect(await order.after()).toMatchObject({
+      state: "steps.approval",
+      letters: ["max_attempts"],
+    });
+    order.fix(0);
+    await resolveFirst(order);
+    expect(await order.after()).toMatchObject({ state: "completed", letters: [] });
+  });
+
   it("lets an operator undo the saga without a fix", async () => {
     const { after, operate, resume, shop } = await run(sleep, "undefined");
     await after();

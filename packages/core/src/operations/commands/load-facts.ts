@@ -9,6 +9,7 @@ import type { MemberKey } from "../../ports/step-commit.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { consumersOfRestart } from "../failures/restart-consumers.ts";
 import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
+import { isOfFailedStep } from "../letters/lost-timeouts.ts";
 import { parentCommandIn } from "../letters/parent-command-letter.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import { keyOfOwner, type Member, type RepairFacts } from "./repair-facts.ts";
@@ -28,7 +29,7 @@ export async function loadFacts(
   const [key, parent] =
     machineId !== undefined && subject !== undefined
       ? [{ machineId, subject }]
-      : familyOfLetter(deps, letter);
+      : familyOfLetter(deps, letter, kind);
   const [own] = await readMembers(deps, key ? [key] : []);
   const consumers =
     kind === "restart" && own?.instance ? consumersOfRestart(deps, own.instance) : [];
@@ -49,15 +50,22 @@ export async function loadFacts(
   return { letter, members: stored.flatMap((one) => member(one) ?? []), member };
 }
 
-/** The instance that a dead letter is about and, for a child that may never have started, its parent. An event has neither. */
+/**
+ * The instance that a dead letter is about and, for a child that may never have started, its parent. An event has neither,
+ * unless its resolution may set a saga's timeout again.
+ */
 function familyOfLetter(
-  { keys }: OperationDependencies,
+  { keys, env }: OperationDependencies,
   letter: LetterRecord | undefined,
+  kind: string,
 ): readonly [own?: InstanceKey, parent?: MemberKey] {
   if (letter === undefined) return [];
   if (letter.source === "effect" || letter.source === "state") return [keyOfOwner(letter)];
   const command = parentCommandIn(letter, keys);
-  return command ? [keyOfOwner(letter), command.parentKey] : [];
+  if (command) return [keyOfOwner(letter), command.parentKey];
+  if (kind !== "resolve" || !isOfFailedStep(letter)) return [];
+  const lookup = versionOf(env.machines, { machineId: letter.consumer });
+  return lookup.kind === "found" && lookup.runtime.saga ? [keyOfOwner(letter)] : [];
 }
 
 async function readAncestors(

@@ -24,6 +24,7 @@ import {
   requestLettersOf,
   whyOwed,
 } from "./letter-entry.ts";
+import { lostTimeoutsOf } from "./lost-timeouts.ts";
 import { releaseParent, type UndeliveredCommand } from "./parent-command-letter.ts";
 
 /** Resolve a dead letter without a replay. The operator handled it another way, and the reason records how. */
@@ -46,8 +47,12 @@ export function planResolution(
   const checks = answer === undefined ? [] : checkAnswer(letter, isOfStep, found, answer);
   const uncorrected =
     "this only closes the report: first repeat the step by hand if it is still needed, or reverse a second compensation";
+  const timers = lostTimeoutsOf(facts, letter);
+  const timesOut =
+    "the saga still waits at this step, so its timeout is set again: if that ends, the saga may compensate";
   return {
     findings: [
+      ...(timers.length > 0 ? [finding("Timeout", "warning", timesOut)] : []),
       ...findings,
       ...checks,
       ...(isUndone ? [finding("Compensation", "warning", uncorrected)] : []),
@@ -59,7 +64,7 @@ export function planResolution(
       },
       perform: () => ({
         resolves: { resolution },
-        writes: { settlements: found ? replaceAnswers(found, resolution) : settlements },
+        writes: { timers, settlements: found ? replaceAnswers(found, resolution) : settlements },
         audit: { outcome: "resolved", ...(answer && { detail: { answer } }) },
       }),
     }),

@@ -13,19 +13,27 @@ import type { MachineRuntime } from "../machines/machine-runtime.ts";
  * that pauses on bugs waits for its replay, instead of timing out and compensating.
  */
 export function answeredTimeoutsOf(
-  { saga, compiled: { chart, logic } }: MachineRuntime,
-  { snapshot, states }: InstanceRecord,
+  runtime: MachineRuntime,
+  instance: InstanceRecord,
   error: unknown,
 ): readonly string[] {
-  if (saga === undefined || !(error instanceof StepFailedError)) return [];
-  const step = activeStageOf((snapshot as JsonObject).value);
-  if (step === undefined || !(parentOf(snapshot)?.pausesOnBugs || pausesOnBugs(logic, step)))
-    return [];
-  return indexStates(chart)
+  if (!(error instanceof StepFailedError) || !waitsForFix(runtime, instance)) return [];
+  const { states } = instance;
+  return indexStates(runtime.compiled.chart)
     .all.filter(
       ({ path, state }) => states.includes(path) && Object.hasOwn(state.on ?? {}, error.event),
     )
     .flatMap((waiting) => transitionGroupsOf(waiting))
     .filter(({ kind }) => kind === "after")
     .map(({ xstateType }) => xstateType);
+}
+
+/** Whether an instance is a saga whose current step pauses on bugs. */
+export function waitsForFix(
+  { saga, compiled }: MachineRuntime,
+  { snapshot }: InstanceRecord,
+): boolean {
+  const step = saga && activeStageOf((snapshot as JsonObject).value);
+  if (step === undefined) return false;
+  return parentOf(snapshot)?.pausesOnBugs === true || pausesOnBugs(compiled.logic, step);
 }
