@@ -3,6 +3,8 @@ import { InvalidJsonError } from "./errors.ts";
 import type { JsonValue } from "./json.ts";
 import { jsonDepthExceeds, MAX_JSON_DEPTH } from "./json.ts";
 
+/** Without the flag `u`, a search of a long text is several times faster. */
+const ANY_SURROGATE = /[\uD800-\uDFFF]/;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 /** No JSON text starts with this prefix, so an escaped value cannot collide with an unescaped one. */
 const ESCAPED_PREFIX = "escaped:";
@@ -35,7 +37,7 @@ function serialize(value: JsonValue): string {
 
 /** Whether any string in the value, including object keys, contains a lone surrogate. */
 function hasLoneSurrogate(value: JsonValue): boolean {
-  if (typeof value === "string") return LONE_SURROGATE.test(value);
+  if (typeof value === "string") return ANY_SURROGATE.test(value) && LONE_SURROGATE.test(value);
   if (typeof value !== "object" || value === null) return false;
   if (Array.isArray(value)) return value.some(hasLoneSurrogate);
   return Object.entries(value).some(

@@ -312,3 +312,13 @@ describe("redacting an object that contains an error", () => {
     });
   });
 });
+
+it.each(["=", "=>", ":=", "%3D"])(
+  "masks each assignment with %s in a long document, however long its name",
+  (sign) => {
+    const name = `${"a".repeat(55)}_password${"\\".repeat(15)}"%5D${" ".repeat(8)}`;
+    const document = (secret: string) =>
+      `${"Terms of sale. ".repeat(50)}${name}${sign}${secret} `.repeat(3);
+    expect(redact(document("plum4471"))).toBe(document("***"));
+  },
+);

@@ -5,6 +5,9 @@ import { MASK } from "./mask.ts";
 // masking takes time linear in the text's length.
 const ASSIGNMENT =
   /(?:(?<![\w%])|(?<=%[0-9A-F]{2}))(?<key>[A-Za-z_][\w.-]{0,63})(?<quote>\\{0,15}["']|&quot;|%22)?(?:\]|%5D)?\s{0,8}(?<sign>=>|:=|->|[=:]|%3[AD])\s{0,8}/g;
+/** Where the sign of an {@link ASSIGNMENT} can begin, and how far before it a match can. */
+const SIGN = /[=:]|->|%3[AD]/g;
+const BEFORE_SIGN_MAX = 100;
 const FLAG = /(?<![\w-])--(?<key>[A-Za-z][\w-]{0,63}) {1,8}(?![ -])/g;
 const NAME_THEN_VALUE =
   /\b(?:name|key)[\\"' ]{0,9}(?:=>|[=:>])[\\"' ]{0,9}(?<key>[\w.-]{1,64})(?:<\/\w{3,4}>)?[\\"',\s<]{1,40}value[\\"' ]{0,9}(?<sign>=>|[=:>]) {0,8}/gi;
@@ -54,7 +57,7 @@ export function maskPairs(text: string, rules: SecretTextRules): string {
 function maskAfter(pattern: RegExp, text: string, rules: SecretTextRules): string {
   let out = "";
   let copied = 0;
-  for (const match of text.matchAll(pattern)) {
+  for (const match of pattern === ASSIGNMENT ? findAssignments(text) : text.matchAll(pattern)) {
     if (match.index < copied) continue;
     const { key = "", sign = "", quote } = match.groups ?? {};
     const isProse = pattern === ASSIGNMENT && quote === undefined && [":", "->"].includes(sign);
@@ -71,6 +74,19 @@ function maskAfter(pattern: RegExp, text: string, rules: SecretTextRules): strin
     copied = span[1];
   }
   return out + text.slice(copied);
+}
+
+/** Like `matchAll`, but it skips to the next sign, because the pattern backtracks through every word of a long document. */
+function* findAssignments(text: string): Generator<RegExpExecArray> {
+  for (let from = 0; ; ) {
+    SIGN.lastIndex = from;
+    if (!SIGN.test(text)) return;
+    ASSIGNMENT.lastIndex = Math.max(from, SIGN.lastIndex - BEFORE_SIGN_MAX);
+    const match = ASSIGNMENT.exec(text);
+    if (match === null) return;
+    from = ASSIGNMENT.lastIndex;
+    yield match;
+  }
 }
 
 /** Whether a pair's key names a secret. `key` and `sig` count only in a query string. */
