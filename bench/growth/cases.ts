@@ -170,7 +170,7 @@ export const CASES: readonly Case[] = [
           // The euro sign makes V8 store the text with two bytes per character.
           const lines = "Price: 5 €. ".padEnd(900_000, "Terms of sale. ");
           for (let n = 0; n < size; n += 1)
-            await publish(engine, "large-start", 1, () => `order-${n}`, { lines });
+            await publish(engine, "largeStart", 1, () => `order-${n}`, { lines });
         },
         work: (engine, size) => commit(engine, 2 * size),
       },

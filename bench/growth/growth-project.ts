@@ -79,7 +79,7 @@ const large = sagaBuilder("large", { startEvent: "GO" })
   .machine();
 
 /** A saga whose input is large. */
-const largeStart = sagaBuilder("large-start", { startEvent: "GO" })
+const largeStart = sagaBuilder("largeStart", { startEvent: "GO" })
   .step("file", { invoke: () => setTimeout(SERVICE_MS, "ok") })
   .machine();
 

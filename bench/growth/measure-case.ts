@@ -11,7 +11,7 @@ import type { WorkerReadings } from "./worker.ts";
 
 const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
 const AS_WORKER = new URL("../../apps/worker/bin/typescript.mjs", import.meta.url).href;
-const RUN_MAX_MS = 1_200_000;
+const RUN_MAX_MS = 2_400_000;
 const POLL_MS = 50;
 
 /** The time, memory and storage that one measurement used. */

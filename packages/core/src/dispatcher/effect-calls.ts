@@ -6,7 +6,7 @@ import type { EffectRecord } from "../ports/records.ts";
 export interface EffectCalls {
   /** Run calls whose lease this worker holds. */
   start(effects: readonly EffectRecord[]): void;
-  /** Whether calls have used up their memory, so that further calls would have to wait. */
+  /** Whether so many large calls are waiting that no more should be made. */
   isBehind(): boolean;
   /** Report a step that this worker committed, before its calls are started. */
   noteStep(instance: InstanceKey, revision: number): void;

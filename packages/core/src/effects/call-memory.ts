@@ -18,7 +18,7 @@ const DECAY = 0.9;
 
 /**
  * Limits the memory of calls, each of which holds its instance's context. Running calls and uncommitted results may take
- * half of the budget, and those results alone an eighth. Calls that wait for a slot may take another eighth.
+ * half of the budget, and those results alone an eighth. Calls that wait for a slot may take a quarter.
  */
 export interface CallMemory {
   /** The memory for calls that wait for a slot. */
@@ -41,7 +41,7 @@ export function createCallMemory(
   uncommittedIds: () => readonly string[],
   nowMs: () => number,
 ): CallMemory {
-  const [runningBytesMax, waitingBytesMax] = [inFlightBytes / 2, inFlightBytes / 8];
+  const [runningBytesMax, resultBytesMax] = [inFlightBytes / 2, inFlightBytes / 8];
   const presumedBytes = Math.min(PRESUMED_BYTES, runningBytesMax / PRESUMED_CALLS_MIN);
   const results = new Map<string, number>();
   /** The expected size of a result, by the name of its service. */
@@ -63,7 +63,7 @@ export function createCallMemory(
   };
 
   const isOver = (): boolean =>
-    resultBytes > waitingBytesMax ||
+    resultBytes > resultBytesMax ||
     runningBytes + resultBytes + presumed.size * presumedBytes >= runningBytesMax;
 
   const dropOutdated = (): void => {
@@ -78,7 +78,7 @@ export function createCallMemory(
   };
 
   return {
-    waitingBytesMax,
+    waitingBytesMax: inFlightBytes / 4,
     begin(effect, callBytes) {
       const result = expected.get(effect.src);
       const bytes = callBytes + (result ?? 0);

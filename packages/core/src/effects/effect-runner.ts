@@ -125,7 +125,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   /** Suspects take no slot, but a worker that has died may have left more of them than fit into this one. */
   const areSuspectsFull = (): boolean =>
     suspects.waiting().reduce((sum, { call }) => sum + estimateBytes(call), 0) >=
-    2 * memory.waitingBytesMax;
+    memory.waitingBytesMax;
 
   const room = (): number =>
     isWaitingFull() || areSuspectsFull() ? 0 : Math.max(0, freeSlots() - waiting.count());
@@ -300,8 +300,8 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
 
     room,
     activeCount: () => running.size + waiting.count(),
-    isBehind: () =>
-      backlog.lacksMemory() || isWaitingFull() || (running.size > 0 && memory.isFull()),
+    // Half, so that some calls are ready for the next free slots, and those of the events in flight still fit.
+    isBehind: () => backlog.lacksMemory() || waiting.bytes() >= memory.waitingBytesMax / 2,
     noteClaim: backlog.note,
     reportLimited: admission.report,
 

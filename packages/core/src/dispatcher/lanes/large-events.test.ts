@@ -39,7 +39,7 @@ function setUp(differences: readonly Partial<DeliveryRecord>[]) {
           .map((id) => (id === state.gone ? undefined : "x".repeat(100))),
     },
     lanes,
-    inFlightBytes: 32 * 200,
+    inFlightBytes: 64 * 200,
     heldMax: 100,
     nowMs: () => state.nowMs,
     areCallsBehind: () => state.isBehind,

@@ -31,7 +31,7 @@ export function createLargeEvents(deps: {
   readonly areCallsBehind: () => boolean;
 }): LargeEvents {
   const { store, lanes, inFlightBytes, nowMs } = deps;
-  const bytesMax = readBytesOf(inFlightBytes);
+  const bytesMax = readBytesOf(inFlightBytes) / 2; // a start is written to both its instance and its call
   let loading: Promise<void> | undefined;
 
   const read = async (ids: readonly string[], freeBytes: number): Promise<void> => {
