@@ -319,6 +319,6 @@ it.each(["=", "=>", ":=", "%3D"])(
     const name = `${"a".repeat(55)}_password${"\\".repeat(15)}"%5D${" ".repeat(8)}`;
     const document = (secret: string) =>
       `${"Terms of sale. ".repeat(50)}${name}${sign}${secret} `.repeat(3);
-    expect(redact(document("plum4471"))).toBe(document("***"));
+    expect(redact(document("plum4471")).value).toBe(document("***"));
   },
 );
