@@ -52,7 +52,7 @@ export function planResolution(
     "the saga still waits at this step, so its timeout is set again: if that ends, the saga may compensate";
   return {
     findings: [
-      ...(timers.length > 0 ? [finding("Timeout", "warning", timesOut)] : []),
+      ...(timers.length > 0 ? [finding("Wait", "warning", timesOut)] : []),
       ...findings,
       ...checks,
       ...(isUndone ? [finding("Compensation", "warning", uncorrected)] : []),
