@@ -1,6 +1,6 @@
 import { findNonJson } from "../kernel/find-non-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { toStoredJson } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/lost-values.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";

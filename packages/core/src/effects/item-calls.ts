@@ -1,9 +1,9 @@
 import type { ItemGroup } from "../charts/logic.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { loggingLosses } from "../kernel/lost-values.ts";
+import { loggingLosses, toStoredJson } from "../kernel/lost-values.ts";
 import { errorMessage } from "../kernel/thrown.ts";
-import { toJsonValue, toStoredJson } from "../kernel/to-json-value.ts";
+import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withBug } from "../planner/errors.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";

@@ -1,6 +1,6 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
-import { toStoredJson } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/lost-values.ts";
 import { checkExtensions } from "./check-extensions.ts";
 import { checkText } from "./check-text.ts";
 import type { Envelope } from "./envelope.ts";

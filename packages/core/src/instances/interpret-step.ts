@@ -1,7 +1,8 @@
 import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { shareJson, toJsonValue } from "../kernel/to-json-value.ts";
+import { shareJson } from "../kernel/share-json.ts";
+import { toJsonValue } from "../kernel/to-json-value.ts";
 import { leafPaths, type StateNodeFacts, type StepCache, snapshotOf } from "./configuration.ts";
 import type { EngineEvent } from "./machine-events.ts";
 import type { ExecutedAction } from "./plan-actions.ts";

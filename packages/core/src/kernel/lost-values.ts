@@ -1,6 +1,8 @@
 // Warns of class instances whose data JSON does not keep. They are not refused, because a saga may never read them.
 
+import { type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
 import { isPlainPrototype } from "./realm.ts";
+import { copySafely } from "./to-json-value.ts";
 
 /** The `code` field of the warning's log line. */
 export const VALUE_LOST = "VALUE_LOST";
@@ -62,6 +64,19 @@ export function loggingLosses<Result>(
   } finally {
     current = outer;
   }
+}
+
+/**
+ * `toJsonValue` for a user's value. It warns of each class whose data the copy lacks.
+ *
+ * @param place the value's name in that warning
+ */
+export function toStoredJson(
+  value: unknown,
+  place: string,
+  maxDepth: number = MAX_JSON_DEPTH,
+): JsonValue {
+  return copySafely(value, maxDepth, (instance) => warnIfLossy(instance, place)) ?? null;
 }
 
 /** Warn if an object has data besides its own properties. Only its class is inspected, so no getter runs. */

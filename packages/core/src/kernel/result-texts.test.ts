@@ -5,7 +5,8 @@ import type { JsonObject } from "./json.ts";
 import { wholeText } from "./pieced-text.ts";
 import { redact } from "./redaction/redactor.ts";
 import { isCachedResult, resultText } from "./result-texts.ts";
-import { shareJson, toJsonValue } from "./to-json-value.ts";
+import { shareJson } from "./share-json.ts";
+import { toJsonValue } from "./to-json-value.ts";
 
 function answer(value: object): JsonObject {
   const result = toJsonValue(value) as JsonObject;

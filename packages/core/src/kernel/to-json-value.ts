@@ -1,10 +1,8 @@
 import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
-import { isJsonObject, MAX_JSON_DEPTH } from "./json.ts";
-import { warnIfLossy } from "./lost-values.ts";
+import { MAX_JSON_DEPTH } from "./json.ts";
 import { isBytes, isError, isMap, isSet } from "./realm.ts";
-import { isCachedResult } from "./result-texts.ts";
 
 /**
  * Convert any value to deeply frozen JSON that shares nothing with `value`.
@@ -20,100 +18,28 @@ export function toJsonValue(value: unknown, maxDepth: number = MAX_JSON_DEPTH): 
   return copySafely(value, maxDepth) ?? null;
 }
 
-/**
- * {@link toJsonValue} for a user's value. It warns of each class whose data the copy lacks.
- *
- * @param place the value's name in that warning
- */
-export function toStoredJson(
-  value: unknown,
-  place: string,
-  maxDepth: number = MAX_JSON_DEPTH,
-): JsonValue {
-  return copySafely(value, maxDepth, place) ?? null;
-}
-
-/**
- * {@link toJsonValue} with structural sharing: properties that are identical to those of `known` are reused rather than
- * copied. So are those of its properties, because a saga's step replaces `results` but keeps the earlier entries. An
- * unchanged copy of a long result is replaced by the original, whose text is cached.
- *
- * @param known deeply frozen JSON, as returned by {@link toJsonValue}
- * @throws {InvalidJsonError} as {@link toJsonValue} does
- */
-export function shareJson(value: object, known: JsonObject): JsonObject {
-  try {
-    return isPlain(value) ? shareProperties(value, known, 1) : (toJsonValue(value) as JsonObject);
-  } catch (error) {
-    throw asUnreadable(error);
-  }
-}
-
-function shareProperties(
-  value: object,
-  known: JsonObject,
-  depth: 1 | 2,
-  place?: string,
-): JsonObject {
-  // A spread keeps the object's fast layout, which it loses if dozens of keys are added one by one.
-  const copy: Record<string, JsonValue> = { ...value };
-  for (const key of Object.keys(copy)) {
-    const part: unknown = copy[key];
-    const earlier = Object.hasOwn(known, key) ? known[key] : undefined;
-    const json = part === earlier ? earlier : sharePart(part, earlier, depth, place ?? key);
-    if (json === undefined) delete copy[key];
-    else if (!Object.is(json, part)) setProperty(copy, key, json);
-  }
-  return Object.freeze(copy);
-}
-
-function sharePart(
-  part: unknown,
-  earlier: JsonValue | undefined,
-  depth: 1 | 2,
-  place: string,
-): JsonValue | undefined {
-  if (depth === 1 && isJsonObject(earlier) && isPlain(part))
-    return shareProperties(part, earlier, 2, place);
-  if (depth === 2 && isCachedResult(part)) return part;
-  if (depth === 2 && isCachedResult(earlier) && isCopyOf(earlier, part)) return earlier;
-  return copySafely(part, MAX_JSON_DEPTH - depth, place);
-}
-
-/** Whether a value is plain data with the same JSON. Logic gets copies of a saga's results, and hardly ever changes one. */
-function isCopyOf(json: JsonValue | undefined, value: unknown): boolean {
-  if (typeof json !== "object" || json === null) return json === value;
-  if (Array.isArray(json))
-    return (
-      Array.isArray(value) &&
-      value.length === json.length &&
-      json.every((item, at) => isCopyOf(item, value[at]))
-    );
-  if (!isPlain(value)) return false;
-  const [keys, own] = [Object.keys(json), Object.keys(value)];
-  return (
-    keys.length === own.length &&
-    keys.every(
-      (key, at) =>
-        key === own[at] && isCopyOf((json as JsonObject)[key], (value as JsonObject)[key]),
-    )
-  );
-}
-
-function isPlain(value: unknown): value is object {
+export function isPlain(value: unknown): value is object {
   const isObject = typeof value === "object" && value !== null;
   return isObject && Object.getPrototypeOf(value) === Object.prototype && !("toJSON" in value);
 }
 
-function copySafely(value: unknown, maxDepth: number, place?: string): JsonValue | undefined {
+/** Receives each class instance of which only the own properties are copied. */
+type OnInstance = (instance: object) => void;
+
+/** {@link toJsonValue}, but undefined for a value that JSON omits. */
+export function copySafely(
+  value: unknown,
+  maxDepth: number,
+  onInstance?: OnInstance,
+): JsonValue | undefined {
   try {
-    return copyPart(value, maxDepth, place);
+    return copyPart(value, maxDepth, onInstance);
   } catch (error) {
     throw asUnreadable(error);
   }
 }
 
-function asUnreadable(error: unknown): SagascopeError {
+export function asUnreadable(error: unknown): SagascopeError {
   if (error instanceof SagascopeError) return error;
   return new InvalidJsonError("value", "the value cannot be read", { cause: error });
 }
@@ -134,7 +60,11 @@ export function cloneJson<T extends JsonValue>(value: T): T {
  * `depthLeft` bounds the recursion, also on cycles. Returns `undefined` for a value with no JSON form, which arrays and
  * objects handle differently.
  */
-function copyPart(value: unknown, depthLeft: number, place?: string): JsonValue | undefined {
+function copyPart(
+  value: unknown,
+  depthLeft: number,
+  onInstance?: OnInstance,
+): JsonValue | undefined {
   if (depthLeft < 0) throw new InvalidJsonError("depth", "the value is nested too deeply");
   switch (typeof value) {
     case "string":
@@ -145,7 +75,7 @@ function copyPart(value: unknown, depthLeft: number, place?: string): JsonValue 
     case "bigint":
       return value.toString();
     case "object":
-      return value === null ? null : copyObject(value, depthLeft, place);
+      return value === null ? null : copyObject(value, depthLeft, onInstance);
     case "symbol":
       throw new InvalidJsonError("value", "a symbol cannot be written as JSON");
     default:
@@ -153,27 +83,33 @@ function copyPart(value: unknown, depthLeft: number, place?: string): JsonValue 
   }
 }
 
-function copyObject(value: object, depthLeft: number, place?: string): JsonValue | undefined {
-  if (isPlain(value) && !Array.isArray(value)) return copyProperties(value, depthLeft, place);
+function copyObject(
+  value: object,
+  depthLeft: number,
+  onInstance?: OnInstance,
+): JsonValue | undefined {
+  if (isPlain(value) && !Array.isArray(value)) return copyProperties(value, depthLeft, onInstance);
   if (isBytes(value)) return toBase64(value);
   if ("toJSON" in value && typeof value.toJSON === "function") {
-    return copyPart(value.toJSON(), depthLeft - 1, place);
+    return copyPart(value.toJSON(), depthLeft - 1, onInstance);
   }
   if (isError(value)) return Object.freeze({ name: value.name, message: value.message });
   if (isMap(value) || isSet(value)) {
     throw new InvalidJsonError("value", "a Map or Set cannot be written as JSON");
   }
   if (Array.isArray(value)) {
-    return Object.freeze([...value].map((part) => copyPart(part, depthLeft - 1, place) ?? null));
+    return Object.freeze(
+      [...value].map((part) => copyPart(part, depthLeft - 1, onInstance) ?? null),
+    );
   }
-  if (place !== undefined) warnIfLossy(value, place);
-  return copyProperties(value, depthLeft, place);
+  onInstance?.(value);
+  return copyProperties(value, depthLeft, onInstance);
 }
 
-function copyProperties(value: object, depthLeft: number, place?: string): JsonObject {
+function copyProperties(value: object, depthLeft: number, onInstance?: OnInstance): JsonObject {
   const copy: Record<string, JsonValue> = {};
   for (const key of Object.keys(value)) {
-    const part = copyPart((value as Record<string, unknown>)[key], depthLeft - 1, place);
+    const part = copyPart((value as Record<string, unknown>)[key], depthLeft - 1, onInstance);
     if (part !== undefined) setProperty(copy, key, part);
   }
   return Object.freeze(copy);

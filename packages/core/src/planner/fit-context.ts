@@ -3,7 +3,7 @@ import { contextText } from "../kernel/context-texts.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { utf8Bytes } from "../kernel/parse-json.ts";
 import { WITHHELD } from "../kernel/redaction/redact-what-fits.ts";
-import { shareJson } from "../kernel/to-json-value.ts";
+import { shareJson } from "../kernel/share-json.ts";
 
 /** Leaves room for the event's attributes. */
 const DATA_BYTES_MAX = DEFAULT_MAX_BYTES - 16_384;

@@ -5,6 +5,7 @@ import type { MachineEvent } from "../instances/machine-events.ts";
 import { startInstance, stepInstance } from "../instances/step.ts";
 import { joinSteps, type StepResult } from "../instances/step-result.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { toStoredJson } from "../kernel/lost-values.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { parseWith } from "../schemas/standard-schema.ts";
@@ -44,7 +45,9 @@ export function parseInput(
 ): JsonValue | undefined {
   const refuse = (field: string, problem: string): Error =>
     new DataMismatchError(id, field, problem);
-  return logic.inputSchema ? parseWith(logic.inputSchema, input, "input", refuse) : input;
+  return logic.inputSchema
+    ? parseWith(logic.inputSchema, input, "input", refuse, toStoredJson)
+    : input;
 }
 
 /** Start an instance and pass it an event, without running its input schema. */

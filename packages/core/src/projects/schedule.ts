@@ -1,7 +1,7 @@
 import { Cron } from "croner";
 import { findNonJson } from "../kernel/find-non-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { toStoredJson } from "../kernel/to-json-value.ts";
+import { toStoredJson } from "../kernel/lost-values.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
 

@@ -2,7 +2,7 @@ import { SagascopeError } from "../kernel/errors.ts";
 import { ignoringRejections } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { cloneJson, toStoredJson } from "../kernel/to-json-value.ts";
+import { cloneJson } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
 const ISSUES_MAX = 5;
@@ -57,6 +57,7 @@ export function isStandardSchema(source: unknown): source is StandardSchema {
  * accepts `undefined`.
  *
  * @param root - the data's name, with which the paths of its fields begin
+ * @param toJson - a worker passes one that warns of lost values, which is too large for the client's bundle
  * @returns the schema's output, as it is stored
  */
 export function parseWith(
@@ -64,10 +65,11 @@ export function parseWith(
   data: JsonValue | undefined,
   root: string,
   refuse: Refuse,
+  toJson: (output: unknown, root: string) => JsonValue = (output) => toJsonValue(output),
 ): JsonValue {
   const outcome = ignoringRejections(() => validate(schema, data, root));
-  if (outcome.issues === undefined) return toStoredJson(outcome.value, root);
-  if (data === undefined) return parseWith(schema, {}, root, refuse);
+  if (outcome.issues === undefined) return toJson(outcome.value, root);
+  if (data === undefined) return parseWith(schema, {}, root, refuse, toJson);
   const [first = { message: "does not fit" }, ...others] = outcome.issues;
   const problems = [
     `is invalid: ${shortened(first.message)}`,

@@ -1,5 +1,5 @@
+import { toStoredJson } from "../../kernel/lost-values.ts";
 import { isBytes } from "../../kernel/realm.ts";
-import { toStoredJson } from "../../kernel/to-json-value.ts";
 import { MAX_DATA_DEPTH } from "../envelope.ts";
 
 export interface EncodedBody {

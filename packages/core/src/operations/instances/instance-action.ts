@@ -1,7 +1,7 @@
 import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../../envelope/envelope.ts";
 import { SagascopeError } from "../../kernel/errors.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../../kernel/json.ts";
-import { toStoredJson } from "../../kernel/to-json-value.ts";
+import { toStoredJson } from "../../kernel/lost-values.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import { OperationRefusedError } from "../errors.ts";
 
