@@ -2,7 +2,7 @@ import { SagascopeError } from "../kernel/errors.ts";
 import { ignoringRejections } from "../kernel/ignoring-rejections.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { cloneJson } from "../kernel/to-json-value.ts";
+import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
 const ISSUES_MAX = 5;
