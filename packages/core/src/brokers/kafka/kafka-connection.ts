@@ -142,8 +142,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
           const from = { topic, group };
           const startAt = starts.isAtEnd(from) ? await skipExisting(from) : undefined;
           const protocol = options.groupProtocol ?? "classic";
-          const ofGroup = { group, leaseMs, protocol, needsRanges: share !== undefined };
-          const member = nodes.addTo(consumerSettings(client, ofGroup));
+          const member = nodes.addTo(consumerSettings(client, { group, leaseMs, protocol }));
           const own = { topic, settings: member, timeoutMs, startAt, nodes };
           const session = await openConsumer(await load(), own, events);
           starts.noteStarted(from);

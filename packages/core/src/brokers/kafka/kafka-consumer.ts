@@ -4,7 +4,6 @@ import { BrokerAddressMissingError, BrokerNotReadyError } from "../errors.ts";
 import { debugContextsOf, readConsumerLog } from "./consumer-log.ts";
 import type {
   KafkaConsumer,
-  KafkaEagerAssignment,
   KafkaError,
   KafkaLog,
   KafkaMessage,
@@ -28,11 +27,9 @@ const LOG_DEBUG = 7;
 /** librdkafka's codes for a batch that it cannot decompress: bad compression, and a codec that is not built in. */
 const UNREADABLE_BATCH = [-198, -170];
 
-type Member = KafkaConsumer & KafkaLog & KafkaPositions & KafkaEagerAssignment;
-
 /** Consumer group and client events. */
 export interface ConsumerEvents {
-  /** Called when the group accepts this consumer or keeps it waiting, if that may happen without a call of `onAssigned`. */
+  /** Called when the group accepts this consumer, if that may happen without a call of `onAssigned`. */
   onAdmitted(): void;
   /** Called when partitions are assigned to this consumer. */
   onAssigned(partitions: readonly number[]): void;
@@ -112,18 +109,13 @@ export async function openConsumer(
   events: ConsumerEvents,
 ): Promise<ConsumerSession> {
   const toPartition = (partition: number): KafkaPartition => ({ topic, partition });
-  const isEager = settings["partition.assignment.strategy"] === "range";
-  const assign = (given: readonly KafkaPartition[]): unknown =>
-    isEager ? consumer.assign(given) : consumer.incrementalAssign(given);
-  const unassign = (given: readonly KafkaPartition[]): unknown =>
-    isEager ? consumer.unassign() : consumer.incrementalUnassign(given);
 
   /**
    * Answer a rebalance event for a closing client. Such a client rejects an assignment, but librdkafka does not finish
    * closing until its latest rebalance event is answered. Usually a revocation follows and is answered instead.
    * Answering both would crash the process, because the first answer frees the client.
    */
-  const answerWhileClosing = () => whileOpen(() => unassign([]));
+  const answerWhileClosing = () => whileOpen(() => consumer.incrementalUnassign([]));
   let lateAnswer: NodeJS.Timeout | undefined;
   let starts = startAt;
   let fatalReason: string | undefined;
@@ -140,11 +132,13 @@ export async function openConsumer(
         return offset === undefined ? one : { ...one, offset };
       });
       starts = undefined;
-      if (whileOpen(() => assign(placed))) events.onAssigned(numbers);
+      if (whileOpen(() => consumer.incrementalAssign(placed))) events.onAssigned(numbers);
       else lateAnswer = setTimeout(answerWhileClosing, REVOCATION_WAIT_MS);
     } else if (error?.code === CODES.revoke) {
       const isLost = consumer.assignmentLost();
-      void events.onRevoked(numbers, isLost).then(() => whileOpen(() => unassign(given)));
+      void events
+        .onRevoked(numbers, isLost)
+        .then(() => whileOpen(() => consumer.incrementalUnassign(given)));
     }
   };
   // Commit results come from `offset_commit_cb`. `commitCb` would be simpler, but it reports success as soon as the
@@ -152,13 +146,13 @@ export async function openConsumer(
   let onCommitResult: (error: KafkaError | undefined, of: readonly KafkaOffset[]) => void =
     () => {};
   const login = watchLogin(settings, timeoutMs);
-  const consumer: Member = new KafkaConsumer({
+  const consumer: KafkaConsumer & KafkaLog & KafkaPositions = new KafkaConsumer({
     ...login.settings,
     debug: debugContextsOf(settings["group.protocol"]),
     rebalance_cb: rebalance,
     offset_commit_cb: (error: KafkaError | undefined, of: readonly KafkaOffset[]) =>
       onCommitResult(error, of),
-  }) as Member;
+  }) as KafkaConsumer & KafkaLog & KafkaPositions;
   consumer.on("event.log", (entry) => {
     if (entry.severity !== LOG_DEBUG) login.hear(entry);
     const notice = readConsumerLog(entry.message, topic);
@@ -192,16 +186,8 @@ export async function openConsumer(
     );
 
   return {
-    async take(max) {
-      try {
-        return await ask<readonly KafkaMessage[]>((answer) => consumer.consume(max, answer));
-      } catch (error) {
-        if (!isEager || !hasCode(error, CODES.inconsistentGroupProtocol)) return explain(error);
-        // Workers of 0.6 hold the group with another assignor, and read all of it. librdkafka joins once they have left.
-        events.onAdmitted();
-        return [];
-      }
-    },
+    take: (max) =>
+      ask<readonly KafkaMessage[]>((answer) => consumer.consume(max, answer)).catch(explain),
     commit(offsets) {
       const list = [...offsets].map(([partition, offset]) => ({ topic, partition, offset }));
       const isOurs = ({ partition, offset }: KafkaOffset) => offsets.get(partition) === offset;
