@@ -80,6 +80,19 @@ it("only large events for machines wait while calls lack memory", async () => {
   expect(idsOf(await take())).toEqual(["1"]);
 });
 
+it("one large event per second is handled while calls stay behind", async () => {
+  const { state, lanes, take } = setUp([{}, {}, {}]);
+  state.isBehind = true;
+  const taken = [];
+  for (const nowMs of [0, 999, 1_000, 1_999, 2_000]) {
+    state.nowMs = nowMs;
+    const works = await take();
+    for (const work of works) lanes.finish(work);
+    taken.push(idsOf(works));
+  }
+  expect(taken).toEqual([[], [], ["1"], [], ["2"]]);
+});
+
 it("a lane continues if its large event has been erased", async () => {
   const { state, take } = setUp([{}, { subject: "o-1" }]);
   state.gone = "1";

@@ -7,6 +7,10 @@ import type { Lanes } from "./lanes.ts";
 const LOADED_MAX = 200;
 /** The group of the deliveries to machines. No relay has this name. */
 const MACHINES = "";
+/** Small events can keep the calls behind indefinitely, so each pause of this length ends with one small load. */
+const PAUSE_MAX_MS = 1_000;
+/** That load's part of the free memory. It always includes one event. */
+const PART_WHILE_BEHIND = 1 / 16;
 
 /**
  * Bounds the memory of buffered events. A large event is buffered without its envelope, which is loaded when it is the
@@ -27,12 +31,21 @@ export function createLargeEvents(deps: {
   readonly inFlightBytes: number | undefined;
   readonly heldMax: number;
   readonly nowMs: () => number;
-  /** Whether calls are waiting for memory. Events for machines then wait too, because they would make more calls. */
+  /** Whether calls are waiting for memory. Events for machines are then slowed, because they make more calls. */
   readonly areCallsBehind: () => boolean;
 }): LargeEvents {
   const { store, lanes, inFlightBytes, nowMs } = deps;
   const bytesMax = readBytesOf(inFlightBytes) / 2; // a start is written to both its instance and its call
   let loading: Promise<void> | undefined;
+  let pausedUntilMs: number | undefined;
+
+  const allowForMachines = (freeBytes: number): number => {
+    const isBehind = deps.areCallsBehind();
+    pausedUntilMs ??= nowMs() + PAUSE_MAX_MS;
+    if (isBehind && nowMs() < pausedUntilMs) return 0;
+    pausedUntilMs = undefined;
+    return isBehind ? Math.ceil(freeBytes * PART_WHILE_BEHIND) : freeBytes;
+  };
 
   const read = async (ids: readonly string[], freeBytes: number): Promise<void> => {
     const envelopes = (await store.readEnvelopes?.(ids, freeBytes)) ?? [];
@@ -43,12 +56,13 @@ export function createLargeEvents(deps: {
   const readNext = (heads: readonly DeliveryRecord[]): Promise<void> | undefined => {
     const groups = new Set(heads.map(groupOf));
     for (const group of groups) {
-      if (group === MACHINES && deps.areCallsBehind()) continue;
       const own = heads.filter((head) => groupOf(head) === group);
       const usedBytes = own.reduce((sum, { envelope }) => sum + envelope.length, 0);
       const freeBytes = Math.ceil(bytesMax / groups.size) - usedBytes;
       const ids = own.filter(lacksEnvelope).map(({ id }) => id);
-      if (freeBytes > 0 && ids.length > 0) return read(ids.slice(0, LOADED_MAX), freeBytes);
+      if (freeBytes <= 0 || ids.length === 0) continue;
+      const allowedBytes = group === MACHINES ? allowForMachines(freeBytes) : freeBytes;
+      if (allowedBytes > 0) return read(ids.slice(0, LOADED_MAX), allowedBytes);
     }
     return undefined;
   };
