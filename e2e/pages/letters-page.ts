@@ -6,6 +6,7 @@ export function lettersPage(page: Page) {
   const list = page.getByRole("region", { name: "Dead letters", exact: true });
   const table = page.getByRole("table", { name: "Dead letters" });
   const causes = page.getByRole("region", { name: "Causes" });
+  const cause = (text: string | RegExp) => causes.getByRole("button").filter({ hasText: text });
   return {
     open: (query = "") => page.goto(`/dead-letters${query}`),
     causes,
@@ -36,7 +37,12 @@ export function lettersPage(page: Page) {
         .uncheck({ force: true }),
     chooseEverything: () => list.getByRole("button", { name: /^Select all/ }).click(),
     act: (name: string) => list.getByRole("button", { name, exact: true }).click(),
-    cause: (text: string | RegExp) => causes.getByRole("button").filter({ hasText: text }),
+    cause,
+    /** The page applies a filter after the URL has changed, and then clears any selection that was made in between. */
+    filterByCause: async (text: string) => {
+      await cause(text).click();
+      await causes.getByRole("button", { pressed: true }).filter({ hasText: text }).waitFor();
+    },
     triage: page.getByRole("region", { name: "Assignee and notes" }),
     tryAgain: () => list.getByRole("button", { name: "Try again" }).click(),
     unreadable: page.getByText("Dead letters could not be loaded"),

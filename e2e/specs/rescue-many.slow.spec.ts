@@ -27,7 +27,7 @@ test.describe("bulk replay of dead letters", () => {
       await expect(letters.link(order)).toBeVisible(UNTIL_DEAD_LETTERED);
 
     await test.step("the operator selects all dead letters of one cause and excludes one of them", async () => {
-      await letters.cause("Card answered").click();
+      await letters.filterByCause("Card answered");
       await expect(page).toHaveURL(/cause=/);
       await expect(letters.links).toHaveCount(ORDERS.length + 1);
       await letters.chooseEverything();

@@ -66,7 +66,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
 
     await test.step("the console, the CLI and the database agree on which dead letters belong to the cause", async () => {
       await letters.open(`?q=${SUBJECT_PREFIX}`);
-      await letters.cause("card answered").click();
+      await letters.filterByCause("card answered");
       await expect(page).toHaveURL(/cause=/);
       const stored = await database.letterSubjects(CARD, SUBJECT_PREFIX);
       expect(stored).toHaveLength(GROUP);
