@@ -126,6 +126,13 @@ export interface KafkaPositions {
   seek(to: KafkaOffset, timeoutMs: number, done: Done): unknown;
 }
 
+/** A consumer's calls for an assignor that is not incremental. They are not part of the public {@link KafkaPackage} either. */
+export interface KafkaEagerAssignment {
+  assign(partitions: readonly KafkaPartition[]): unknown;
+  unassign(): unknown;
+  unsubscribe(): unknown;
+}
+
 export interface KafkaAdmin {
   createTopic(
     topic: {

@@ -142,7 +142,8 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
           const from = { topic, group };
           const startAt = starts.isAtEnd(from) ? await skipExisting(from) : undefined;
           const protocol = options.groupProtocol ?? "classic";
-          const member = nodes.addTo(consumerSettings(client, { group, leaseMs, protocol }));
+          const ofGroup = { group, leaseMs, protocol, needsRanges: share !== undefined };
+          const member = nodes.addTo(consumerSettings(client, ofGroup));
           const own = { topic, settings: member, timeoutMs, startAt, nodes };
           const session = await openConsumer(await load(), own, events);
           starts.noteStarted(from);

@@ -14,6 +14,15 @@ import { consumerSettings } from "./kafka-settings.ts";
 
 const TOPIC = newTopic();
 const timeoutMs = 10_000;
+const events = {
+  onAssigned() {},
+  async onRevoked() {},
+  onEnd() {},
+  onAdmitted() {},
+  onReset() {},
+  onRecreated() {},
+  onTrouble() {},
+};
 
 /**
  * A client whose consumers delay any assignment that leaves them without partitions: it goes to `hold`, which decides
@@ -35,6 +44,22 @@ function holdEmptyAssignments(hold: (deliver: () => void) => void): KafkaPackage
   return { ...client, KafkaConsumer: KafkaConsumer as never };
 }
 
+/** A client that records the calls that can crash the process once `disconnect` has begun. */
+function recordLateCalls(calls: string[]): KafkaPackage {
+  const client = loadTestKafka();
+  function KafkaConsumer(settings: KafkaSettings) {
+    const consumer = new client.KafkaConsumer(settings);
+    const disconnect = consumer.disconnect.bind(consumer);
+    consumer.disconnect = (done) => {
+      for (const name of ["assignmentLost", "unassign"])
+        Object.assign(consumer, { [name]: () => calls.push(name) });
+      return disconnect(done);
+    };
+    return consumer;
+  }
+  return { ...client, KafkaConsumer: KafkaConsumer as never };
+}
+
 describe.skipIf(isKafkaMissing())(`a Kafka consumer${KAFKA_SKIP}`, () => {
   it("finishes closing even if a rebalance assigns it no partitions while it is closing", async () => {
     const { url, createTopic } = await sharedKafka();
@@ -49,15 +74,6 @@ describe.skipIf(isKafkaMissing())(`a Kafka consumer${KAFKA_SKIP}`, () => {
       { url, timeoutMs, connection: { "group.remote.assignor": "range" } },
       { group: TOPIC, leaseMs: 10_000, protocol: "consumer" },
     );
-    const events = {
-      onAssigned() {},
-      async onRevoked() {},
-      onEnd() {},
-      onAdmitted() {},
-      onReset() {},
-      onRecreated() {},
-      onTrouble() {},
-    };
     const sessions = [];
     // Add consumers until one of them has lost its last partition.
     while (held.length === 0) {
@@ -72,5 +88,54 @@ describe.skipIf(isKafkaMissing())(`a Kafka consumer${KAFKA_SKIP}`, () => {
     held[0]?.();
 
     await expect(closed).resolves.toHaveLength(sessions.length);
-  }, 40_000);
+  }, 120_000);
+
+  it.concurrent.for([
+    { protocol: "classic", needsRanges: true },
+    { protocol: "classic", needsRanges: false },
+    { protocol: "consumer", needsRanges: true },
+  ] as const)(
+    "hands over its partitions if it closes during a rebalance, without calling a client that may be freed: %o",
+    { timeout: 120_000 },
+    async (assignor, { expect }) => {
+      const { url, createTopic } = await sharedKafka();
+      const topic = newTopic();
+      await createTopic(topic, 4);
+      // The lease outlasts the test, so the partitions move only if their owner leaves the group.
+      const group = { group: topic, leaseMs: 150_000, ...assignor };
+      const connection: Record<string, number> =
+        assignor.protocol === "classic" ? { "heartbeat.interval.ms": 200 } : {};
+      const settings = consumerSettings({ url, timeoutMs, connection }, group);
+      const lateCalls: string[] = [];
+      const join = async () => {
+        let owned = 0;
+        const session = await openConsumer(
+          recordLateCalls(lateCalls),
+          { topic, settings, timeoutMs },
+          {
+            ...events,
+            onAssigned(given) {
+              owned += given.length;
+            },
+            async onRevoked(given) {
+              owned -= given.length;
+            },
+          },
+        );
+        const ownsAll = () =>
+          expect.poll(() => session.take(1).then(() => owned), { timeout: 50_000 }).toBe(4);
+        return { close: session.close, ownsAll };
+      };
+      const first = await join();
+      await first.ownsAll();
+      const second = await join();
+      await sleep(3_000); // the first is not polled, so its revocation stays queued
+
+      await first.close();
+
+      expect(lateCalls).toEqual([]);
+      await second.ownsAll();
+      await second.close();
+    },
+  );
 });

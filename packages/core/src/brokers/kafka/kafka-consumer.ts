@@ -4,6 +4,7 @@ import { BrokerAddressMissingError, BrokerNotReadyError } from "../errors.ts";
 import { debugContextsOf, readConsumerLog } from "./consumer-log.ts";
 import type {
   KafkaConsumer,
+  KafkaEagerAssignment,
   KafkaError,
   KafkaLog,
   KafkaMessage,
@@ -16,29 +17,22 @@ import type {
 } from "./kafka-client.ts";
 import { CODES, hasCode, NAME } from "./kafka-errors.ts";
 import { watchLogin } from "./kafka-login.ts";
+import { createMembership, type RebalanceEvents } from "./kafka-membership.ts";
 import type { KafkaNodes } from "./kafka-nodes.ts";
 import { ask, call, connect } from "./kafka-producer.ts";
 
-/** How long a closing consumer waits for a revocation to follow an assignment that it rejected. */
-const REVOCATION_WAIT_MS = 1_000;
 /** librdkafka's code for the start of a partition. */
 const BEGINNING = -2;
 const LOG_DEBUG = 7;
 /** librdkafka's codes for a batch that it cannot decompress: bad compression, and a codec that is not built in. */
 const UNREADABLE_BATCH = [-198, -170];
 
+type Member = KafkaConsumer & KafkaLog & KafkaPositions & KafkaEagerAssignment;
+
 /** Consumer group and client events. */
-export interface ConsumerEvents {
-  /** Called when the group accepts this consumer, if that may happen without a call of `onAssigned`. */
+export interface ConsumerEvents extends RebalanceEvents {
+  /** Called when the group accepts this consumer or keeps it waiting, if that may happen without a call of `onAssigned`. */
   onAdmitted(): void;
-  /** Called when partitions are assigned to this consumer. */
-  onAssigned(partitions: readonly number[]): void;
-  /**
-   * Called when partitions are being revoked. The consumer keeps them until the returned promise settles.
-   *
-   * @param isLost - whether the partitions have already been reassigned
-   */
-  onRevoked(partitions: readonly number[], isLost: boolean): Promise<void>;
   /**
    * Called when a partition has been fetched to its end; `offset` is the end offset. The call comes during `take`, which
    * may then return messages from before and after that end.
@@ -89,19 +83,6 @@ export interface ConsumerSession {
   close(): Promise<void>;
 }
 
-/**
- * Run a call on the consumer, and return false if it throws. A rebalance event may arrive after the consumer is closed,
- * when calls throw.
- */
-function whileOpen(act: () => unknown): boolean {
-  try {
-    act();
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Join a group; rejects if no server answers in time. */
 export async function openConsumer(
   { KafkaConsumer }: KafkaPackage,
@@ -109,50 +90,21 @@ export async function openConsumer(
   events: ConsumerEvents,
 ): Promise<ConsumerSession> {
   const toPartition = (partition: number): KafkaPartition => ({ topic, partition });
-
-  /**
-   * Answer a rebalance event for a closing client. Such a client rejects an assignment, but librdkafka does not finish
-   * closing until its latest rebalance event is answered. Usually a revocation follows and is answered instead.
-   * Answering both would crash the process, because the first answer frees the client.
-   */
-  const answerWhileClosing = () => whileOpen(() => consumer.incrementalUnassign([]));
-  let lateAnswer: NodeJS.Timeout | undefined;
-  let starts = startAt;
+  const isEager = settings["partition.assignment.strategy"] === "range";
+  const membership = createMembership({ consumer: () => consumer, events, isEager, startAt });
   let fatalReason: string | undefined;
-
-  const rebalance = (
-    error: Pick<KafkaError, "code"> | undefined,
-    given: readonly KafkaPartition[],
-  ) => {
-    clearTimeout(lateAnswer);
-    const numbers = given.map(({ partition }) => partition);
-    if (error?.code === CODES.assign) {
-      const placed = given.map((one) => {
-        const offset = starts?.get(one.partition);
-        return offset === undefined ? one : { ...one, offset };
-      });
-      starts = undefined;
-      if (whileOpen(() => consumer.incrementalAssign(placed))) events.onAssigned(numbers);
-      else lateAnswer = setTimeout(answerWhileClosing, REVOCATION_WAIT_MS);
-    } else if (error?.code === CODES.revoke) {
-      const isLost = consumer.assignmentLost();
-      void events
-        .onRevoked(numbers, isLost)
-        .then(() => whileOpen(() => consumer.incrementalUnassign(given)));
-    }
-  };
   // Commit results come from `offset_commit_cb`. `commitCb` would be simpler, but it reports success as soon as the
   // request is queued.
   let onCommitResult: (error: KafkaError | undefined, of: readonly KafkaOffset[]) => void =
     () => {};
   const login = watchLogin(settings, timeoutMs);
-  const consumer: KafkaConsumer & KafkaLog & KafkaPositions = new KafkaConsumer({
+  const consumer: Member = new KafkaConsumer({
     ...login.settings,
     debug: debugContextsOf(settings["group.protocol"]),
-    rebalance_cb: rebalance,
+    rebalance_cb: membership.rebalance,
     offset_commit_cb: (error: KafkaError | undefined, of: readonly KafkaOffset[]) =>
       onCommitResult(error, of),
-  }) as KafkaConsumer & KafkaLog & KafkaPositions;
+  }) as Member;
   consumer.on("event.log", (entry) => {
     if (entry.severity !== LOG_DEBUG) login.hear(entry);
     const notice = readConsumerLog(entry.message, topic);
@@ -186,8 +138,16 @@ export async function openConsumer(
     );
 
   return {
-    take: (max) =>
-      ask<readonly KafkaMessage[]>((answer) => consumer.consume(max, answer)).catch(explain),
+    async take(max) {
+      try {
+        return await ask<readonly KafkaMessage[]>((answer) => consumer.consume(max, answer));
+      } catch (error) {
+        if (!isEager || !hasCode(error, CODES.inconsistentGroupProtocol)) return explain(error);
+        // Workers of 0.6 hold the group with another assignor, and read all of it. librdkafka joins once they have left.
+        events.onAdmitted();
+        return [];
+      }
+    },
     commit(offsets) {
       const list = [...offsets].map(([partition, offset]) => ({ topic, partition, offset }));
       const isOurs = ({ partition, offset }: KafkaOffset) => offsets.get(partition) === offset;
@@ -221,9 +181,6 @@ export async function openConsumer(
     },
     startOf: async (partition) => (await watermarksOf(partition)).lowOffset ?? 0,
     endOf: async (partition) => (await watermarksOf(partition)).highOffset,
-    async close() {
-      await new Promise<void>((resolve) => void consumer.disconnect(() => resolve()));
-      clearTimeout(lateAnswer);
-    },
+    close: membership.close,
   };
 }

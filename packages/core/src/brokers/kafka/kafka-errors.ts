@@ -20,6 +20,7 @@ export const CODES = {
   unsupported: -165,
   unknownTopic: 3,
   tooLarge: 10,
+  inconsistentGroupProtocol: 23,
   topicForbidden: 29,
   clusterForbidden: 31,
   topicExists: 36,

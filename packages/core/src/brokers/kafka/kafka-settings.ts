@@ -43,7 +43,11 @@ const FIXED: readonly (readonly [names: RegExp, reason: string, agreeing?: RegEx
   [/^enable\.partition\.eof$/, "consumers need it", /^true$/],
   [/^group\.id$/, "the group is named by 'group', or after the dead-letter source"],
   [/^group\.protocol$/, "set 'groupProtocol' instead"],
-  [/^partition\.assignment\.strategy$/, "rebalancing is incremental", /^cooperative-sticky$/],
+  [
+    /^partition\.assignment\.strategy$/,
+    "the assignor is cooperative-sticky, or range with shares",
+    /^cooperative-sticky$/,
+  ],
 ];
 
 /** One sentence for each property of `connection` that has no effect. */
@@ -136,15 +140,20 @@ export interface GroupSettings {
   readonly group: string;
   readonly leaseMs: number;
   readonly protocol: "classic" | "consumer";
+  /**
+   * Whether each member gets consecutive partitions. A share owns every nth partition, so only ranges divide those evenly.
+   * The client has no custom assignors.
+   */
+  readonly needsRanges?: boolean;
 }
 
 /**
  * Settings for a consumer. Auto-commit is off. Rebalancing is incremental, so partitions that do not move keep being
- * consumed.
+ * consumed, except for ranges with the classic protocol.
  */
 export function consumerSettings(
   settings: ClientSettings,
-  { group, leaseMs, protocol }: GroupSettings,
+  { group, leaseMs, protocol, needsRanges = false }: GroupSettings,
 ): KafkaSettings {
   return {
     "fetch.wait.max.ms": FETCH_WAIT_MS,
@@ -152,7 +161,8 @@ export function consumerSettings(
     "queued.max.messages.kbytes": PREFETCH_KBYTES,
     "queued.min.messages": PREFETCH_MESSAGES,
     "auto.offset.reset": "earliest", // a new group, or one whose offsets expired, skips no messages
-    ...(protocol === "classic" ? classicGroupSettings(leaseMs) : {}),
+    ...(protocol === "classic" ? classicGroupSettings(leaseMs, needsRanges) : {}),
+    ...(protocol === "consumer" && needsRanges ? { "group.remote.assignor": "range" } : {}),
     "topic.metadata.refresh.interval.ms": REFRESH_MS,
     "max.poll.interval.ms": Math.max(MAX_POLL_MS, leaseMs), // librdkafka rejects a value below the session timeout
     ...clientSettings(settings),
@@ -170,9 +180,9 @@ export function consumerSettings(
  * Settings for the classic group protocol only. With the `consumer` protocol, the server assigns partitions and owns
  * these settings.
  */
-function classicGroupSettings(leaseMs: number): KafkaSettings {
+function classicGroupSettings(leaseMs: number, needsRanges: boolean): KafkaSettings {
   return {
-    "partition.assignment.strategy": "cooperative-sticky",
+    "partition.assignment.strategy": needsRanges ? "range" : "cooperative-sticky",
     "session.timeout.ms": leaseMs,
     "heartbeat.interval.ms": Math.floor(leaseMs / HEARTBEATS_PER_SESSION),
   };
