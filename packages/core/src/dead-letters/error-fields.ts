@@ -1,6 +1,7 @@
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { isError } from "../kernel/realm.ts";
 import { storable } from "./capture.ts";
+import type { ErrorRecord } from "./letter.ts";
 
 const FIELDS_MAX = 10;
 const CHARACTERS_MAX = 200;
@@ -44,4 +45,10 @@ function ownValuesOf(error: unknown): readonly (readonly [string, unknown])[] {
 function isShort(value: unknown): boolean {
   if (typeof value === "string") return value.length <= CHARACTERS_MAX;
   return typeof value === "boolean" || Number.isFinite(value);
+}
+
+/** Whether a call's stored error comes from the transition on its result. It then has the fields of a `StepFailedError`. */
+export function isAfterSuccess(error: Pick<ErrorRecord, "fields"> | undefined): boolean {
+  const { machineId, event } = error?.fields ?? {};
+  return machineId !== undefined && typeof event === "string" && event.startsWith("done.invoke.");
 }

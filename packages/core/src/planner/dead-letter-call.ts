@@ -1,4 +1,4 @@
-import type { DeadLetterReason } from "../dead-letters/letter.ts";
+import type { DeadLetterReason, ErrorRecord } from "../dead-letters/letter.ts";
 import { parseTagged } from "../kernel/json-text.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
@@ -21,7 +21,7 @@ export function deadLetterCallPlan(
   reason: DeadLetterReason = deadLetterReasonOf(work.effect, error),
 ): Plan {
   const { effect } = work;
-  const errors = [...effect.errors, effectError(env, effect, error, quotableDataOf(work))];
+  const errors = [...effect.errors, recordOf(env, work, error)];
   const { replays } = effect.call;
   const letter = instanceLetter(env, runtime, {
     subject: effect.subject,
@@ -59,6 +59,19 @@ export function deadLetterCallPlan(
       },
     ),
   };
+}
+
+/** An error from handling a call's outcome is no evidence that the call had no effect. */
+function recordOf(env: PlanEnvironment, work: EffectResultWork, error: unknown): ErrorRecord {
+  const { effect, outcome } = work;
+  const record = effectError(env, effect, error, quotableDataOf(work));
+  const mayHaveEffect =
+    work.mustGiveUp ||
+    outcome.kind === "answered" ||
+    (outcome.error !== error && effectError(env, effect, outcome.error).outcomeUnknown);
+  if (!mayHaveEffect) return record;
+  const { refused: _refused, refusal: _refusal, ...rest } = record;
+  return { ...rest, outcomeUnknown: true };
 }
 
 function deadLetterReasonOf({ call }: EffectRecord, error: unknown): DeadLetterReason {

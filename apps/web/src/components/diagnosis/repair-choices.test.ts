@@ -139,3 +139,16 @@ it("offers to send an expired key only as the operator's answer", () => {
     "No, send its expired key again",
   ]);
 });
+
+it("does not ask whether a step took effect if only the transition after it failed", () => {
+  const problem = { kind: "stopped", isInDoubt: true, isAfterSuccess: true, error: "no date" };
+  const cause = causeOf(problem, act("resume"), SUPPLY);
+  expect(headlineOf(cause)).toBe(
+    "order has stopped: pay succeeded, but the transition after it failed (no date).",
+  );
+  expect(asksForFinding(cause)).toBe(false);
+  expect(choicesOf(cause).map(({ label }) => label)).toEqual([
+    "Retry the step",
+    "Continue with its result",
+  ]);
+});

@@ -118,6 +118,7 @@ function permissionOf({ request: { kind } }: SuggestedAction): Choice["permissio
 
 /** Whether the choices depend on what the operator finds in the step's service. */
 export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
+  if (isAfterSuccess(problem)) return false;
   if (problem.kind === "stopped" && problem.pivot === "after" && !problem.isInDoubt) return false;
   const first = firstAnswerable(actions);
   return (
@@ -125,6 +126,10 @@ export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
     (first?.kind === "resolve" && first.answers !== undefined) ||
     actions.some(({ onlyIf }) => onlyIf)
   );
+}
+
+function isAfterSuccess(problem: DiagnosedCause["problem"]): boolean {
+  return problem.kind === "stopped" && problem.isAfterSuccess === true;
 }
 
 /** Whether the operator need not find out if the step took effect, but only decide if it stays. */
@@ -138,6 +143,7 @@ export function instructionOf({ problem }: DiagnosedCause): string {
     return "Check the step in its service, and correct it there if necessary.";
   if (problem.kind === "compensation-failed" && problem.isKeyRefused)
     return "Its key cannot be sent again. Undo the step in its service, or keep it.";
+  if (isAfterSuccess(problem)) return "Deploy a fix first. A retry uses the step's existing key.";
   return problem.isRetryRefused
     ? "A retry was refused too. Settle the step in its service, or fix the cause first."
     : "Fix the cause first, or settle the step in its service.";
@@ -206,6 +212,7 @@ function wordsOf(
       return [kind];
     case "skip":
     case "send-reply":
+      if (isAfterSuccess(problem)) return ["supply-result", "Continue with its result"];
       return [
         "supply-result",
         onlyIf && `${isQuestion ? "Yes," : "It was done by hand:"} continue with its result`,

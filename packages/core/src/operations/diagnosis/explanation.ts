@@ -89,6 +89,8 @@ interface Stopped {
   readonly isPaused: boolean;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
+  /** Set if the call succeeded, and the error comes from the transition on its result. */
+  readonly isAfterSuccess?: boolean | undefined;
   readonly pivot?: "at" | "after" | undefined;
 }
 

@@ -1,6 +1,7 @@
 import type { Chart } from "../../charts/chart.ts";
 import { errorChainText } from "../../dead-letters/error-chain.ts";
-import type { JsonValue } from "../../kernel/json.ts";
+import { isAfterSuccess } from "../../dead-letters/error-fields.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
@@ -82,6 +83,7 @@ export type LetterDetails = Pick<
   | "hasNoCompensation"
   | "childMachineId"
   | "isInDoubt"
+  | "isAfterSuccess"
   | "isRetryRefused"
 >;
 
@@ -107,6 +109,7 @@ export function letterDetailsOf(
     hasNoCompensation: hasNoCompensation(chart, workKey) || undefined,
     childMachineId: childMachineOf(chart, workKey),
     isInDoubt: isInDoubt(errors) || undefined,
+    isAfterSuccess: isAfterSuccess(last) || undefined,
     isRetryRefused:
       (occurrences > 1 && (isRefusal(last) || REFUSED_EVENTS.includes(reason))) || undefined,
   };
@@ -114,6 +117,7 @@ export function letterDetailsOf(
 
 /** A stored error, which has not been validated. */
 interface StoredError {
+  readonly fields?: JsonObject;
   readonly name?: string;
   readonly message?: unknown;
   readonly code?: unknown;

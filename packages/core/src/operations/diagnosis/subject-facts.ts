@@ -147,6 +147,8 @@ export interface LetterFacts {
   readonly childMachineId?: string | undefined;
   /** Set if any of its errors leaves the outcome unknown. */
   readonly isInDoubt?: boolean | undefined;
+  /** Set if the call succeeded, and the error comes from the transition on its result. */
+  readonly isAfterSuccess?: boolean | undefined;
   /** Set if it has failed again, and its service has definitely refused the latest attempt. */
   readonly isRetryRefused?: boolean | undefined;
   readonly lastSeenAt: Date;

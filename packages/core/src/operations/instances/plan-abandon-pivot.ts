@@ -1,4 +1,5 @@
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
+import { isAfterSuccess } from "../../dead-letters/error-fields.ts";
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
@@ -90,7 +91,7 @@ export function abandonFindings(read: SagaLedger, answer: Answer | undefined): r
       ({ ref, status, errors }) =>
         ref === pivot?.name &&
         status === "dead" &&
-        errors.some(({ code }) => code === "UNSTORABLE_RESULT" || code === "STEP_FAILED"),
+        errors.some((error) => error.code === "UNSTORABLE_RESULT" || isAfterSuccess(error)),
     );
   const isOpen = answer !== undefined && entries[0]?.error?.name !== "Rejected";
   return [
