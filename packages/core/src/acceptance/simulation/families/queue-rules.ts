@@ -35,7 +35,10 @@ export function outlastedRestart(
   const at = findOverruled(taken, request);
   const isRerun = ({ name, queued }: Taken): boolean =>
     /restart|resume|replay/.test(name) && queued.some((one) => one === request);
-  return at >= 0 && taken.slice(at).some(isRerun);
+  // Actions are listed as they were requested. An answer in another saga's lane commits before the command that it crosses.
+  const before = taken[at - 1];
+  const isOvertaken = before?.crossedBy === "second operator" && before.order !== taken[at]?.order;
+  return at >= 0 && taken.slice(isOvertaken ? at - 1 : at).some(isRerun);
 }
 
 /**
