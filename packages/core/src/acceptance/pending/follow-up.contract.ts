@@ -41,6 +41,10 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
       bank,
       redeploy: () => shop.deploy(order),
       restart: () => shop.operate({ kind: "restart" }),
+      async advice() {
+        const { diagnosis } = await backend.diagnose("o-1");
+        return diagnosis?.causes.flatMap(({ actions }) => actions.map(({ kind }) => kind));
+      },
       async accept() {
         release?.();
         await setImmediate();
@@ -94,6 +98,32 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
       await shop.onLetter("lookup");
       await shop.restart();
       expect(await shop.state()).toBe("completed");
+    });
+
+    it.each([
+      ["a step", { pauseOn: "any-error" }],
+      ["an item", { pauseOn: "any-error", items: () => [1] }],
+    ])(
+      "and refused while %s is paused has advice that ends a cancelled saga",
+      async (_, options) => {
+        const shop = await openOrder("invoke", options);
+        await shop.accept();
+        await shop.finish("refused");
+        await shop.cancel();
+        expect(await shop.advice()).toEqual(["resume", "lookup", "skip"]);
+        await shop.operate({ kind: "resume" });
+        expect([await shop.state(), await shop.letters()]).toEqual(["failed", []]);
+        expect(await shop.entry()).toMatchObject({ state: "refused" });
+      },
+    );
+
+    it("and refused while its step is paused is advised only one resume", async () => {
+      const shop = await openOrder("invoke", { pauseOn: "any-error" });
+      await shop.accept();
+      await shop.finish("refused");
+      expect(await shop.advice()).toContain("resume");
+      await shop.operate({ kind: "resume" });
+      expect(await shop.advice()).toEqual(["compensate"]);
     });
 
     it("is an unknown outcome again at its deadline", async () => {

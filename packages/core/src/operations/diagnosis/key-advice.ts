@@ -33,7 +33,9 @@ export function withKeyAdvice(
   const keys = keysOf(facts, instance, repeatedCallOf(records.calls, problem));
   const others = actions.filter(({ kind }) => kind !== "resume" && kind !== "replay");
   const isFutile = keys.length > 0 && keys.every(({ history }) => history.isRefused);
-  if (isFutile && others.length > 0) return others;
+  // A follow-up's refusal reaches a paused step only through a resume or a lookup, and a cancellation waits for that.
+  const awaitsRefusal = problem.kind === "stopped" && problem.isInDoubt && !problem.isCompensation;
+  if (isFutile && !awaitsRefusal && others.length > 0) return others;
   const isExpired = keys.some(isExpiredKey);
   // An earlier compensation has succeeded late, so there is nothing to send again or to answer.
   const isUndone = ledger.every(({ step, state }) => step !== problem.step || state === "undone");
