@@ -35,6 +35,7 @@ export { choreographyOf } from "./choreography/choreography.ts";
 export { answerJson } from "./client/http-answer.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export { errorChainText } from "./dead-letters/error-chain.ts";
+export { isAfterSuccess } from "./dead-letters/error-fields.ts";
 export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";

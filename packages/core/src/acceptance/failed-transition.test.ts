@@ -9,11 +9,13 @@ import { createProviders, refusal, startOrder } from "./forward-shop.ts";
 /** Reserve and charge, and then stop because the sleep's function throws. */
 async function stopAfterCharge(options: SagaOptions, thrown: Error, isPivot: boolean) {
   const shop = createProviders();
-  const code = { isFixed: false };
+  const code = { isFixed: false, isRefused: false };
   const charge = shop.undoable("charge");
+  const invoke: typeof charge.invoke = (args) =>
+    code.isRefused ? Promise.reject(refusal) : charge.invoke(args);
   const saga: SagaBuilder = sagaBuilder("order", options);
   saga.step("reserve", shop.undoable("reserve"));
-  saga.step("charge", isPivot ? { invoke: charge.invoke, pivot: true } : charge);
+  saga.step("charge", isPivot ? { invoke, pivot: true } : charge);
   saga.sleep("cool", {
     until() {
       if (code.isFixed) return 0;
@@ -56,6 +58,15 @@ describe.each([
       "reserve applied",
       "charge unknown",
     ]);
+  });
+
+  it("still counts as a successful pivot if its retry is refused", async () => {
+    const { cause, code, operate, after, shop } = await stopAfterCharge(options, thrown, true);
+    code.isRefused = true;
+    await operate({ kind: "resume" });
+    expect(await after()).toMatchObject({ state: "steps.charge" });
+    expect(cause()?.text).toContain("charge succeeded, but the retry after it failed");
+    expect(shop.books().toSorted()).toEqual(["charge", "reserve"]);
   });
 
   it("cannot be abandoned if it is the pivot", async () => {

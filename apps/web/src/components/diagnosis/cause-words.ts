@@ -175,8 +175,8 @@ function stoppedText(name: string, problem: ProblemOf<"stopped">): string {
   const { pivot, isInDoubt, isPaused, error, thrownAt = [] } = problem;
   const place = { at: `, its ${PIVOT_LABEL}`, after: `, after its ${PIVOT_LABEL}` };
   const where = [workName(problem), ...thrownAt.map(stepName)].join(" › ");
-  if (problem.isAfterSuccess)
-    return `${name} has stopped: ${where} succeeded, but the transition after it failed${because(error)}`;
+  if (problem.afterSuccess)
+    return `${name} has stopped: ${where} succeeded, but the ${problem.afterSuccess} after it failed${because(error)}`;
   const doubt = isInDoubt ? ". The step may have taken effect" : "";
   return `${name} ${isPaused ? "is paused" : "has stopped"} at ${where}${because(error)}${pivot ? place[pivot] : ""}${doubt}`;
 }

@@ -141,7 +141,12 @@ it("offers to send an expired key only as the operator's answer", () => {
 });
 
 it("does not ask whether a step took effect if only the transition after it failed", () => {
-  const problem = { kind: "stopped", isInDoubt: true, isAfterSuccess: true, error: "no date" };
+  const problem = {
+    kind: "stopped",
+    isInDoubt: true,
+    afterSuccess: "transition",
+    error: "no date",
+  };
   const cause = causeOf(problem, act("resume"), SUPPLY);
   expect(headlineOf(cause)).toBe(
     "order has stopped: pay succeeded, but the transition after it failed (no date).",

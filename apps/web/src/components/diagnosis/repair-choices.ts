@@ -129,7 +129,7 @@ export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
 }
 
 function isAfterSuccess(problem: DiagnosedCause["problem"]): boolean {
-  return problem.kind === "stopped" && problem.isAfterSuccess === true;
+  return problem.kind === "stopped" && problem.afterSuccess !== undefined;
 }
 
 /** Whether the operator need not find out if the step took effect, but only decide if it stays. */
@@ -143,7 +143,8 @@ export function instructionOf({ problem }: DiagnosedCause): string {
     return "Check the step in its service, and correct it there if necessary.";
   if (problem.kind === "compensation-failed" && problem.isKeyRefused)
     return "Its key cannot be sent again. Undo the step in its service, or keep it.";
-  if (isAfterSuccess(problem)) return "Deploy a fix first. A retry uses the step's existing key.";
+  if (isAfterSuccess(problem))
+    return "The step succeeded, but its result was not stored. Fix the cause first.";
   return problem.isRetryRefused
     ? "A retry was refused too. Settle the step in its service, or fix the cause first."
     : "Fix the cause first, or settle the step in its service.";

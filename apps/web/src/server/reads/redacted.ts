@@ -2,6 +2,7 @@ import type { JsonValue, Redactor } from "@sagascope/core";
 import {
   createDisplayRedaction,
   type DisplayRedaction,
+  isAfterSuccess,
   maskKeptErrors,
   readDeclaredNames,
   redactWhatFits,
@@ -62,6 +63,8 @@ export interface ShownError {
   readonly causes?: readonly ShownError[];
   readonly at: Date | undefined;
   readonly attempt: number;
+  /** Set if the call succeeded, and the transition on its result threw this error. */
+  readonly isAfterSuccess?: true;
 }
 
 /**
@@ -79,5 +82,6 @@ export function shownErrors(errors: unknown, redactor: Redactor, context?: unkno
     ...(error.causes === undefined ? {} : { causes: shownErrors(error.causes, redactor, context) }),
     at: typeof error.at === "string" ? new Date(error.at) : undefined,
     attempt: Number(error.attempt ?? 0),
+    ...(isAfterSuccess(error) && { isAfterSuccess: true }),
   }));
 }

@@ -161,7 +161,7 @@ function stoppedActions(
       : [];
   const others = [
     ...(pivot === "at" ? [{ ...abandon, onlyIf: "no-effect" } as const] : []),
-    ...(pivot === "after" && !problem.isAfterSuccess ? [skipWithAnswer("pass-over", at, ref)] : []),
+    ...(pivot === "after" && !problem.afterSuccess ? [skipWithAnswer("pass-over", at, ref)] : []),
     ...(canCompensate ? [onInstance("compensate", at, { kind: "compensate" })] : []),
   ];
   const isRefused = problem.isRetryRefused && !isInDoubt;

@@ -89,8 +89,8 @@ interface Stopped {
   readonly isPaused: boolean;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
-  /** Set if the call succeeded, and the error comes from the transition on its result. */
-  readonly isAfterSuccess?: boolean | undefined;
+  /** What failed last, if the call has succeeded: the transition on its result, or a later retry. */
+  readonly afterSuccess?: "transition" | "retry" | undefined;
   readonly pivot?: "at" | "after" | undefined;
 }
 

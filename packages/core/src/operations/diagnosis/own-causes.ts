@@ -267,7 +267,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       error: error ?? letter?.error,
       isPaused: letter?.reason === "paused",
       isInDoubt: call.isInDoubt === true,
-      ...(letter?.isAfterSuccess && { isAfterSuccess: true }),
+      ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),
       pivot: place.isCompensation ? undefined : pivotOf(instance.chart, place.step),
     },

@@ -147,8 +147,8 @@ function stoppedClause(problem: ProblemOf<"stopped">): string {
     problem.item === undefined ? callName(call.src, problem) : itemName(problem),
     ...thrownAt.map(stepText),
   ].join(" › ");
-  if (problem.isAfterSuccess)
-    return `${name} succeeded, but the transition after it failed${because(error)}`;
+  if (problem.afterSuccess)
+    return `${name} succeeded, but the ${problem.afterSuccess} after it failed${because(error)}`;
   return `${name} ${failed(attempts, error)}${paused}${letterId === undefined ? " and is not being retried" : ""}`;
 }
 
@@ -157,9 +157,9 @@ function itemName(place: StepPlace): string {
 }
 
 /** What the pivot means for a step that has stopped, as text to append to its clause. */
-function pivotNote({ pivot, isInDoubt, isAfterSuccess, request }: ProblemOf<"stopped">): string {
+function pivotNote({ pivot, isInDoubt, afterSuccess, request }: ProblemOf<"stopped">): string {
   if (pivot === undefined) return "";
-  if (pivot === "after" || isAfterSuccess)
+  if (pivot === "after" || afterSuccess)
     return ". The saga has passed its pivot, so it cannot compensate";
   if (!isInDoubt)
     return ". This step is the pivot: resume the saga, or abandon the pivot if it had no effect";

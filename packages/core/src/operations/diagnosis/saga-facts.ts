@@ -83,7 +83,7 @@ export type LetterDetails = Pick<
   | "hasNoCompensation"
   | "childMachineId"
   | "isInDoubt"
-  | "isAfterSuccess"
+  | "afterSuccess"
   | "isRetryRefused"
 >;
 
@@ -109,7 +109,10 @@ export function letterDetailsOf(
     hasNoCompensation: hasNoCompensation(chart, workKey) || undefined,
     childMachineId: childMachineOf(chart, workKey),
     isInDoubt: isInDoubt(errors) || undefined,
-    isAfterSuccess: isAfterSuccess(last) || undefined,
+    ...(Array.isArray(errors) &&
+      errors.some(isAfterSuccess) && {
+        afterSuccess: isAfterSuccess(last) ? "transition" : "retry",
+      }),
     isRetryRefused:
       (occurrences > 1 && (isRefusal(last) || REFUSED_EVENTS.includes(reason))) || undefined,
   };

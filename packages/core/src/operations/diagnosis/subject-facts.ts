@@ -147,8 +147,8 @@ export interface LetterFacts {
   readonly childMachineId?: string | undefined;
   /** Set if any of its errors leaves the outcome unknown. */
   readonly isInDoubt?: boolean | undefined;
-  /** Set if the call succeeded, and the error comes from the transition on its result. */
-  readonly isAfterSuccess?: boolean | undefined;
+  /** What failed last, if the call has succeeded: the transition on its result, or a later retry. */
+  readonly afterSuccess?: "transition" | "retry" | undefined;
   /** Set if it has failed again, and its service has definitely refused the latest attempt. */
   readonly isRetryRefused?: boolean | undefined;
   readonly lastSeenAt: Date;

@@ -40,3 +40,19 @@ it("WhatWentWrong links the reason to its entry in the manual", () => {
     "/docs/reference/errors#no_instance",
   );
 });
+
+it("WhatWentWrong shows no failed attempt for a call that succeeded", () => {
+  const letter = {
+    source: "effect",
+    reason: "max_attempts",
+    states: [],
+    attempts: 1,
+    openOfCause: 1,
+    errors: [{ name: "RangeError", message: "no date", isAfterSuccess: true }],
+  } as unknown as ComponentProps<typeof WhatWentWrong>["letter"];
+  renderWithMockServer(<WhatWentWrong letter={letter} />, {});
+  expect(document.body.textContent).toContain(
+    "the call succeeded, but the transition after it failed",
+  );
+  expect(screen.queryByRole("img", { name: "1 failed attempt" })).toBeNull();
+});

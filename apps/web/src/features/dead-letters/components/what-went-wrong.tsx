@@ -23,6 +23,7 @@ const TICKS_MAX = 20;
 export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
   const { errors, reason, openOfCause, fingerprint, occurrences } = letter;
   const last = errors.at(-1);
+  const hasAttempts = isFailedWork(letter) && !last?.isAfterSuccess;
   return (
     <Card label="What went wrong" className="flex-none">
       <CardHeader
@@ -37,7 +38,10 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
             >
               {reason}
             </Link>
-            : {deadLetterReasonLabel(reason)}
+            :{" "}
+            {last?.isAfterSuccess
+              ? "the call succeeded, but the transition after it failed"
+              : deadLetterReasonLabel(reason)}
           </>
         }
       >
@@ -56,7 +60,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
       <div
         className={cx(
           "grid gap-x-5 gap-y-3 px-3.5 py-3",
-          isFailedWork(letter) && "narrow:grid-cols-[minmax(0,1fr)_214px]",
+          hasAttempts && "narrow:grid-cols-[minmax(0,1fr)_214px]",
         )}
       >
         <div className="min-w-0">
@@ -77,7 +81,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
           {last && <ErrorOrigin error={last} letter={letter} />}
           <EarlierErrors errors={errors} />
         </div>
-        {isFailedWork(letter) && <Attempts letter={letter} />}
+        {hasAttempts && <Attempts letter={letter} />}
       </div>
     </Card>
   );

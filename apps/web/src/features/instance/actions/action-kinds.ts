@@ -41,9 +41,10 @@ export function resumableFailures(
     .filter(({ kind, status }) => kind === "invoke" && status === "dead")
     .map((call) => ({
       value: `call:${call.ref}`,
-      words: hasUnstorableResult(call)
-        ? `${callNameOf(call)} succeeded, but its result was not stored`
-        : `${callNameOf(call)} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
+      words:
+        hasUnstorableResult(call) || call.errors.some((error) => error.isAfterSuccess)
+          ? `${callNameOf(call)} succeeded, but its result was not stored`
+          : `${callNameOf(call)} failed: ${lastErrorOf(call) ?? "no error is recorded"}`,
     }));
   const letters = instance.letters
     .filter(

@@ -1,6 +1,6 @@
 import type { Redactor } from "@sagascope/core";
 import type { DisplayRedaction } from "@sagascope/core/internal";
-import { maskError } from "@sagascope/core/internal";
+import { isAfterSuccess, maskError } from "@sagascope/core/internal";
 import { z } from "zod";
 
 const errorSchema = z.object({
@@ -18,7 +18,7 @@ const errorSchema = z.object({
 });
 
 /** One of a dead letter's stored errors, masked at capture and again by the current redaction rules. */
-export type LetterError = z.infer<typeof errorSchema>;
+export type LetterError = z.infer<typeof errorSchema> & { readonly isAfterSuccess?: true };
 
 /** A dead letter's display title: its last error message, or else its cause's title. */
 export function letterTitle(
@@ -36,8 +36,14 @@ export function letterTitle(
 /** The stored error chain, oldest first. Malformed entries are skipped. */
 export function letterErrors(stored: unknown, redactor: Redactor): LetterError[] {
   if (!Array.isArray(stored)) return [];
-  return stored.flatMap((error) => {
+  return stored.flatMap((error): LetterError[] => {
     const parsed = errorSchema.safeParse(error);
-    return parsed.success ? [maskError(parsed.data, redactor)] : [];
+    if (!parsed.success) return [];
+    return [
+      {
+        ...maskError(parsed.data, redactor),
+        ...(isAfterSuccess(error) && { isAfterSuccess: true }),
+      },
+    ];
   });
 }
