@@ -105,6 +105,33 @@ describe("cancelling a saga", () => {
     expect(await order.reported()).toEqual([expect.stringMatching(/^unused_event: event 'PAID'/)]);
   });
 
+  it.each([
+    ["compensates if a last wait follows", true, "cancelled", ["release"], ["unused_event"]],
+    ["completes if the last wait is skipped", false, "done", [], ["instance_done", "unused_event"]],
+  ])(
+    "during an irreversible step %s, although its event has already arrived",
+    async (_, waits, status, compensations, reasons) => {
+      const log: string[] = [];
+      const bench = sagaBench((clock) =>
+        sagaBuilder("order")
+          .step("reserve", { invoke: async () => 1, compensate: async () => log.push("release") })
+          .step("notify", { invoke: () => clock.sleep(1_000) })
+          .waitFor("payment", { event: "PAID", when: () => waits })
+          .machine(),
+      );
+      await bench.client.start("order", "o-1");
+      await bench.advance(500);
+      await bench.client.send("order", "o-1", { type: "PAID" });
+      await bench.client.cancel("order", "o-1");
+      await bench.advance(HOUR_MS);
+
+      expect((await bench.client.get("order", "o-1"))?.status).toBe(status);
+      expect(log).toEqual(compensations);
+      expect((await bench.openLetters()).map(({ reason }) => reason).sort()).toEqual(reasons);
+      await assertReplayConsistent(bench, "order", "o-1");
+    },
+  );
+
   it("can be triggered by an event that is routed to sagascope.cancel", async () => {
     const saga = sagaBuilder("order").waitFor("payment", { event: "PAID" }).machine();
     const route = {

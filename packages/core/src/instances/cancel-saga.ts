@@ -10,6 +10,7 @@ import {
 } from "../sagas/saga-model.ts";
 import { SAGA_STATES } from "../sagas/saga-names.ts";
 import { activeStageOf, hasRolledBack, isStepState } from "../sagas/saga-state.ts";
+import { deferredEventsOf } from "./deferred-events.ts";
 import { StepFailedError } from "./errors.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { StepResult } from "./step-result.ts";
@@ -111,7 +112,9 @@ function completionOf(
 ): StepResult | undefined {
   try {
     const result = step(machine, withoutCancellation(snapshot), event);
-    return result.states.includes(SAGA_STATES.completed) ? result : undefined;
+    // A wait that uses a deferred event is a further step, so the irreversible step was not the last.
+    const hasWaited = deferredEventsOf(result.snapshot).length < deferredEventsOf(snapshot).length;
+    return result.states.includes(SAGA_STATES.completed) && !hasWaited ? result : undefined;
   } catch (error) {
     // The code of a later step threw. A cancelled saga does not need that step.
     if (error instanceof StepFailedError) return undefined;
