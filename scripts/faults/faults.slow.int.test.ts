@@ -65,6 +65,7 @@ it.concurrent.for(SEEDS)(
       orders,
       providers: services.providers,
       declarations: [],
+      resumes: [],
       backend: { ...access, client: throughApplication(deployment, access.client) },
     };
     const families = { ...world, orders: familyOrders };

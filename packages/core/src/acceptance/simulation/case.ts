@@ -50,6 +50,23 @@ export function caseOf(report: Report): Case {
   };
 }
 
+/**
+ * The saga's events, split into runs. Resuming a parent runs its failed child again. The new run starts at the next
+ * outcome of a step, because a replay can still publish `.compensated` for a run that has failed.
+ */
+export function eventsByRun({ order, events, resumeCount }: Report): readonly Report["events"][] {
+  const starts = [0];
+  let hasFailed = false;
+  for (const [at, { type }] of events.entries()) {
+    if (type === `xsm.${order.saga.name}.transition.failed`) hasFailed = true;
+    else if (hasFailed && /\.(completed|failed|skipped)$/.test(type)) {
+      if (starts.length <= resumeCount) starts.push(at);
+      hasFailed = false;
+    }
+  }
+  return starts.map((start, at) => events.slice(start, starts[at + 1]));
+}
+
 /** Whether a worker is known to have received the answer in time to record it. */
 export function isReceived({ answer, caller }: Request): boolean {
   return answer !== undefined && !caller.isRemote && answer.tick !== caller.endTick;

@@ -132,7 +132,10 @@ async function handleLetter(world: World, order: Order, letter: Letter): Promise
   const name = stepOfLetter(letter);
   const request = (kind: "replay" | "resolve", force = false) =>
     world.backend.request({ ...COMMAND, kind, force, target: { letterId } });
-  if (reason === "paused") return request("replay");
+  if (reason === "paused") {
+    world.resumes.push({ order, step: name });
+    return request("replay");
+  }
   if (reason === "unknown_outcome") {
     const step = stepsOf(order.saga).find((one) => one.name === name);
     // A step that has been compensated once needs force.

@@ -4,6 +4,7 @@ import {
   awaitsChild,
   type Case,
   caseOf,
+  eventsByRun,
   hasFailedBelow,
   isDismissed,
   isHiddenByError,
@@ -170,14 +171,18 @@ function* nothingIsLeftToDo({ order, result, letters }: Case): Iterable<string> 
 
 /**
  * Require each step to take effect at most once. Steps with `keyPerAttempt` are exempt: the other rules require each of
- * their additional effects to be reported and then compensated.
+ * their additional effects to be reported and then compensated. A child that runs again may repeat an undone step once per run.
  */
-function* stepsTakeEffectOnce({ entries }: Case): Iterable<string> {
-  const steps = entries
-    .filter(({ request, step }) => request && !step.keyPerAttempt)
-    .map(({ step }) => step);
-  for (const [at, step] of steps.entries())
-    if (steps.indexOf(step) < at) yield `${step.name} took effect again`;
+function* stepsTakeEffectOnce(one: Case): Iterable<string> {
+  const runCount = eventsByRun(one).length;
+  const entries = one.entries.filter(({ request, step }) => request && !step.keyPerAttempt);
+  for (const [at, { step, doubles }] of entries.entries()) {
+    const earlier = entries.slice(0, at).filter((entry) => entry.step === step);
+    const isDoubled = earlier.some(
+      (entry) => !isUnknowable(entry) && (!entry.isUndone || doubles.includes(entry.id)),
+    );
+    if (isDoubled || earlier.length >= runCount) yield `${step.name} took effect again`;
+  }
 }
 
 /** Require that at most one run's effect of each step remains, even if the first run wrongly assumed that it had none. */

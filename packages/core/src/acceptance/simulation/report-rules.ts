@@ -6,6 +6,7 @@ import {
   awaitsChild,
   type Case,
   distrustsErrors,
+  eventsByRun,
   isDismissed,
   isHiddenByError,
   isUnknowable,
@@ -115,9 +116,10 @@ function isKnownToRemain(one: Case, entry: Entry): boolean {
 
 export function* eventsMatchTheBooks(one: Case): Iterable<string> {
   const { order, entries, ledger, context } = one;
+  const events = eventsByRun(one).at(-1) ?? [];
   for (const name of callingSteps(one)) {
     const has = (end: string) =>
-      one.events.some(({ type }) => type === `${order.saga.name}.${name}.${end}`);
+      events.some(({ type }) => type === `${order.saga.name}.${name}.${end}`);
     if (has("completed") !== (hasResult(one, name) && !order.saga.omitsStepEvents))
       yield `the result of ${name} and its .completed event disagree`;
     const rows = ledger.filter(({ step, isSuperseded }) => step === name && !isSuperseded);
@@ -145,6 +147,10 @@ export function* eventsMatchTheBooks(one: Case): Iterable<string> {
 
 /** Require `willRetry` to predict whether the step goes on. Only a cancellation may prevent an announced retry. */
 export function* failuresAnnounceRetries(one: Case): Iterable<string> {
+  for (const events of eventsByRun(one)) yield* wrongAnnouncementsOf({ ...one, events });
+}
+
+function* wrongAnnouncementsOf(one: Case): Iterable<string> {
   for (const name of callingSteps(one)) {
     const prefix = `${one.order.saga.name}.${name}`;
     const ends = one.events.filter(

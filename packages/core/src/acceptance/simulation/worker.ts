@@ -76,7 +76,17 @@ export function createWorld(
   const providers = createProviders(scenario.seed, backend.clock, tickNow);
   const orders = [...scenario.orders];
   const remote = createRemoteService([orders], providers, () => backend.clock.now().getTime());
-  return { orders, declarations: [], backend, providers, remote, log: [], tickOf, tickNow };
+  return {
+    orders,
+    declarations: [],
+    resumes: [],
+    backend,
+    providers,
+    remote,
+    log: [],
+    tickOf,
+    tickNow,
+  };
 }
 
 export interface Worker {

@@ -43,6 +43,8 @@ export interface World {
   readonly backend: Access;
   readonly providers: Providers;
   readonly declarations: Declaration[];
+  /** The operator's requests to resume a paused step. */
+  readonly resumes: { readonly order: Order; readonly step: string }[];
 }
 
 /** What Sagascope reports about an order, and what the providers have recorded at that time. */
@@ -57,6 +59,8 @@ export interface Report {
   /** The events that the saga published. */
   readonly events: readonly RecordedEvent[];
   readonly declarations: readonly Declaration[];
+  /** For a child, how often the operator asked to resume its parent's step. Each request may run it again once. */
+  readonly resumeCount: number;
   readonly letters: readonly Letter[];
   readonly entries: readonly Entry[];
   readonly requests: readonly Request[];
@@ -87,7 +91,7 @@ export async function sendMessage(
 
 /** @param wanted - by default all orders, including the children that have started */
 export async function readReports(
-  { orders, backend, providers, declarations }: World,
+  { orders, backend, providers, declarations, resumes }: World,
   wanted: readonly Order[] = orders,
 ): Promise<readonly Report[]> {
   if (wanted.length === 0) return [];
@@ -107,6 +111,9 @@ export async function readReports(
     events: events.filter(({ subject }) => subject === order.subject),
     letters: letters.filter(({ subject }) => subject === order.subject),
     declarations: declarations.filter((declaration) => declaration.order === order),
+    resumeCount: resumes.filter(
+      (one) => one.order === order.parent?.order && one.step === order.parent?.step.name,
+    ).length,
     entries: entries.filter((entry) => entry.order === order),
     requests: providers.requests.filter((request) => request.order === order),
     children: await Promise.all(orders.filter(({ parent }) => parent?.order === order).map(read)),
