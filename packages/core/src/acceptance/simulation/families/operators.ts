@@ -136,8 +136,14 @@ function isRefused({ outcome, refusals }: DryRun): boolean {
   return outcome === "refused" || refusals.length > 0;
 }
 
-function isTruthful({ order, about, isInEffect }: Action, { checks, cause }: DryRun): boolean {
+function isTruthful(
+  { order, about, rows, isInEffect }: Action,
+  { checks, cause }: DryRun,
+): boolean {
   const { subject } = cause ?? order;
+  // An answer that is passed on to a descendant may be for another of its steps than the one that was checked.
+  const named = cause && checks.find(({ code }) => code === "original_call")?.detail;
+  if (named && rows?.every(({ key }) => !named.includes(`'${key}'`))) return false;
   // Only the provider knows whether a late success came before or after the compensation, so the dry run asks.
   const asksForEffect = checks.some(({ code }) => code === "earlier_compensation");
   return (about?.subject ?? subject) === subject && (isInEffect || !asksForEffect);
