@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createBank } from "./family-shop.ts";
 import { HOUR_MS } from "./forward-shop.ts";
 import { CHARGE, startIncident } from "./incident-shop.ts";
@@ -90,6 +91,75 @@ describe.each(["request", "call", "item"] as const)("the late refund of a %s", (
     await run("skip", { answer: "undone" });
     await refund();
     expect(diagnose().summary).toContain("may have been undone twice");
+  });
+});
+
+describe.each(["call", "item"] as const)("the held refund of a %s that has timed out", (kind) => {
+  /** The first charge takes effect at once, and answers on `confirm`. Each `refund` lands one attempt of the compensation. */
+  async function withHeldRefund(compensateOnFailure: boolean) {
+    const bank = createBank();
+    const { invoke, compensate } = bank.step("charge");
+    const charges: (() => void)[] = [];
+    const refunds: (() => void)[] = [];
+    const clock = simulatedClock();
+    const hold = (held: (() => void)[]): Promise<void> => {
+      const controller = new AbortController();
+      held.push(() => controller.abort());
+      return clock.sleep(DAY_MS, controller.signal).catch(() => undefined);
+    };
+    const step = {
+      compensateOnFailure,
+      timeoutMs: 1_000,
+      compensateTimeoutMs: 1_000,
+      async invoke(call: Parameters<typeof invoke>[0]) {
+        const result = await invoke(call);
+        if (charges.length === 0) await hold(charges);
+        return result;
+      },
+      compensate: (call: Parameters<typeof invoke>[0]) =>
+        hold(refunds).then(() => compensate(call)),
+    };
+    const saga = sagaBuilder("order");
+    const order =
+      kind === "call"
+        ? saga.step("charge", step).machine()
+        : saga.forEach("charge", { items: () => ["ada"], ...step }).machine();
+    const shop = await startIncident(bank, [order], undefined, clock);
+    const release = async (resolve: (() => void) | undefined) => {
+      expect(resolve).toBeDefined();
+      resolve?.();
+      await shop.engine.advance(HOUR_MS);
+    };
+    return { ...shop, confirm: () => release(charges[0]), refund: () => release(refunds.shift()) };
+  }
+
+  it.each([
+    ["undone", "may have been undone twice"],
+    ["kept", "has confirmed both the step and a compensation"],
+  ] as const)(
+    "is reported after a skip without an answer, and then the answer %s",
+    async (answer, text) => {
+      const { run, confirm, refund, summary, diagnose } = await withHeldRefund(true);
+      await run("skip");
+      await confirm();
+      await run("resolve", { answer });
+      expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
+      await refund();
+      expect(await summary()).toMatchObject({ letters: 1 });
+      expect(diagnose().summary).toContain(text);
+    },
+  );
+
+  it("stays reported if it is confirmed twice after a restart with the kept key", async () => {
+    const { run, refund, summary } = await withHeldRefund(false);
+    await run("replay");
+    await run("replay");
+    await run("resolve", { answer: "kept" });
+    await run("restart");
+    await refund();
+    expect(await summary()).toMatchObject({ state: "completed", letters: 1 });
+    await refund();
+    expect(await summary()).toMatchObject({ state: "completed", letters: 1 });
   });
 });
 

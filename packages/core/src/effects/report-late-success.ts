@@ -28,7 +28,9 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
+import { isAnswered } from "../ports/key-statements.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import { dispositionOf } from "../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { findStepCall, firstRevisionOf, skipAnswersOf } from "../ports/saga-snapshot.ts";
 import { abandonedCallOf } from "../ports/saga-work-keys.ts";
@@ -38,7 +40,10 @@ import { isTerminated } from "../sagas/saga-state.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger" | "findLetter" | "findMembers">;
+  readonly lanes: Pick<
+    LaneStore,
+    "load" | "commit" | "findLedger" | "findLetter" | "findMembers" | "findKeyCalls"
+  >;
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
@@ -162,16 +167,36 @@ async function outcomeOfCompensation(
   const isSkipped = skip !== undefined && skip.revision > effect.revision;
   const hasEnded = stored?.status !== "pending" && stored?.status !== "done";
   const isUndone = hasEnded && (await isUndoneAbove(lanes, instance));
-  if (step === undefined || !(isUndone || (replays ? hasEnded : isSkipped))) return undefined;
+  if (step === undefined) return undefined;
   const letter = entry.deadLetterId ? await lanes.findLetter?.(entry.deadLetterId) : undefined;
+  const isLetterResolved = letter?.resolvedAt !== undefined;
+  // A skip without an answer is not in the snapshot. It matters once the step's own dead letter is answered or replayed.
+  const isSettled =
+    letter?.reason === "unknown_outcome" &&
+    step.child === undefined &&
+    (isLetterResolved ? dispositionOf(entry) !== "resolved" : wasUndoneByHand(entry));
+  const isUnawaited = replays
+    ? hasEnded
+    : isSkipped || (isSettled && (await isAbandoned(lanes, effect)));
+  if (!isUndone && !isUnawaited) return undefined;
   const judged = judgeLateCompensation(instance, entry, {
     wasSentAfterSuccess: replays?.isAfterSuccess === true,
     isUndoneAbove: isUndone,
-    isLetterResolved: letter?.resolvedAt !== undefined,
+    isLetterResolved,
+    sentAt: effect.revision,
   });
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
   const { revision } = (replays && abandonedCallOf(replays)) ?? effect;
   return judged && { call: { ...effect, ref, src: step.src, revision }, ...judged };
+}
+
+/** Whether every call with this call's key has ended without a result from its service. */
+async function isAbandoned(
+  lanes: LateSuccessDependencies["lanes"],
+  effect: EffectRecord,
+): Promise<boolean> {
+  const calls = await lanes.findKeyCalls?.(effect, [effect.idempotencyKey]);
+  return calls?.every((call) => call.status !== "pending" && !isAnswered(call)) ?? false;
 }
 
 function outcomeOfStep(

@@ -56,13 +56,15 @@ interface Circumstances {
   readonly isUndoneAbove: boolean;
   /** Whether the entry's dead letter is resolved. The entry can still be `unknown`, while another compensation is in doubt. */
   readonly isLetterResolved: boolean;
+  /** The revision of its call. A request has none. */
+  readonly sentAt?: number;
 }
 
 /** A compensation's success that nothing waited for any more. Undefined if the ledger already shows all that is known. */
 export function judgeLateCompensation(
   instance: InstanceRecord,
   entry: LedgerEntry,
-  { wasSentAfterSuccess, isUndoneAbove, isLetterResolved }: Circumstances,
+  { wasSentAfterSuccess, isUndoneAbove, isLetterResolved, sentAt }: Circumstances,
 ): Judgement | undefined {
   const { state, key = "", deadLetterId, compensation } = entry;
   // The provider accepted the compensation, and a lookup has found that it then refused it.
@@ -86,9 +88,13 @@ export function judgeLateCompensation(
     const isTwice = state === "undone" && instance.phase !== "running";
     return { evidence: { kind: isTwice ? "undone-twice" : "undone-after-restart" } };
   }
-  return state === "undone"
-    ? undefined
-    : { evidence: { kind: "undone-late" }, resolution: "compensated" };
+  if (state === "undone") return undefined;
+  // A restart has repeated the key since the compensation was sent, so its confirmation cannot settle the step.
+  if (isCalledAfter(instance, entry, sentAt))
+    return awaitsOperator(entry) && !isLetterResolved
+      ? undefined
+      : { evidence: { kind: "undone-unordered" } };
+  return { evidence: { kind: "undone-late" }, resolution: "compensated" };
 }
 
 /** Whether an entry's open dead letter waits for a compensation. One that reports a late compensation does not. */
@@ -97,14 +103,20 @@ export function awaitsCompensation(entry: LedgerEntry): boolean {
 }
 
 /** Whether a restart has carried the entry's key over, so that the service's stored result stands for an effect. */
-function isReliedOn(
-  { status, snapshot }: InstanceRecord,
-  { step, key = "", state, isSuperseded, isPending, compensation }: LedgerEntry,
-  skippedAt = Number.POSITIVE_INFINITY,
-): boolean {
+function isReliedOn(instance: InstanceRecord, entry: LedgerEntry, skippedAt?: number): boolean {
+  const { status, snapshot } = instance;
+  const { step, key = "", state, isSuperseded, isPending, compensation } = entry;
   if (reusedKeysOf(runOf(snapshot), step)?.includes(key)) return status === "active";
   if (isSuperseded) return false;
-  const isCalledAgain = (firstRevisionOf(findStepCall(snapshot, step)) ?? 0) > skippedAt;
   const isInUse = state === "applied" || (isPending === true && compensation === undefined);
-  return isCalledAgain || isInUse;
+  return isCalledAfter(instance, entry, skippedAt) || isInUse;
+}
+
+/** Whether the current run first used the entry's key after this revision. */
+function isCalledAfter(
+  { snapshot }: InstanceRecord,
+  { step, isSuperseded }: LedgerEntry,
+  revision = Number.POSITIVE_INFINITY,
+): boolean {
+  return !isSuperseded && (firstRevisionOf(findStepCall(snapshot, step)) ?? 0) > revision;
 }
