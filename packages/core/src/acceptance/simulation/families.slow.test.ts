@@ -12,6 +12,7 @@ describe("random families in memory", () => {
     ["a late refund follows a late charge that was undone by hand", 1_651],
     ["the key of a second refund expires after the first has succeeded late", 1_295],
     ["an answer overtakes a resume while its charge is queued", 1_798_749_632],
+    ["an answer is passed on to another step than the operator checked", 1_798_750_161],
   ])("the books and the advice are right if %s", async (_, seed) => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);
