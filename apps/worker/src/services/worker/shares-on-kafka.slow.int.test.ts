@@ -147,7 +147,7 @@ it.skipIf(isMissing)(
       orders.map((order) =>
         client.result("order", order, { timeoutMs: WAIT_MS }).then(
           () => SHIPPED,
-          ({ reason }) => (reason === "failed" ? UNDONE : reason),
+          (error) => (error.reason === "failed" ? UNDONE : String(error)),
         ),
       ),
     );
