@@ -7,7 +7,12 @@ import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
 import { createProviders, refusal, startOrder } from "./forward-shop.ts";
 
 /** Reserve and charge, and then stop because the sleep's function throws. */
-async function stopAfterCharge(options: SagaOptions, thrown: Error, isPivot: boolean) {
+async function stopAfterCharge(
+  options: SagaOptions,
+  thrown: Error,
+  isPivot: boolean,
+  redactKeys: string[] = [],
+) {
   const shop = createProviders();
   const code = { isFixed: false, isRefused: false };
   const charge = shop.undoable("charge");
@@ -22,7 +27,7 @@ async function stopAfterCharge(options: SagaOptions, thrown: Error, isPivot: boo
       throw thrown;
     },
   });
-  const order = await startOrder([saga.machine()]);
+  const order = await startOrder([{ ...saga.machine(), redactKeys }]);
   await order.after();
   const cause = () => diagnoseInMemory(order.engine.database, "o-1").diagnosis?.causes[0];
   return { ...order, shop, code, cause };
@@ -69,12 +74,15 @@ describe.each([
     expect(shop.books().toSorted()).toEqual(["charge", "reserve"]);
   });
 
-  it("cannot be abandoned if it is the pivot", async () => {
-    const { cause, operate, after, shop } = await stopAfterCharge(options, thrown, true);
-    expect.soft(cause()?.actions.map(({ kind }) => kind)).toEqual(["resume", "skip"]);
-    expect.soft(cause()?.text).not.toContain("abandon");
-    await operate({ kind: "compensate", abandonPivot: true, answer: "no-effect" });
-    expect(await after()).toMatchObject({ state: "steps.charge" });
-    expect(shop.books().toSorted()).toEqual(["charge", "reserve"]);
-  });
+  it.each([[[]], [["event"]]])(
+    "cannot be abandoned if it is the pivot, with the keys %j redacted",
+    async (keys) => {
+      const { cause, operate, after, shop } = await stopAfterCharge(options, thrown, true, keys);
+      expect.soft(cause()?.actions.map(({ kind }) => kind)).toEqual(["resume", "skip"]);
+      expect.soft(cause()?.text).not.toContain("abandon");
+      await operate({ kind: "compensate", abandonPivot: true, answer: "no-effect" });
+      expect(await after()).toMatchObject({ state: "steps.charge" });
+      expect(shop.books().toSorted()).toEqual(["charge", "reserve"]);
+    },
+  );
 });
