@@ -65,6 +65,9 @@ function kafkaDriver(
   const { group } = options;
   const kafka = kafkaConnection(options);
   const { use } = kafka;
+  // Any other assignor has had its warning from `ignoredProperties`.
+  let mustWarnOfRanges =
+    options.connection?.["partition.assignment.strategy"] === "cooperative-sticky";
   const nameOf = (topic: string) =>
     options.prefix === undefined ? topic : `${options.prefix}.${topic}`;
   const groupOf = (topic: string) => `${group}.${nameOf(topic)}`;
@@ -122,6 +125,11 @@ function kafkaDriver(
     },
     ...readingOf(undefined),
     forShare(reading) {
+      if (mustWarnOfRanges)
+        process.emitWarning(
+          "Kafka's connection property 'partition.assignment.strategy' is ignored: a share uses range",
+        );
+      mustWarnOfRanges = false;
       const share = kafkaShare(reading, declaredPartitions);
       const checkTopic = async (topic: string) => {
         const partitions = await use((producer) => producer.countPartitions(nameOf(topic)));

@@ -1,4 +1,6 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { type DividingBroker, FOR_SHARE } from "../share-reading.ts";
+import { kafkaBroker } from "./kafka-broker.ts";
 import {
   clientSettings,
   consumerSettings,
@@ -97,6 +99,22 @@ describe("Kafka client settings", () => {
       "Kafka's connection property 'delivery.timeout.ms' is ignored: set 'timeoutMs' instead",
       "Kafka's connection property 'enable.auto.commit' is ignored: only settled records are committed",
     ]);
+  });
+
+  it("warn once if a share overrides the cooperative-sticky assignor", async () => {
+    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const connection = { "partition.assignment.strategy": "cooperative-sticky" };
+    const broker: DividingBroker = kafkaBroker({ url: "kafka://127.0.0.1:1", connection });
+    const share = broker[FOR_SHARE]?.({
+      share: { index: 1, count: 2 },
+      keepPartitions: async () => 2,
+    });
+    expect(warn).not.toHaveBeenCalled();
+    share?.subscribe("orders");
+    share?.subscribe("payments");
+    await broker.close({ drainMs: 0 });
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("a share uses range")]]);
   });
 
   it("make publishing idempotent, acknowledged by all replicas and subject to a timeout [BRK-30] [BRK-10]", () => {
