@@ -36,6 +36,8 @@ export async function runUnderFault(
   await eventually("everything to arrive", async () => {
     const counts = [...seen.values()].map((numbers) => numbers.length);
     return counts.length === SUBJECTS && counts.every((count) => count === EACH);
+  }).catch((cause: unknown) => {
+    throw new Error(`only these arrived: ${JSON.stringify([...seen])}`, { cause });
   });
   isOver = true;
   await consumer.close({ drainMs: 0 });
