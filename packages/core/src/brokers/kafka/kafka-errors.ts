@@ -26,6 +26,8 @@ export const CODES = {
   topicExists: 36,
   /** Rebalance errors: illegal generation, unknown member id, rebalance in progress, stale member epoch. */
   rebalancing: [22, 25, 27, 113],
+  /** Unknown member id, stale member epoch. */
+  outdatedMember: [25, 113],
 } as const;
 
 /** librdkafka codes that mean an invalid request rather than an unreachable server. */

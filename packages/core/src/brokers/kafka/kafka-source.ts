@@ -6,11 +6,12 @@ import type { BrokerSource } from "../broker-driver.ts";
 import type { SizedInflow } from "../byte-window.ts";
 import { BrokerNotReadyError, BrokerUnavailableError, isAddressMissing } from "../errors.ts";
 import { SOURCE_BACKOFF } from "../source-backoff.ts";
+import { withCommitRetries } from "./commit-retries.ts";
 import { createExpiryCheck } from "./expired-records.ts";
 import { createFetchHealth } from "./fetch-health.ts";
-import type { KafkaError, KafkaMessage } from "./kafka-client.ts";
+import type { KafkaMessage } from "./kafka-client.ts";
 import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
-import { CODES, classifyKafkaError, hasCode, isTransient, NAME } from "./kafka-errors.ts";
+import { CODES, classifyKafkaError, hasCode, NAME } from "./kafka-errors.ts";
 import { createKafkaPartitions } from "./kafka-partitions.ts";
 import { createOffsetCommits } from "./offset-commits.ts";
 import { createPartitionTurns } from "./partition-turns.ts";
@@ -100,31 +101,21 @@ export function createKafkaSource(inflow: SizedInflow, parts: KafkaSourceParts):
     signal,
   );
 
-  const commits = createOffsetCommits(async (offsets) => {
-    const startedMs = performance.now();
-    for (;;) {
-      const ours = new Map([...offsets].filter(([partition]) => partitions.has(partition)));
-      if (ours.size === 0 || session === undefined) return;
-      commitStartedMs = performance.now();
-      timer.wake();
-      try {
-        return await session.commit(ours);
-      } catch (error) {
-        // Commits fail during a rebalance, which lasts until other members have settled their in-flight messages, so
-        // retry for longer. The exception is when this consumer is giving up a partition, because the rebalance is then
-        // waiting for this consumer.
-        const waitsForRebalance =
-          hasCode(error, ...CODES.rebalancing) && !signal.aborted && !isLeaving();
-        const limitMs = waitsForRebalance ? parts.handoverMs : parts.timeoutMs;
-        const isTooLate = performance.now() - startedMs > limitMs;
-        if (isTooLate || !isTransient(error as KafkaError)) throw classifyKafkaError(error);
-        await delay(POLL_INTERVAL_MS);
-      }
-    }
-  });
+  const commits = createOffsetCommits(
+    withCommitRetries({
+      async commit(offsets) {
+        commitStartedMs = performance.now();
+        timer.wake();
+        await session?.commit(offsets);
+      },
+      isAssigned: (partition): boolean => partitions.has(partition),
+      isLeaving: (): boolean =>
+        signal.aborted || partitions.states().some((state) => state.isLeaving),
+      timeoutMs: parts.timeoutMs,
+      handoverMs: parts.handoverMs,
+    }),
+  );
   const partitions = createKafkaPartitions(inflow, commits);
-
-  const isLeaving = () => partitions.states().some((state) => state.isLeaving);
 
   const stopping = new Promise<void>((resolve) =>
     signal.addEventListener("abort", () => resolve()),

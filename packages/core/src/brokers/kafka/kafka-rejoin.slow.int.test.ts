@@ -1,0 +1,58 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import {
+  isKafkaMissing,
+  KAFKA_SKIP,
+  loadTestKafka,
+} from "../../testing/fixtures/kafka-installation.ts";
+import { startKafkaProxy } from "../../testing/fixtures/kafka-proxy.ts";
+import { field } from "../../testing/fixtures/kafka-requests.ts";
+import { sharedKafka } from "../../testing/fixtures/test-kafka.ts";
+import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
+import { kafkaBroker } from "./kafka-broker.ts";
+
+const OFFSET_COMMIT = 8;
+const HEARTBEAT = 68;
+const COORDINATOR_LOADING = 14;
+/** Enough failures to reach librdkafka's longest backoff, and to outlast the server's session of three seconds. */
+const FAILED_HEARTBEATS = 14;
+const ANSWER_MS = 300;
+
+function failedHeartbeat(request: Buffer): Buffer {
+  const [none, zero] = [field.int8(0), field.int32(0)];
+  const header = [request.subarray(4, 8), none];
+  const member = [none, zero, zero, field.int8(-1)];
+  return Buffer.concat([...header, zero, field.int16(COORDINATOR_LOADING), none, ...member, none]);
+}
+
+describe.skipIf(isKafkaMissing())(`a member whose session expired${KAFKA_SKIP}`, () => {
+  it("rejoins a group of the consumer protocol while it retries a commit", async () => {
+    const outage = { hasBegun: false, heartbeats: 0, commits: 0 };
+    const proxy = await startKafkaProxy((await sharedKafka()).ports.open, (request) => {
+      if (!outage.hasBegun || outage.commits >= 3) return undefined;
+      if (request.readInt16BE() === OFFSET_COMMIT) outage.commits += 1;
+      if (request.readInt16BE() !== HEARTBEAT) return undefined;
+      outage.heartbeats += 1;
+      return delay(ANSWER_MS, failedHeartbeat(request));
+    });
+    closedAfterTest(proxy);
+    const url = `kafka://127.0.0.1:${proxy.port}`;
+    const broker = closedAfterTest(
+      kafkaBroker({ url, client: loadTestKafka(), groupProtocol: "consumer", partitions: 1 }),
+    );
+    const topic = newTopic();
+    await broker.publish(topic, envelopeOf("order-1", 7));
+    const subscription = broker.subscribe(topic);
+    const [first] = await subscription.take(1);
+    outage.hasBegun = true;
+    await eventually("the session to expire", async () => outage.heartbeats > FAILED_HEARTBEATS);
+
+    await first?.ack();
+
+    const [again] = await subscription.take(1);
+    expect(again && numberOf(again)).toBe(7);
+    await again?.ack();
+  });
+});
