@@ -217,3 +217,56 @@ it("a second replay of a refund needs an answer once its key has expired", async
   expect(await summary()).toMatchObject({ entries: ["charge: undone"], letters: 0 });
   expect(provider.books).toHaveLength(2);
 });
+
+describe("an expired key whose late success had an unstorable result", () => {
+  const charge = (provider: Provider) => ({
+    ...LIFETIME,
+    timeoutMs: 1_000,
+    compensate,
+    async invoke(call: { readonly idempotencyKey: string }): Promise<{ readonly id: number }> {
+      const result = await provider.invoke(call);
+      return Object.assign(result, { cycle: result });
+    },
+  });
+
+  it.each([
+    ["a step", (one: Provider) => sagaBuilder("order").step("charge", charge(one)).machine()],
+    [
+      "an item",
+      (one: Provider) =>
+        sagaBuilder("order")
+          .forEach("charge", { ...charge(one), items: () => ["ada"] })
+          .machine(),
+    ],
+    [
+      "a step that its lookup has missed",
+      (one: Provider) => {
+        one.lookupFault = "nothing";
+        return sagaBuilder("order")
+          .step("charge", { ...charge(one), lookup: one.lookup })
+          .machine();
+      },
+    ],
+  ])("the diagnosis advises a skip and no resume for %s", async (_what, order) => {
+    const { run, engine, kinds, summary, provider } = await startKeyShop(["hang"], order);
+    await engine.advance(1_000 * HOUR_MS);
+    await run("resolve", { answer: "kept" });
+    await run("restart");
+    expect(kinds()).toEqual(["skip", "compensate"]);
+    await run("skip");
+    expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+    expect(provider.books).toHaveLength(1);
+  });
+
+  it("the diagnosis advises a resume only until a paused step's lookup has missed it", async () => {
+    const { run, engine, kinds } = await startKeyShop(["hang"], (one) => {
+      one.lookupFault = "nothing";
+      return sagaBuilder("order")
+        .step("charge", { ...charge(one), lookup: one.lookup, pauseOn: "retryable-error" })
+        .machine();
+    });
+    await engine.advance(1_000 * HOUR_MS);
+    expect((await run("resume")).refusals).toEqual([]);
+    expect(kinds()).toEqual(["skip", "compensate"]);
+  });
+});

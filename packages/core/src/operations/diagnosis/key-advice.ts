@@ -1,6 +1,6 @@
 // How a step's key lifetime and lookup change the advice. The conditions are those of the dry run.
 
-import { needsAnswer } from "../../planner/saga/key-decision.ts";
+import { needsOperator } from "../../planner/saga/key-decision.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
 import { findKeyHistory } from "../../ports/key-history.ts";
 import type { PastCall } from "../../ports/records.ts";
@@ -41,10 +41,14 @@ export function withKeyAdvice(
   const isUndone = ledger.every(({ step, state }) => step !== problem.step || state === "undone");
   if (isExpired && isUndone && problem.kind === "compensation-failed")
     return others.map(({ kind, request }) => ({ kind, request }));
-  // The answer that an expired key needs would contradict an earlier one.
-  const isKept = keys.some((key) => isExpiredKey(key) && key.history.isKept);
+  // The answer that an expired key needs would contradict an earlier one, or a success whose result was not stored.
+  const tookEffect = keys
+    .filter(isExpiredKey)
+    .some(({ history }) => history.isKept || history.hasSucceeded);
   const advised = isExpired
-    ? withExpiredKey(actions, problem, at).filter(({ isKeyExpired }) => !(isKeyExpired && isKept))
+    ? withExpiredKey(actions, problem, at).filter(
+        ({ isKeyExpired }) => !(isKeyExpired && tookEffect),
+      )
     : actions;
   const asked = problem.letterId ? findAskable(instance.reading, problem.letterId) : "";
   if (typeof asked === "string" || !policyOf(asked.call.ref).hasLookup) return advised;
@@ -56,7 +60,7 @@ export function withKeyAdvice(
   return advised.toSpliced(place, 0, lookup);
 }
 
-/** Whether a resume or replay would be passed on to a descendant that needs an answer of its own. */
+/** Whether a resume or replay would be passed on to a descendant that needs an answer or a skip of its own. */
 export function reachesExpiredKey(
   facts: SubjectFacts,
   instance: InstanceFacts,
@@ -96,7 +100,7 @@ function keysOf(
 }
 
 function isExpiredKey({ history, policy }: Key): boolean {
-  return needsAnswer(history, policy);
+  return needsOperator(history, policy);
 }
 
 function policiesOf(

@@ -70,11 +70,15 @@ export function predictKey(
   return { asks, decision: decideKey(history, policy, asked) };
 }
 
-/** Whether a key is sent again only after an operator's answer. A lookup first gets one attempt to find the call. */
-export function needsAnswer(history: KeyHistory, policy: KeyFacts): boolean {
+/** Whether an expired key stops its call until an operator answers or skips it. A lookup first gets one attempt to find the call. */
+export function needsOperator(history: KeyHistory, policy: KeyFacts): boolean {
   const { asks, decision } = predictKey(history, policy);
-  const isSettled = history.hasSucceeded || (asks && history.latest !== "withheld");
-  return decision === "stop-expired" && !isSettled;
+  return decision === "stop-expired" && (!asks || history.latest === "withheld");
+}
+
+/** Whether a key is sent again only after an operator's answer. No answer overrides a reported success. */
+export function needsAnswer(history: KeyHistory, policy: KeyFacts): boolean {
+  return needsOperator(history, policy) && !history.hasSucceeded;
 }
 
 /** Whether the provider may have forgotten the key. */
