@@ -61,6 +61,49 @@ describe("advice that a service has just refused is not first again", () => {
     await run("resume");
     expect(kinds()).toEqual(["skip", "resume"]);
   });
+
+  describe.each(["child", "grandchild"])(
+    "the restart of a %s that undoes its failed step, but not an earlier one",
+    (level) => {
+      const failing = (fields: object) => async (): Promise<object> => {
+        throw Object.assign(new Error("no charge"), fields);
+      };
+      const lookup = async () => ({ found: "refused" }) as const;
+
+      it.each<[string, object, object, boolean]>([
+        ["a lookup's refusal", { code: "ECONNRESET" }, { lookup }, true],
+        ["a 402", { status: 402 }, {}, true],
+        ["a refusal with its own name", { name: "Declined", nonRetryable: true }, {}, true],
+        ["a 429, which is no refusal", { status: 429 }, {}, false],
+      ])("after %s", async (_, error, options, isResumeLast) => {
+        const bank = createBank({ "undo hold": "refused" });
+        const payment = sagaBuilder("payment")
+          .step("hold", bank.step("hold"))
+          .step("charge", {
+            ...bank.step("charge"),
+            ...options,
+            invoke: failing(error),
+            compensateOnFailure: true,
+          })
+          .machine();
+        const billing = sagaBuilder("billing").step("pay", { invoke: payment, input }).machine();
+        const saga = sagaBuilder("order").step("ship", {
+          invoke: bank.step("ship").invoke,
+          pivot: true,
+        });
+        const order =
+          level === "child"
+            ? saga.step("bill", { invoke: payment, input })
+            : saga.step("bill", { invoke: billing, input });
+        const { run, kinds } = await startIncident(bank, [order.machine(), billing, payment]);
+        await run("skip", { answer: "undone" });
+        expect(kinds()[0]).toBe("resume");
+        await run("resume");
+        await run("skip", { answer: "undone" });
+        expect(kinds().at(-1) === "resume").toBe(isResumeLast);
+      });
+    },
+  );
 });
 
 it.each(["call", "item", "request", "child"] as const)(

@@ -223,7 +223,9 @@ function pausedAtChild(
     ({ declared, standing }) => standing === "unanswered" && declared === "undone",
   );
   const isBarred = isFinal || (repeat.length > 0 && child.status === "cancelled");
-  const refused = (isOnlyRead || isBarred || isRefusedAgain(child)) && { isRetryRefused: true };
+  const refused = (isOnlyRead || isBarred || isRefusedAgain(facts, child)) && {
+    isRetryRefused: true,
+  };
   const restarts = !refused && repeat.length > 0 && child.failure ? [restart] : [];
   const problem = { ...cause.problem, error, thrownAt, ...refused };
   return { ...cause, problem, actions: [...answers, ...restarts] };

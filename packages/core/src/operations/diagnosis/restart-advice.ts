@@ -1,10 +1,13 @@
 import { CANCEL_EVENT, defaultEventName } from "../../envelope/event-names.ts";
+import { callIdOf } from "../../ports/item-groups.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf } from "../../ports/ledger-standing.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { effectFindings } from "../failures/effect-findings.ts";
 import { consumersOf, parentFinding } from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
+import { refusalOf } from "../ledger/stored-refusal.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";
 import { type RemainingEffect, remainingEffectsOf } from "./in-effect.ts";
@@ -12,8 +15,8 @@ import { isAt } from "./place.ts";
 import { childrenOf } from "./situation.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** The names of the errors that are definite refusals. An entry does not have the state `refused` once it is compensated. */
-const REFUSALS: readonly unknown[] = ["NonRetryableError", "Rejected"];
+/** The errors whose name alone shows a definite refusal, also for a request or in a descendant that was not read. */
+const REFUSALS: readonly unknown[] = ["NonRetryableError", "Rejected", "LookupRefusedError"];
 
 /** The answers that a restart of a failed saga lacks, and the restart. */
 export function restartActions(instance: InstanceFacts): readonly SuggestedAction[] {
@@ -38,18 +41,31 @@ export function stoppedByChild<Cause extends Explanation>(
   const actions = lackingAnswers(child);
   const { saga, ledger } = child.reading;
   const isBarred = actions.length === 0 && !allows(effectFindings(saga, ledger, []));
-  const isRetryRefused = isBarred || isRefusedAgain(child);
+  const isRetryRefused = isBarred || isRefusedAgain(facts, child);
   return { ...cause, problem: { ...cause.problem, isRetryRefused }, actions };
 }
 
 /** Whether a saga has been restarted, and a service has definitely refused a step of the new run. */
-export function isRefusedAgain({ reading }: InstanceFacts): boolean {
+export function isRefusedAgain(facts: SubjectFacts, { reading }: InstanceFacts): boolean {
   if (!reading || !runOf(reading.instance.snapshot)?.isRestarted) return false;
   return leavesOf(reading.ledger).some(
     ({ entry, path }) =>
       [...path, entry].every(({ isSuperseded }) => !isSuperseded) &&
-      (entry.state === "refused" || REFUSALS.includes(entry.error?.name)),
+      wasRefused(entry, facts.instances.find(isAt(path.at(-1)?.child ?? reading.instance))),
   );
+}
+
+/** An entry loses the state `refused` once it is compensated, and then only its errors show the refusal. */
+function wasRefused(
+  { state, error, step, key }: LedgerEntry,
+  owner: InstanceFacts | undefined,
+): boolean {
+  if (state === "refused" || REFUSALS.includes(error?.name)) return true;
+  if (error === undefined) return false;
+  const last = owner?.reading?.records.calls
+    .findLast(({ ref, idempotencyKey }) => idempotencyKey === key && callIdOf(ref) === step)
+    ?.errors.at(-1);
+  return last !== undefined && refusalOf(last) === "definite";
 }
 
 function lackingAnswers(instance: InstanceFacts): readonly SuggestedAction[] {
