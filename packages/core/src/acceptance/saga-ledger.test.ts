@@ -6,6 +6,8 @@ import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { purgeLetters } from "../stores/memory/dead-letters/purge-letters.ts";
 import { sagaBench } from "../testing/fixtures/saga-bench.ts";
+import { CHARGE } from "./incident-shop.ts";
+import { startKeyShop } from "./key-shop.ts";
 
 const HOUR_MS = 3_600_000;
 const slowRetry = new RetryPolicy({
@@ -196,5 +198,59 @@ describe("the ledger entry of a request", () => {
     await saga.act({ kind: "restart", repeat: ["wire"] });
     expect(await saga.ledger()).toContain("wire unknown earlier");
     expect(await saga.restart()).toMatchObject({ outcome: "refused" });
+  });
+});
+
+describe("a kept step after a restart", () => {
+  it.each(["call", "item"])("is no longer kept once its %s is skipped", async (kind) => {
+    const { run, summary } = await startKeyShop(["lose response"], ({ invoke }) => {
+      const charge = { invoke, compensate: refuse, keyLifetimeMs: HOUR_MS };
+      const saga = sagaBuilder("order");
+      const ship = { invoke: refuse };
+      return kind === "call"
+        ? saga.step("charge", charge).step("ship", ship).machine()
+        : saga
+            .forEach("charge", { items: () => ["ada"], ...charge })
+            .step("ship", ship)
+            .machine();
+    });
+    await run("resolve", { answer: "kept" });
+    await run("restart");
+    await run("skip");
+    expect(await summary()).toMatchObject({
+      state: "compensationFailed",
+      entries: ["charge: step-skipped", "ship: refused"],
+    });
+    await run("skip", { answer: "kept" });
+    expect(await summary()).toMatchObject({ entries: ["charge: kept", "ship: refused"] });
+  });
+
+  it("is no longer kept if its call and then its compensation fail", async () => {
+    let invoke = succeed;
+    const saga = await start(
+      sagaBuilder("order")
+        .step("charge", { invoke: () => invoke(), compensate: refuse, compensateOnFailure: true })
+        .step("ship", { invoke: refuse })
+        .machine(),
+    );
+    await saga.act({ kind: "skip", answer: "kept" });
+    invoke = () => Promise.reject(new Error("unavailable"));
+    await saga.restart();
+    expect(await saga.ledger()).toContain("charge applied");
+  });
+
+  it("is no longer kept once an operator has sent its request's reply", async () => {
+    const saga = await start(
+      sagaBuilder("order")
+        .request("charge", CHARGE)
+        .waitFor("approval", { event: "YES", timeoutMs: 1_000 })
+        .machine(),
+    );
+    await saga.act({ kind: "send", event: "charged" });
+    await saga.advance(HOUR_MS);
+    await saga.act({ kind: "skip", answer: "kept" });
+    expect(await saga.restart()).toMatchObject({ outcome: "processed" });
+    await saga.act({ kind: "send", event: "charged" });
+    expect(await saga.ledger()).toEqual(["charge declared applied"]);
   });
 });

@@ -53,7 +53,8 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
     const item = itemIndexOf(calls.at(-1)?.ref ?? "");
     const isCurrent = calls.some(({ revision }) => current.has(revision));
     const isWholeStep = isCurrent && item === undefined;
-    const step = attemptsOfCalls(calls, isWholeStep && progress.result !== undefined);
+    const isPassed = isWholeStep && progress.result !== undefined;
+    const step = attemptsOfCalls(calls, isPassed);
     const hasResult = step.outcome === "succeeded" || step.outcome === "skipped";
     const letters = lettersByKey.get(key) ?? [];
     const letter = letters.find(({ resolution }) => resolution === null) ?? letters.at(-1);
@@ -82,6 +83,10 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
       blocker: dead && lettersByCall.get(dead.id)?.[0],
       isAnswered: calls.filter(isSince).some(isAnswered),
       isConfirmed: step.outcome === "succeeded",
+      isOwnedByRun:
+        isPassed ||
+        (calls.at(-1)?.status === "done" && !calls.at(-1)?.answer) ||
+        (isWholeStep && progress.compensationFailure !== undefined),
       // With a dead letter, the step itself may have landed later, so `reportLateSuccess` decides.
       isUndoneLate: letter === undefined && isUndoneSince(undoings, answer),
       isUndoneTwice: isUndoneTwice(undoings),

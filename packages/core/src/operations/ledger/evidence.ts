@@ -21,6 +21,8 @@ export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
   readonly isAnswered: boolean;
   /** Whether the service has reported the step's success, in time or late. */
   readonly isConfirmed: boolean;
+  /** Whether the key's latest run got a result for it, even from an operator, or has a failed compensating call for it. */
+  readonly isOwnedByRun?: boolean;
   /** Whether a compensation that an operator had skipped has succeeded after all. */
   readonly isUndoneLate?: boolean;
   /** Whether compensations under two keys have succeeded, at least one of them late. */
@@ -80,7 +82,7 @@ export function verdictOf(evidence: Evidence): Verdict {
 
 /** What a service has reported overrides the answer. */
 function verdictOfAnswer(
-  { step, compensation, isAnswered, isConfirmed, isUndoneLate, isReused }: Evidence,
+  { step, compensation, isAnswered, isConfirmed, isOwnedByRun, isUndoneLate, isReused }: Evidence,
   { answer, declared, isCompensated }: GivenAnswer,
 ): Verdict {
   if (isReused) {
@@ -89,6 +91,9 @@ function verdictOfAnswer(
     if (compensation?.outcome === "unknown" || isUndoneLate) return { state: "unknown" };
     if (isAnswered) return { state: "applied" };
     if (step.isPending) return { state: "unknown" };
+    // The operator kept the effect of an earlier run, which does not settle this run's compensation.
+    if (isOwnedByRun && answer === "kept")
+      return isConfirmed ? { state: "applied" } : { state: "declared", declared: "applied" };
   }
   const wasUndone = answer === "no-effect" && compensation?.outcome === "succeeded";
   if (isCompensated || wasUndone || isUndoneLate) return { state: "undone" };

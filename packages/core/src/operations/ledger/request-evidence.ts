@@ -56,6 +56,7 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
       isAnswered,
       isConfirmed:
         isAnswered || recorded?.hasSucceeded || own.some(({ undo }) => undo === "undo-late"),
+      isOwnedByRun: isAnswered || step.outcome === "skipped",
       isCurrent,
     };
   });
