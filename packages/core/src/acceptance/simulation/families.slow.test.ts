@@ -13,6 +13,11 @@ describe("random families in memory", () => {
     ["the key of a second refund expires after the first has succeeded late", 1_295],
     ["an answer overtakes a resume while its charge is queued", 1_798_749_632],
     ["an answer is passed on to another step than the operator checked", 1_798_750_161],
+    [
+      "the abandoned pivot of a pivot child took effect, and the advice is to keep it",
+      1_798_765_823,
+    ],
+    ["an operator has chosen to keep the abandoned pivot of a pivot child", 1_798_766_411],
   ])("the books and the advice are right if %s", async (_, seed) => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);

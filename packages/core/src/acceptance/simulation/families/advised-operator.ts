@@ -103,18 +103,21 @@ function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): re
   const isWhole = childrenOf(member, rows).every((child) =>
     placesOf(child.order).every((place) => standingPlacesOf(child).includes(place)),
   );
+  // If the pivot is a child, the question is about that child's own pivot.
+  const hasPivotEffect = standing.some(({ step }) => step.isPivot);
+  if (onlyIf === "no-effect" && hasPivotEffect) return [];
   // A compensation that was skipped without an answer rules out a restart, so the rest of that child is done by hand.
-  // So does a step that took effect and has no compensation, and after the pivot the saga cannot go back either.
+  // So does a step that took effect and has no compensation, and once a pivot is in effect the saga cannot go back either.
   const isByHand = childrenOf(member, rows)
     .flatMap(membersOf)
     .flatMap(currentRows)
     .some(
       ({ state, declared, answer, isIrreversible }) =>
         (declared === "undone" && answer === undefined) ||
-        (isPastPivot && isIrreversible && state === "applied"),
+        ((isPastPivot || hasPivotEffect) &&
+          isIrreversible &&
+          (state === "applied" || declared === "applied" || answer === "kept")),
     );
-  // If the pivot is a child, the question is about that child's own pivot.
-  if (onlyIf === "no-effect" && standing.some(({ step }) => step.isPivot)) return [];
   if (
     onlyIf === "took-effect" &&
     (standing.length === 0 || (advice.kind === "skip" && !isWhole && !isByHand))
