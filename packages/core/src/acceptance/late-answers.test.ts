@@ -366,6 +366,9 @@ it("an answer for a forEach covers a failed item whose compensation may have had
   });
 });
 
+const codesOf = ({ checks }: { readonly checks: readonly { readonly code?: string }[] }) =>
+  checks.map(({ code }) => code);
+
 describe("a refund command that waits in a queue after a late charge", () => {
   async function withQueuedRefund() {
     const order = sagaBuilder("order")
@@ -376,8 +379,6 @@ describe("a refund command that waits in a queue after a late charge", () => {
     expect(await shop.summary()).toMatchObject({ state: "compensationFailed", letters: 2 });
     return shop;
   }
-  const codesOf = ({ checks }: { readonly checks: readonly { readonly code?: string }[] }) =>
-    checks.map(({ code }) => code);
 
   it("refuses an answer that was offered before the refund was confirmed", async () => {
     const { advice, run, work } = await withQueuedRefund();
@@ -411,5 +412,43 @@ describe("a refund command that waits in a queue after a late charge", () => {
     const report = await run("resolve");
     expect(codesOf(report)).not.toContain("open_request");
     expect(await summary()).toMatchObject({ entries: ["charge: undone"], letters: 0 });
+  });
+});
+
+describe("a skipped refund that is still queued when the restarted charge times out", () => {
+  async function withRepeatedCharge() {
+    const bank = createBank({ ship: "refused" });
+    const order = sagaBuilder("order")
+      .request("charge", CHARGE)
+      .step("ship", bank.step("ship"))
+      .machine();
+    const shop = await startIncident(bank, [order], new Set(["charge"]));
+    await shop.run("skip", { answer: "kept" });
+    shop.prompt.clear();
+    await shop.run("restart");
+    return shop;
+  }
+
+  it("makes the dry run of a replay warn of it", async () => {
+    const { run } = await withRepeatedCharge();
+    expect(codesOf(await run("replay", { dryRun: true }))).toContain("open_request");
+  });
+
+  it("stops the advice to refund again once it is confirmed", async () => {
+    const { run, work, kinds, diagnose, summary } = await withRepeatedCharge();
+    await work();
+    expect(kinds()).toEqual(["resolve"]);
+    expect(diagnose().summary).toContain("is no longer in effect");
+    await run("resolve", { answer: "undone" });
+    expect(await summary()).toMatchObject({ letters: 0 });
+  });
+
+  it.each(["before", "after"])("is reported if it lands %s a replay's refund", async (when) => {
+    const { run, work, queue, diagnose, summary } = await withRepeatedCharge();
+    await run("replay");
+    await work(when === "before" ? queue : queue.toReversed());
+    expect(diagnose().summary).toContain("may have been undone twice");
+    await run("resolve", { answer: "undone" });
+    expect(await summary()).toMatchObject({ letters: 0 });
   });
 });

@@ -49,7 +49,8 @@ export function doubleCompensationFindings(
   }
   const wasSent = others.some(({ resolution }) => resolution === "compensated");
   const compensation = skip?.isCompensated || wasSent ? { error: undefined } : entry.compensation;
-  if (entry.state !== "unknown" || compensation === undefined || entry.isPending) return [];
+  if (entry.state !== "unknown" || entry.isPending) return [];
+  if (compensation === undefined) return skippedCommandFindings(found);
   if (compensation.error !== undefined) {
     const detail = `a compensation of '${step.name}' failed, but may have taken effect, and a replay calls it under another key: ${advice}`;
     const hasOtherKey = step.kind === "request" || found.undoKeys.some((one) => one !== replayKey);
@@ -63,12 +64,13 @@ export function doubleCompensationFindings(
   ];
 }
 
-/** Skipping the compensation of a request does not withdraw its command. */
+/** Skipping the compensation of a request does not withdraw its command, and neither does a restart. */
 function skippedCommandFindings({ instance, entry, step }: LetterEntry): readonly Finding[] {
+  if (step.kind !== "request" || step.compensation === undefined) return [];
+  const skip = skipAnswersOf(instance.snapshot)?.[entry.key ?? ""];
   const isSkipped =
-    step.kind === "request" &&
-    !entry.isSuperseded &&
-    progressOf(step, instance).call?.compensationReply === "operator";
+    (skip !== undefined && !skip.isStepSkipped && !skip.isCompensated) ||
+    (!entry.isSuperseded && progressOf(step, instance).call?.compensationReply === "operator");
   const detail = `an operator skipped the saga's own compensation of '${step.name}', and a replay could undo the step twice if that command is still delivered: first check that it is in no queue`;
   return isSkipped ? [finding("Open request", "warning", detail)] : [];
 }

@@ -213,8 +213,17 @@ function wasSkipped(instance: InstanceRecord, id: RequestId): boolean {
 function planSkippedUndo(reply: Reply): Plan {
   const second = planSecondUndo(reply);
   if (second !== undefined) return second;
-  const isKnown = reply.entry?.state === "undone";
-  return isKnown ? settled(reply.handling, "ignored") : planLateCompensation(reply);
+  const { handling, id, entry } = reply;
+  // Without a late success, the step was confirmed before this compensation, and only a restart's copy is unanswered.
+  const isAfterSuccess =
+    entry !== undefined &&
+    isConfirmed(entry) &&
+    !lettersOf(handling, id).some((one) => requestOfLetter(one)?.undo === "undo-late");
+  if (isAfterSuccess && awaitsCompensation(entry) && findOpenTimeout(reply) !== undefined) {
+    const evidence = { kind: "undone-after-restart" } as const;
+    return reported(reply, { ...id, undo: "undo-unconfirmed" }, { evidence });
+  }
+  return entry?.state === "undone" ? settled(handling, "ignored") : planLateCompensation(reply);
 }
 
 /** Report a confirmed compensation that is not the step's only one. Undefined unless a replay has sent a command. */
@@ -234,6 +243,13 @@ function planSecondUndo(reply: Reply): Plan | undefined {
 
 function lettersOf({ work }: Handling, { ofStep }: RequestId): readonly PastLetter[] {
   return work.pastLetters?.filter((one) => requestOfLetter(one)?.ofStep === ofStep) ?? [];
+}
+
+/** The open dead letter of the request's timeout. A confirmed step has one if a restart has sent its id again. */
+function findOpenTimeout({ handling, id }: Reply): PastLetter | undefined {
+  return lettersOf(handling, id).find(
+    (one) => one.resolution === null && requestOfLetter(one)?.undo === "undo-unconfirmed",
+  );
 }
 
 function planLateCompensation(reply: Reply): Plan {
@@ -311,6 +327,9 @@ function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
 
 /** Plan the confirmation of a compensation that was sent before the step's success arrived, and so may have done nothing. */
 function planOvertakenUndo(reply: Reply, key: RequestLetterKey, entry: LedgerEntry): Plan {
+  // Resolving the timeout's dead letter would discard its report of another compensation.
+  if (findOpenTimeout(reply)?.errorName === LATE_COMPENSATION)
+    return reported(reply, key, { evidence: { kind: "undone-twice" } });
   const plan = awaitsCompensation(entry)
     ? reported(reply, { ...key, undo: "undo-late" }, { evidence: { kind: "undone-unordered" } })
     : planLateCompensation(reply);
