@@ -1,4 +1,4 @@
-import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
+import type { AnyActorScope, AnyMachineSnapshot, StateValue } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { shareJson } from "../kernel/share-json.ts";
@@ -131,11 +131,24 @@ function conclude(
   return { result, plan: record.hasDecided ? undefined : planOf(record, configuration, result) };
 }
 
-function factsOf({ _nodes, tags }: AnyMachineSnapshot) {
-  return () => ({
-    states: Object.freeze(leafPaths(_nodes as readonly StateNodeFacts[])),
-    tags: Object.freeze([...tags].sort()),
-  });
+/**
+ * The facts are cached by the stored value, so they must follow from it. XState's nodes can include two exclusive states,
+ * after a transition to both a parallel state's history and a state in one of its regions.
+ */
+function factsOf({ _nodes, value }: AnyMachineSnapshot) {
+  return () => {
+    const nodes = _nodes.filter(({ path }) => hasPath(value, path));
+    return {
+      states: Object.freeze(leafPaths(nodes as readonly StateNodeFacts[])),
+      tags: Object.freeze([...new Set(nodes.flatMap(({ tags }) => tags))].sort()),
+    };
+  };
+}
+
+function hasPath(value: StateValue | undefined, [key, ...rest]: readonly string[]): boolean {
+  if (value === undefined) return false;
+  if (key === undefined) return true;
+  return typeof value === "string" ? value === key : hasPath(value[key], rest);
 }
 
 function planOf(record: StepRecord, next: Configuration, result: StepResult): StepPlan {

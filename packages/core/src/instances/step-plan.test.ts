@@ -40,6 +40,25 @@ describe("a cached step plan", () => {
     expect(seen.interpreted).toBe(1);
   });
 
+  it("reports only the stored states after a transition to a history state and a state that it covers", () => {
+    const machine = machineOf({
+      type: "parallel",
+      initial: undefined,
+      on: { BOTH: { target: [".past", ".door.open"] }, OPEN: ".door.open" },
+      states: {
+        past: { type: "history" },
+        door: { initial: "shut", states: { open: {}, shut: { tags: ["safe"] } } },
+      },
+    });
+    const { snapshot } = startInstance(machine);
+    for (const type of ["BOTH", "OPEN"])
+      expect(stepInstance(machine, snapshot, { type })).toMatchObject({
+        snapshot: { value: { door: "open" } },
+        states: ["door.open"],
+        tags: [],
+      });
+  });
+
   it("is not reused for a copied snapshot with different states, as after a migration", () => {
     const machine = machineOf({
       states: { a: { on: { GO: "b" } }, b: { on: { GO: "c" } }, c: {} },
