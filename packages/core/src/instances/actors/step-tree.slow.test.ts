@@ -121,7 +121,12 @@ function activeMachines(actor: AnyActorRef): object[] {
   });
 }
 
-const moves = fc.array(
+interface Move {
+  readonly kind: "event" | "resolve" | "reject" | "timer";
+  readonly pick: number;
+}
+
+const moves: fc.Arbitrary<Move[]> = fc.array(
   fc.record({
     kind: fc.constantFrom("event", "event", "resolve", "reject", "timer"),
     pick: fc.nat(20),
@@ -131,6 +136,18 @@ const moves = fc.array(
     maxLength: 30,
   },
 );
+
+/** A child machine invokes an actor whose `systemId` is taken, and XState's error reaches the root. */
+const DUPLICATE_SYSTEM_ID: [number, Move[]] = [
+  486_239_754,
+  [
+    { kind: "timer", pick: 8 },
+    { kind: "reject", pick: 11 },
+    { kind: "event", pick: 20 },
+    { kind: "timer", pick: 14 },
+    { kind: "event", pick: 13 },
+  ],
+];
 
 it(
   "stepping a random machine gives the same results as XState's createActor",
@@ -195,9 +212,12 @@ it(
         if (theirs.actor.getSnapshot().status === "error") {
           if (String(theirs.actor.getSnapshot().error).includes("Infinite loop"))
             return void (await expect(ours.step(event)).rejects.toThrow(/loop/));
-          seen.failed++;
+          const { message } = theirs.actor.getSnapshot().error as Error;
+          const isDuplicateId = /^Actor with system ID '\w+' already exists/.test(message);
+          if (!isDuplicateId) seen.failed++;
           await expect(ours.step(event)).rejects.toMatchObject({
-            reason: "unhandled_service_error",
+            reason: isDuplicateId ? "threw" : "unhandled_service_error",
+            cause: expect.objectContaining({ message }),
           });
           return;
         }
@@ -205,7 +225,11 @@ it(
       }
     });
 
-    await fc.assert(property, { numRuns: sized(100, 5_000), endOnFailure: true });
+    await fc.assert(property, {
+      examples: [DUPLICATE_SYSTEM_ID],
+      numRuns: 1 + sized(100, 5_000),
+      endOnFailure: true,
+    });
 
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(5);
   },
