@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { isAfterSuccess } from "../dead-letters/error-fields.ts";
 import type { SagaBuilder, SagaOptions } from "../sagas/builder-types.ts";
 import { recommendedOptions } from "../sagas/recommended-options.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
@@ -72,6 +73,18 @@ describe.each([
     expect(await after()).toMatchObject({ state: "steps.charge" });
     expect(cause()?.text).toContain("charge succeeded, but the retry after it failed");
     expect(shop.books().toSorted()).toEqual(["charge", "reserve"]);
+  });
+
+  it("stores its error's fields masked", async () => {
+    const { engine } = await stopAfterCharge(options, thrown, false, ["event"]);
+    const [error] = engine.database.letters.rows().flatMap(({ errors }) => errors);
+    expect(error).toMatchObject({ isAfterSuccess: true, fields: { event: "***" } });
+  });
+
+  it("is recognised without the flag, as 0.6 stores its error", async () => {
+    const { engine } = await stopAfterCharge(options, thrown, false);
+    const [error] = engine.database.letters.rows().flatMap(({ errors }) => errors);
+    expect(isAfterSuccess({ fields: error?.fields ?? {} })).toBe(true);
   });
 
   it.each([[[]], [["event"]]])(

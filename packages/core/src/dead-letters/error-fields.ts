@@ -47,8 +47,12 @@ function isShort(value: unknown): boolean {
   return typeof value === "boolean" || Number.isFinite(value);
 }
 
-/** Whether a call's stored error comes from the transition on its result. It then has the fields of a `StepFailedError`. */
-export function isAfterSuccess(error: Pick<ErrorRecord, "fields"> | undefined): boolean {
+/** Whether a call's stored error comes from the transition on its result. */
+export function isAfterSuccess(
+  error: Pick<ErrorRecord, "fields" | "isAfterSuccess"> | undefined,
+): boolean {
+  if (error?.isAfterSuccess) return true;
+  // Before 0.7, only the fields of a `StepFailedError` said so.
   const { machineId, event } = error?.fields ?? {};
   return machineId !== undefined && typeof event === "string" && event.startsWith("done.invoke.");
 }

@@ -53,6 +53,8 @@ export interface ErrorRecord {
   readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
   /** Set if the failed service call may still have taken effect. */
   readonly outcomeUnknown?: true;
+  /** Set if the call succeeded, and the transition on its result threw this error. */
+  readonly isAfterSuccess?: true;
   /** Set if the error is evidence that this attempt had no effect. With neither flag, that is only assumed. */
   readonly refused?: true;
   /** Set if the call was rejected. An inconclusive refusal, such as a 429, says nothing about an earlier request. */

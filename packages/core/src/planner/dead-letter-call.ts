@@ -71,7 +71,11 @@ function recordOf(env: PlanEnvironment, work: EffectResultWork, error: unknown):
     (outcome.error !== error && effectError(env, effect, outcome.error).outcomeUnknown);
   if (!mayHaveEffect) return record;
   const { refused: _refused, refusal: _refusal, ...rest } = record;
-  return { ...rest, outcomeUnknown: true };
+  return {
+    ...rest,
+    outcomeUnknown: true,
+    ...(outcome.kind === "answered" && { isAfterSuccess: true }),
+  };
 }
 
 function deadLetterReasonOf({ call }: EffectRecord, error: unknown): DeadLetterReason {

@@ -1,7 +1,6 @@
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { errorFieldsOf } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
-import { StepFailedError } from "../instances/errors.ts";
 import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { outcomeOfError } from "../kernel/unknown-outcome.ts";
@@ -20,11 +19,11 @@ export function effectError(
   known: unknown = effect.call,
 ): ErrorRecord {
   const scrub = (text: string): string => env.capture.scrub(text, effect.machineId, known);
-  // These are names from the chart, not data. Masking them would hide from `isAfterSuccess` that the call succeeded.
-  const fields =
-    error instanceof StepFailedError
-      ? { machineId: error.machineId, event: error.event, reason: error.reason }
-      : errorFieldsOf(error, (own) => env.capture.redact(own, effect.machineId).value, scrub);
+  const fields = errorFieldsOf(
+    error,
+    (own) => env.capture.redact(own, effect.machineId).value,
+    scrub,
+  );
   const record = toErrorRecord(error, {
     attempt: effect.attempts,
     at: env.clock.now(),
