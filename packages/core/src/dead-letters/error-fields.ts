@@ -56,3 +56,8 @@ export function isAfterSuccess(
   const { machineId, event } = error?.fields ?? {};
   return machineId !== undefined && typeof event === "string" && event.startsWith("done.invoke.");
 }
+
+/** Whether a call's stored error shows that the call returned a result. */
+export function provesSuccess(error: ErrorRecord): boolean {
+  return error.code === "UNSTORABLE_RESULT" || isAfterSuccess(error);
+}

@@ -1,3 +1,4 @@
+import { provesSuccess } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import { type EffectPolicy, effectBackoffMs } from "../ports/effect-policy.ts";
@@ -58,7 +59,8 @@ export function withError(
   const first = firstOfLatestRun(all);
   const lastLike = (error: ErrorRecord): ErrorRecord | undefined =>
     all.findLast((one) => EVIDENCE.every((field) => one[field] === error[field]));
-  const dropped = all.find((one) => one !== first && one !== lastLike(one));
+  const success = all.findLast(provesSuccess);
+  const dropped = all.find((one) => one !== first && one !== success && one !== lastLike(one));
   return all.filter((one) => one !== dropped);
 }
 

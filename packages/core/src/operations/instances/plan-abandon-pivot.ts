@@ -1,5 +1,5 @@
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
-import { isAfterSuccess } from "../../dead-letters/error-fields.ts";
+import { provesSuccess } from "../../dead-letters/error-fields.ts";
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
@@ -89,9 +89,7 @@ export function abandonFindings(read: SagaLedger, answer: Answer | undefined): r
     ledger.some((one) => one.step === pivot?.name && one.state === "applied" && !one.child) ||
     records.calls.some(
       ({ ref, status, errors }) =>
-        ref === pivot?.name &&
-        status === "dead" &&
-        errors.some((error) => error.code === "UNSTORABLE_RESULT" || isAfterSuccess(error)),
+        ref === pivot?.name && status === "dead" && errors.some(provesSuccess),
     );
   const isOpen = answer !== undefined && entries[0]?.error?.name !== "Rejected";
   return [
