@@ -50,6 +50,12 @@ export interface LateSuccessDependencies {
 /** A response, a lookup's finding, or the deadline of an accepted call, which may have succeeded unseen. */
 type News = Extract<Evidence, { readonly kind: "late" | "found" | "unconfirmed" }>;
 
+/** What a decision has seen that still holds if its commit conflicts. */
+interface Seen {
+  /** The success needed no report, so a compensation that has started since then covers it. */
+  wasInTime: boolean;
+}
+
 /**
  * Record in a call's dead letter that it succeeded after its saga had abandoned it, or had begun to compensate its step.
  * A resolved dead letter is reopened, because a compensation may have run before the call took effect. The late success
@@ -65,9 +71,10 @@ export async function reportLateSuccess(
   effect: EffectRecord,
   news: News = { kind: "late" },
 ): Promise<void> {
+  const seen: Seen = { wasInTime: false };
   for (;;) {
     try {
-      return await reportOnce(deps, effect, news);
+      return await reportOnce(deps, effect, news, seen);
     } catch (error) {
       if (!(error instanceof CommitConflictError)) throw error;
     }
@@ -78,6 +85,7 @@ async function reportOnce(
   { env, lanes, store }: LateSuccessDependencies,
   effect: EffectRecord,
   news: News,
+  seen: Seen,
 ): Promise<void> {
   const lookup = versionOf(env.machines, effect);
   if (lookup.kind === "missing") return;
@@ -96,7 +104,9 @@ async function reportOnce(
   const late = !step
     ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
     : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
-  const outcome = late && judgeNews(late, news, entry);
+  seen.wasInTime ||= late === undefined;
+  const isCovered = seen.wasInTime && news.kind === "late" && late?.evidence.kind === "overtaken";
+  const outcome = late && !isCovered ? judgeNews(late, news, entry) : undefined;
   const commit = (writes: Partial<StepCommit>) =>
     lanes.commit([ifUnchanged(settleOnly(instance, [], writes), line)]);
   if (outcome === undefined) return void (await commit({}));
