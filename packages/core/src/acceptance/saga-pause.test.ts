@@ -12,7 +12,7 @@ const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 100, jitter: "none" });
 
 /** Run a saga whose charge step takes effect and then throws the next of `errors`, if any is left. */
 async function run(errors: Error[], { saga = PAUSING, step = {} } = {}) {
-  const world = { reserved: false, charges: new Set() };
+  const world = { reserved: false, charges: new Set(), attempts: 0 };
   const bench = sagaBench(() =>
     sagaBuilder("order", saga)
       .step("reserve", {
@@ -21,6 +21,7 @@ async function run(errors: Error[], { saga = PAUSING, step = {} } = {}) {
       })
       .step("charge", {
         async invoke({ idempotencyKey }) {
+          world.attempts += 1;
           world.charges.add(idempotencyKey);
           if (errors.length > 0) throw errors.shift();
           return "ch_1";
@@ -82,6 +83,30 @@ describe("a saga that pauses on programming errors", () => {
     await bench.runUntilQuiet();
     await bench.replay();
     expect([await bench.reasons(), bench.world.reserved]).toEqual([["unknown_outcome"], false]);
+  });
+
+  describe.each(["replay", "resume"] as const)("when the attempt of a %s fails", (kind) => {
+    async function repair({ isCancelled = true, pivot = false } = {}) {
+      const step = { retry, pauseOn: "any-error", ...(pivot && { pivot, compensate: undefined }) };
+      const bench = await run([bug(), bug(), bug()], { step });
+      if (isCancelled) await bench.client.cancel("order", "o-1");
+      await bench.runUntilQuiet();
+      await (kind === "replay" ? bench.replay() : bench.act({ kind }));
+      await bench.advance(DAY_MS);
+      return [bench.world.attempts, await bench.state(), await bench.reasons()];
+    }
+
+    it("retries the step", async () => {
+      expect(await repair({ isCancelled: false })).toEqual([4, "completed", []]);
+    });
+
+    it("compensates without a retry if it was cancelled while paused", async () => {
+      expect(await repair()).toEqual([3, "failed", ["unknown_outcome"]]);
+    });
+
+    it("pauses again without a retry if it was cancelled at a pivot in doubt", async () => {
+      expect(await repair({ pivot: true })).toEqual([3, { steps: "charge" }, ["paused"]]);
+    });
   });
 
   it("does not predict the next step for a replay or resume once it is cancelled", async () => {

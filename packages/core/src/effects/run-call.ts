@@ -208,12 +208,12 @@ async function settleAttempt(
   if (effect.call.forEach !== undefined && (await deps.items.isStopped(effect, controller))) {
     return deps.onResult(withStoppedGroup(effect), outcome);
   }
-  // Do not retry if the saga was cancelled. Check the saga itself, because a repeated attempt was queued again
-  // to get its permit, and so is no longer marked as withdrawn.
+  // Do not retry if the saga was cancelled. Check the saga itself, because a call is not marked as withdrawn if it was
+  // a dead letter at the time, or if it was queued again to get the permit for a repeated attempt.
+  const mayBeCancelled =
+    effect.commandId !== undefined || (effect.permitId !== undefined && repeatsAttempt(effect));
   const isLast =
-    effect.permitId !== undefined &&
-    repeatsAttempt(effect) &&
-    (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
+    mayBeCancelled && (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
   if (isLast) return deps.onResult(effect, outcome);
   await whenAvailable(controller.signal, () =>
     deps.store.rescheduleEffect(effect, delayMs, withError(effect.errors, record)),
