@@ -11,6 +11,7 @@ import {
   judgeLateCompensation,
   judgeLateSuccess,
   wasUndoneByHand,
+  wasUndoneThroughLetter,
 } from "../planner/saga/late-answers.ts";
 import {
   type Evidence,
@@ -103,7 +104,7 @@ async function reportOnce(
   const entry = ledger.find((one) => one.key === key);
   const late = !step
     ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
-    : await outcomeOfCall({ store, runtime, step, instance, entry }, effect, stored);
+    : await outcomeOfCall({ lanes, store, runtime, step, instance, entry }, effect, stored);
   seen.wasInTime ||= late === undefined;
   const isCovered = seen.wasInTime && news.kind === "late" && late?.evidence.kind === "overtaken";
   const outcome = late && !isCovered ? judgeNews(late, news, entry) : undefined;
@@ -135,7 +136,7 @@ function judgeNews(
 }
 
 /** A saga's step, with the ledger entry of the key that has succeeded. */
-interface LateStep extends Pick<LateSuccessDependencies, "store"> {
+interface LateStep extends Pick<LateSuccessDependencies, "lanes" | "store"> {
   readonly runtime: MachineRuntime;
   readonly step: CallStep;
   readonly instance: InstanceRecord;
@@ -143,18 +144,19 @@ interface LateStep extends Pick<LateSuccessDependencies, "store"> {
 }
 
 async function outcomeOfCall(
-  { store, runtime, step, instance, entry }: LateStep,
+  { lanes, store, runtime, step, instance, entry }: LateStep,
   effect: EffectRecord,
   stored: CallStatus | undefined,
 ): Promise<UnknownOutcome | undefined> {
   const skip = skipAnswersOf(instance.snapshot)?.[effect.idempotencyKey];
-  if (skip?.isStepSkipped || stored?.answer) return { call: effect, evidence: { kind: "late" } };
+  if (skip?.isStepSkipped || stored?.answer)
+    return { call: await asFirstAttempt(lanes, effect), evidence: { kind: "late" } };
   // Another attempt has read the same child's result. Reading it again has no effect.
   if (step.child !== undefined && stored?.status === "done") return undefined;
   const outcome =
     step.kind === "forEach"
       ? await outcomeOfItem(store, step, effect, stored?.status)
-      : outcomeOfStep(runtime, step, instance, effect);
+      : await outcomeOfStep(lanes, runtime, step, instance, effect);
   return outcome && wasUndoneByHand(entry) ? { ...outcome, ...judgeLateSuccess(entry) } : outcome;
 }
 
@@ -189,10 +191,15 @@ async function outcomeOfCompensation(
     ? hasEnded
     : isSkipped || (isSettled && (await isAbandoned(lanes, effect)));
   if (!isUndone && !isUnawaited) return undefined;
+  const isSecond =
+    step.child === undefined &&
+    wasUndoneThroughLetter(letter) &&
+    (await isAbandoned(lanes, effect));
   const judged = judgeLateCompensation(instance, entry, {
     wasSentAfterSuccess: replays?.isAfterSuccess === true,
     isUndoneAbove: isUndone,
     isLetterResolved,
+    isSecond,
     sentAt: effect.revision,
   });
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
@@ -209,14 +216,30 @@ async function isAbandoned(
   return calls?.every((call) => call.status !== "pending" && !isAnswered(call)) ?? false;
 }
 
-function outcomeOfStep(
+/** A chart retries a step with new calls. Those that share a key also share the dead letter of the first one's revision. */
+async function asFirstAttempt(
+  lanes: LateSuccessDependencies["lanes"],
+  effect: EffectRecord,
+): Promise<EffectRecord> {
+  const { earlierAttempts } = effect.call;
+  if (earlierAttempts === undefined) return effect;
+  const calls = (await lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [];
+  const [first = effect] = calls
+    .filter((one) => one.revision < effect.revision)
+    .slice(-earlierAttempts);
+  return { ...effect, revision: first.revision };
+}
+
+async function outcomeOfStep(
+  lanes: LateSuccessDependencies["lanes"],
   runtime: MachineRuntime,
   step: CallStep,
   instance: InstanceRecord,
   effect: EffectRecord,
-): UnknownOutcome | undefined {
+): Promise<UnknownOutcome | undefined> {
   const latestKey = keyOfStepCall(instance, step.name) ?? effect.idempotencyKey;
-  if (latestKey !== effect.idempotencyKey) return { call: effect, evidence: { kind: "late" } };
+  if (latestKey !== effect.idempotencyKey)
+    return { call: await asFirstAttempt(lanes, effect), evidence: { kind: "late" } };
   const kind = isKept(step, instance) ? "overtaken" : "late";
   if (kind === "overtaken" && !hasReachedCompensation(step, instance)) return undefined;
   const revision = firstRevisionOf(findStepCall(instance.snapshot, step.name)) ?? effect.revision;

@@ -3,7 +3,7 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { awaitsOperator, isConfirmed, standingOf } from "../../ports/ledger-standing.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
+import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import {
   findStepCall,
   firstRevisionOf,
@@ -39,6 +39,16 @@ export function wasUndoneByHand(entry: LedgerEntry | undefined): boolean {
   return entry?.answer === "undone" || entry?.error?.name === LATE_SUCCESS_AFTER_UNDO;
 }
 
+/**
+ * Whether a replay or an operator has undone a dead letter's step. The ledger cannot tell which, because the answer
+ * `undone` is stored as `compensated` if the key has been used again; see `planResolution`.
+ */
+export function wasUndoneThroughLetter(
+  letter: Partial<Pick<PastLetter, "resolution" | "errorName">> | undefined,
+): boolean {
+  return letter?.resolution === "compensated" && letter.errorName !== LATE_COMPENSATION;
+}
+
 /** A step's refusal that its saga no longer waited for. Undefined unless an operator has settled the step differently. */
 export function judgeLateRefusal(entry: LedgerEntry | undefined): Judgement | undefined {
   if (entry?.state !== "declared" || entry.answer === "no-effect" || isConfirmed(entry))
@@ -56,6 +66,8 @@ interface Circumstances {
   readonly isUndoneAbove: boolean;
   /** Whether the entry's dead letter is resolved. The entry can still be `unknown`, while another compensation is in doubt. */
   readonly isLetterResolved: boolean;
+  /** Whether the entry's dead letter was settled by a compensation under another key, or by hand. */
+  readonly isSecond?: boolean;
   /** The revision of its call. A request has none. */
   readonly sentAt?: number;
 }
@@ -64,7 +76,7 @@ interface Circumstances {
 export function judgeLateCompensation(
   instance: InstanceRecord,
   entry: LedgerEntry,
-  { wasSentAfterSuccess, isUndoneAbove, isLetterResolved, sentAt }: Circumstances,
+  { wasSentAfterSuccess, isUndoneAbove, isLetterResolved, isSecond, sentAt }: Circumstances,
 ): Judgement | undefined {
   const { state, key = "", deadLetterId, compensation } = entry;
   // The provider accepted the compensation, and a lookup has found that it then refused it.
@@ -73,10 +85,10 @@ export function judgeLateCompensation(
     if (awaitsOperator(entry) && !isLetterResolved) return undefined;
     if (state === "undone" || !wasSentAfterSuccess) return { evidence: { kind: "undone-twice" } };
   }
-  if (state === "undone" && deadLetterId !== undefined) return undefined;
+  if (state === "undone" && deadLetterId !== undefined && !isSecond) return undefined;
   const skip = skipAnswersOf(instance.snapshot)?.[key];
   const answer = entry.answer ?? (deadLetterId === undefined ? skip?.answer : undefined);
-  if (answer === "undone" || wasUndoneByHand(entry) || isUndoneAbove)
+  if (answer === "undone" || wasUndoneByHand(entry) || isUndoneAbove || isSecond)
     return { evidence: { kind: "undone-twice" } };
   // A compensation that ran before the step landed did nothing.
   if (isConfirmed(entry) && deadLetterId !== undefined && !wasSentAfterSuccess) {

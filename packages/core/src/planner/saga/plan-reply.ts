@@ -33,6 +33,7 @@ import {
   judgeLateCompensation,
   judgeLateRefusal,
   judgeLateSuccess,
+  wasUndoneThroughLetter,
 } from "./late-answers.ts";
 import { type Judgement, reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { compensatedByReplay } from "./saga-events.ts";
@@ -226,14 +227,15 @@ function planSkippedUndo(reply: Reply): Plan {
   return entry?.state === "undone" ? settled(handling, "ignored") : planLateCompensation(reply);
 }
 
-/** Report a confirmed compensation that is not the step's only one. Undefined unless a replay has sent a command. */
+/** Report a confirmed compensation that is not the step's only one. Undefined unless a replay or an operator has made another. */
 function planSecondUndo(reply: Reply): Plan | undefined {
   const { id, entry } = reply;
   const letters = lettersOf(reply.handling, id);
   const letter = letters.find((one) => one.id === entry?.deadLetterId);
   const key = letter && requestOfLetter(letter);
   const wasSent = letters.some((one) => one.sentOccurrence && one.errorName !== "Rejected");
-  if (letter === undefined || key === undefined || !wasSent) return undefined;
+  if (letter === undefined || key === undefined) return undefined;
+  if (!wasSent && !wasUndoneThroughLetter(letter)) return undefined;
   // The new occurrence must not hide that the replay's command is still on its way.
   const isStillSent = letter.isSent && id.undo !== key.undo && letter.resolution !== "compensated";
   const occurrence = Number(letter.sentOccurrence) + 1;
