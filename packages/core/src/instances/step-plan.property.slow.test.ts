@@ -14,8 +14,9 @@ import { startInstance, stepInstance } from "./step.ts";
 import type { StepResult } from "./step-result.ts";
 
 const STEPS_MAX = 12;
-const WALKS = sized(12, 80);
-const TIMEOUT_MS = 120_000;
+/** With a fresh seed, fewer walks can miss the required rate of effects by chance. */
+const WALKS = sized(12, 320);
+const TIMEOUT_MS = sized(120_000, 480_000);
 
 /** Mutates its arguments, as user logic may. */
 const scribble = assign(({ context, event }: LogicArgs) => {
