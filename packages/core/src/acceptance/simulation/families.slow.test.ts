@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { familyContract } from "./families/family.contract.ts";
 import { buildFamilyScenario } from "./families/family-scenario.ts";
-import { simulateAnyOperator } from "./families/simulate-families.ts";
+import { simulateAnyOperator, simulateBothForms } from "./families/simulate-families.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 
 describe("random families in memory", () => {
@@ -21,5 +21,10 @@ describe("random families in memory", () => {
   ])("the books and the advice are right if %s", async (_, seed) => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);
+  });
+
+  it("allows an assumed effect in a child whose retry a failed sibling has cancelled", async () => {
+    const run = await simulateBothForms(buildFamilyScenario(1_798_797_020, 1), openMemoryBackend);
+    expect(run.violations).toEqual([]);
   });
 });

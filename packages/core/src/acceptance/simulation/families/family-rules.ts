@@ -241,7 +241,8 @@ function* everySagaIsSettled(root: Report): Iterable<string> {
 /**
  * Require the same result and the same standing effects as in the flat saga. The documented difference is excepted: a
  * child that has taken an irreversible step is not undone as a flat saga would be. So is an effect that an error hid from
- * both, if the operator found it in the books while a pivot child was paused, and undid it by hand.
+ * both, if the operator found it in the books while a pivot child was paused, and undid it by hand, and
+ * {@link hiddenByCancellation}.
  */
 export function wrappingChangesNothing(flatRoots: readonly Report[]): FamilyRule {
   return function* wrappingChangesNothing(root, taken) {
@@ -255,9 +256,28 @@ export function wrappingChangesNothing(flatRoots: readonly Report[]): FamilyRule
       .flatMap(({ undoes = [] }) => undoes)
       .filter((entry) => isHiddenByError({ ...entry, requests }, entry))
       .map(({ order, step }) => placeOf(order, step));
+    const excepted = [...found, ...hiddenByCancellation(root, flat)];
     const [was, is] = [flat, root].map(
-      (one) => `[${standingPlacesOf(one).filter((place) => !found.includes(place))}]`,
+      (one) => `[${standingPlacesOf(one).filter((place) => !excepted.includes(place))}]`,
     );
     if (was !== is) yield `flat it leaves ${was}, and nested ${is}`;
   };
+}
+
+/**
+ * The places whose effect an error hid from a cancelled child, but a retry showed to the flat saga. A failure in a
+ * `parallel` group cancels the group's children, whereas its ordinary steps use their remaining attempts.
+ */
+function hiddenByCancellation(root: Report, flat: Report): readonly string[] {
+  const attemptsAt = ({ requests }: Report, place: string): number =>
+    requests.filter((one) => one.place === place && !one.isCompensation).length;
+  if (root.result === "cancelled") return [];
+  return membersOf(root)
+    .filter(({ state }) => state?.status === "cancelled")
+    .flatMap((child) =>
+      child.entries
+        .filter((entry) => !entry.isUndone && isHiddenByError(child, entry))
+        .map(({ order, step }) => placeOf(order, step))
+        .filter((place) => attemptsAt(child, place) < attemptsAt(flat, place)),
+    );
 }
