@@ -265,7 +265,7 @@ export function wrappingChangesNothing(flatRoots: readonly Report[]): FamilyRule
 }
 
 /**
- * The places whose effect an error hid from a cancelled child, but a retry showed to the flat saga. A failure in a
+ * The places whose effect a cancelled child lists as `assumed`, but a retry showed to the flat saga. A failure in a
  * `parallel` group cancels the group's children, whereas its ordinary steps use their remaining attempts.
  */
 function hiddenByCancellation(root: Report, flat: Report): readonly string[] {
@@ -277,6 +277,9 @@ function hiddenByCancellation(root: Report, flat: Report): readonly string[] {
     .flatMap((child) =>
       child.entries
         .filter((entry) => !entry.isUndone && isHiddenByError(child, entry))
+        .filter(
+          ({ id }) => child.state?.ledger?.findLast(({ key }) => key === id)?.state === "assumed",
+        )
         .map(({ order, step }) => placeOf(order, step))
         .filter((place) => attemptsAt(child, place) < attemptsAt(flat, place)),
     );
