@@ -39,7 +39,12 @@ const post = (service: string) => async (call: Call) => {
 
 const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 50, maxMs: 200 });
 const defaults = { retry, compensateRetry: retry, compensateTimeoutMs: 600_000 };
-const undoable = (name: string) => ({ invoke: post(name), compensate: post(`undo ${name}`) });
+export const undoable = (
+  name: string,
+): Record<"invoke" | "compensate", ReturnType<typeof post>> => ({
+  invoke: post(name),
+  compensate: post(`undo ${name}`),
+});
 
 const payment = sagaBuilder<Call["context"]["input"]>("payment", { defaults })
   .step("authorize", undoable("authorize"))
