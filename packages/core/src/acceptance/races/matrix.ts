@@ -117,7 +117,7 @@ export async function judgeCells(
       (one) => compare(resultOf(one).outcome, resultOf(race).outcome) === "",
     );
     const move = race.moves[race.first];
-    const canWait = move.isAnswer ?? (isCommand(move) && !race.isInside);
+    const canWait = move.decision !== undefined || (isCommand(move) && !race.isInside);
     return isMatched || !canWait ? orders : [...orders, { ...race, heldAt: 0 }];
   };
   await playNew(

@@ -25,8 +25,8 @@ export interface Move {
   readonly kind: string;
   /** For a command or a job: the command whose dry run must allow it. */
   readonly needs?: Command;
-  /** Set if a service answers, so that its reply to a request may still be in flight when another move lands. */
-  readonly isAnswer?: true;
+  /** For a service's answer: what it has decided. The answer may still be in flight when another move lands. */
+  readonly decision?: "succeeds" | "declines";
   /** Whether a family in this trouble can meet the move. */
   readonly appliesTo?: (family: Family) => Promise<boolean>;
   /** Do what precedes the race, given the family as an operator sees it then. The workers run afterwards. */
@@ -111,7 +111,7 @@ function lateAnswer(kind: string, isRefund: boolean, behaviour: "succeeds" | "de
   return {
     name: kind,
     kind,
-    isAnswer: true,
+    decision: behaviour,
     // A provider decides once per key.
     appliesTo: async ({ account: { queued } }) =>
       queued?.isCompensation === isRefund &&

@@ -4,7 +4,7 @@ import { serve } from "./bank.ts";
 import { commandNamed, type Move, type Start } from "./moves.ts";
 import { type Outcome, readOutcomes } from "./outcome.ts";
 import type { Family, Stage } from "./stage.ts";
-import { TIMEOUT_MS, type Trouble } from "./troubles.ts";
+import { bug, TIMEOUT_MS, type Trouble } from "./troubles.ts";
 
 /** Longer than a worker postpones work, and much shorter than a timeout. */
 const PAUSE_MS = 600;
@@ -44,12 +44,14 @@ export async function bringIntoTrouble(
   { story }: Trouble,
   count: number,
 ): Promise<readonly Family[]> {
+  bug.isFixed = false;
   const families = await stage.start(count);
   await stage.run();
   for (const event of story) {
     if (event === "timeout") await stage.backend.advance(TIMEOUT_MS);
     else if (event === "pause") await stage.backend.advance(PAUSE_MS);
     else if (event === "deadline") await stage.backend.advance(PENDING_TICKS * TICK_MS);
+    else if (event === "fix") bug.isFixed = true;
     else if (event === "charge")
       await Promise.all(families.map(({ account }) => account.queued?.decide("succeeds")));
     else {
@@ -118,12 +120,12 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
     await stage.run();
     account.waiting = [];
   };
-  if (heldAt === 0 && play.moves[first].isAnswer) {
-    await starts[first]?.();
-    const deliver = await stage.delayReplies();
+  const { decision } = play.moves[first];
+  if (heldAt === 0 && decision !== undefined) {
+    await account.queued?.decide(decision);
     await land(1 - first);
     if (servesBetween) await serveOnce();
-    await deliver().then(stage.run);
+    await land(first);
     return { ids, writeCount: 0, hasCalls: false };
   }
   const writesBefore = gate.writeCount();

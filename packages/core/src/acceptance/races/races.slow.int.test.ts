@@ -23,6 +23,9 @@ const SAMPLE: readonly string[] = [
   "found charge / resolve kept / resolve undone",
   "paused call / resume / finding refused",
   "paused call in a child / skip / finding applied",
+  "cancelled paused call / replay / late success",
+  "bug after a call in a child / resume / compensate at the parent",
+  "bug after a request / replay / compensate across a hand-over",
   "pending call / retry / hint",
   "pending call / skip / pending call found applied",
   "pending call in a child / compensate at the parent / pending call found pending",
@@ -42,6 +45,7 @@ const SAMPLE: readonly string[] = [
   "timed-out refund request / skip kept / late refund",
   "timed-out item refund / skip kept / late refused refund",
   "skipped refund request in a child / restart at the parent / late refund",
+  "skipped refund of a restarted saga / resolve undone / late refund",
 ];
 
 /** A regular expression for the names of cells, such as `^paused call / resume / `. */

@@ -5,12 +5,15 @@ import type { Script } from "./bank.ts";
 /** The timeout of every call, request and compensation. */
 export const TIMEOUT_MS = 0.5 * TICK_MS;
 
+/** Until it is fixed, the sleep after the charge gets no date. */
+export const bug: { isFixed: boolean } = { isFixed: false };
+
 export interface Trouble {
   readonly name: string;
   readonly saga: Saga;
   readonly isInChild: boolean;
   readonly script: Script;
-  /** What happens after the start: a `timeout`, a short `pause`, the `deadline` of a pending call, a `charge` that takes effect without an answer, or a command by its name. */
+  /** What happens after the start: a `timeout`, a short `pause`, the `deadline` of a pending call, a `charge` that takes effect without an answer, the `fix` of {@link bug}, or a command by its name. */
   readonly story: readonly string[];
 }
 
@@ -50,6 +53,10 @@ const LATER = around(single("charge", { ...asking, pends: true, pauseOn: "retrya
 const ABANDONING = around(single("charge", { ...asking, pends: true }));
 const CAUTIOUS = around(single("charge", { compensation: "alsoOnFailure" }));
 const RETRYING = around(single("charge", { attempts: 2 }));
+const until = (): number => (bug.isFixed ? 0 : Number.NaN);
+const SLEEP: Stage = { kind: "sleep", name: "cool", steps: [step("cool", { ...final, until })] };
+const BUGGY = around(single("charge")).toSpliced(2, 0, SLEEP);
+const BUGGY_REQUEST = REQUEST.toSpliced(2, 0, SLEEP);
 const PIVOT = [
   single("reserve"),
   single("charge", { ...asking, ...final, isPivot: true, pauseOn: "any-error" }),
@@ -69,6 +76,9 @@ const REFUND_SILENT: Script = {
 };
 const REFUND_REFUSED: Script = { ship: "declines", "undo charge": "declines" };
 
+/** Long enough for a reply that cannot be processed to become a dead letter. */
+const DELIVERY_RETRIES: readonly string[] = Array(6).fill("timeout");
+
 const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...string[]]>> = {
   "unknown call": [CALL, SILENT, "timeout"],
   "unknown request": [REQUEST, SILENT, "timeout"],
@@ -77,6 +87,9 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
   "answered call": [CALL, SILENT, "timeout", "resolve no-effect"],
   "found charge": [CALL, SILENT, "timeout", "charge", "lookup"],
   "paused call": [PAUSING, SILENT, "timeout"],
+  "cancelled paused call": [PAUSING, SILENT, "timeout", "compensate"],
+  "bug after a call": [BUGGY, {}, "fix"],
+  "bug after a request": [BUGGY_REQUEST, {}, ...DELIVERY_RETRIES, "fix"],
   "pending call": [LATER, { charge: "pends" }, "pause"],
   "pending call past its deadline": [LATER, { charge: "pends" }, "deadline"],
   "call with a follow-up": [ABANDONING, { charge: "pends" }, "deadline", "lookup", "pause"],
@@ -105,17 +118,32 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
   "timed-out item refund": [ITEM, REFUND_SILENT, "timeout"],
   "skipped refund": [CALL, REFUND_SILENT, "timeout", "skip kept"],
   "skipped refund request": [REQUEST, REFUND_SILENT, "timeout", "skip kept"],
+  "skipped refund of a restarted saga": [
+    CALL,
+    { ...SILENT, ...REFUND_SILENT },
+    "timeout",
+    "charge",
+    "resolve kept",
+    "restart",
+    "timeout",
+    "skip kept",
+  ],
 };
 
-/** Each state in a saga of its own, and in the child of an order. */
+/** Each state in a saga of its own, and in the child of an order. A child cannot be restarted by itself. */
 export const TROUBLES: readonly Trouble[] = Object.entries(STATES).flatMap(
   ([name, [stages, script, ...story]], at) => {
-    const saga: Saga = { name: `payment${at}`, stages, layouts: [stages] };
+    const saga: Saga = {
+      name: `payment${at}`,
+      stages,
+      layouts: [stages],
+      pausesOnBugs: stages.includes(SLEEP),
+    };
     const above = [single("hold"), single("pay", { child: saga }), single("deliver")];
     const parent: Saga = { name: `order${at}`, stages: above, layouts: [above] };
     return [
       { name, saga, isInChild: false, script, story },
       { name: `${name} in a child`, saga: parent, isInChild: true, script, story },
-    ];
+    ].filter(({ isInChild }) => !(isInChild && story.includes("restart")));
   },
 );

@@ -226,7 +226,7 @@ export function buildMachine(
       const end =
         first.timeoutMs === 1.5 * TICK_MS
           ? { durationMs }
-          : { until: () => engineNow() + durationMs };
+          : { until: first.until ?? (() => engineNow() + durationMs) };
       builder.sleep(name, { ...end, ...conditionOf(first) });
     } else if (first.continuesOnTimeout) {
       builder.waitFor(name, {

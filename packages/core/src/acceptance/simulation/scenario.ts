@@ -67,6 +67,8 @@ export interface Step {
   readonly keys?: "lifetime" | "lookup";
   /** Whether the bank may finish the step and its compensation later. Needs `keys: "lookup"`. */
   readonly pends?: boolean;
+  /** For a sleep: replaces the function that computes its end. */
+  readonly until?: () => number;
 }
 
 export interface Stage {
