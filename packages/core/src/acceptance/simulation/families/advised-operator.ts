@@ -130,8 +130,12 @@ function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): re
     const command = withResult(advice, rows[0]?.key ?? null);
     return [{ ...action, command, ...(onlyIf === "no-effect" && { rows }) }];
   }
+  const truths = trueAnswers(member, rows);
+  // No answer fits a child with both an irreversible effect and a skipped refund that succeeded unseen.
+  if (truths.length === 0 && request.kind === "resolve" && childrenOf(member, rows).length > 0)
+    return [{ ...action, command: request }];
   // The saga wants the effect gone, so the operator keeps it only if it cannot be undone.
-  return trueAnswers(member, rows)
+  return truths
     .toReversed()
     .filter(({ answer }) => answers.includes(answer))
     .map(({ answer, undoes }) => ({
