@@ -7,6 +7,7 @@ import { type MachineRuntime, versionOf } from "../planner/machines/machine-runt
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { isItem } from "../planner/saga/item-groups.ts";
 import {
+  isCompensatedAfter,
   judgeFinding,
   judgeLateCompensation,
   judgeLateSuccess,
@@ -195,11 +196,18 @@ async function outcomeOfCompensation(
     step.child === undefined &&
     wasUndoneThroughLetter(letter) &&
     (await isAbandoned(lanes, effect));
+  const isRepeated =
+    replays !== undefined &&
+    isSettled &&
+    isLetterResolved &&
+    entry.isPending &&
+    isCompensatedAfter(instance, entry, effect.revision);
   const judged = judgeLateCompensation(instance, entry, {
     wasSentAfterSuccess: replays?.isAfterSuccess === true,
     isUndoneAbove: isUndone,
     isLetterResolved,
     isSecond,
+    isRepeated,
     sentAt: effect.revision,
   });
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);

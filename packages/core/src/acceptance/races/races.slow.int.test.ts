@@ -45,6 +45,7 @@ const SAMPLE: readonly string[] = [
   "timed-out refund request / skip kept / late refund",
   "timed-out item refund / skip kept / late refused refund",
   "skipped refund request in a child / restart at the parent / late refund",
+  "replayed refund request / restart / late refund",
   "skipped refund of a restarted saga / resolve undone / late refund",
 ];
 

@@ -118,6 +118,14 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
   "timed-out item refund": [ITEM, REFUND_SILENT, "timeout"],
   "skipped refund": [CALL, REFUND_SILENT, "timeout", "skip kept"],
   "skipped refund request": [REQUEST, REFUND_SILENT, "timeout", "skip kept"],
+  "replayed refund request": [
+    REQUEST,
+    { ...SILENT, ...REFUND_SILENT },
+    "timeout",
+    "charge",
+    "replay",
+    "resolve kept",
+  ],
   "skipped refund of a restarted saga": [
     CALL,
     { ...SILENT, ...REFUND_SILENT },

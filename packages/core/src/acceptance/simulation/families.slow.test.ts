@@ -18,6 +18,9 @@ describe("random families in memory", () => {
       1_798_765_823,
     ],
     ["an operator has chosen to keep the abandoned pivot of a pivot child", 1_798_766_411],
+    ["a late success crosses a resolution without an answer", 1_798_815_843],
+    ["a replay's refund lands after that of the restarted saga", 1_798_817_543],
+    ["no answer is true of a child, so its dead letter is resolved without one", 1_798_817_565],
   ])("the books and the advice are right if %s", async (_, seed) => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);

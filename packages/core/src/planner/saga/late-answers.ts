@@ -68,6 +68,8 @@ interface Circumstances {
   readonly isLetterResolved: boolean;
   /** Whether the entry's dead letter was settled by a compensation under another key, or by hand. */
   readonly isSecond?: boolean;
+  /** Whether a replay sent it, and a restart has since sent a compensation under another key, which may yet succeed. */
+  readonly isRepeated?: boolean;
   /** The revision of its call. A request has none. */
   readonly sentAt?: number;
 }
@@ -76,7 +78,14 @@ interface Circumstances {
 export function judgeLateCompensation(
   instance: InstanceRecord,
   entry: LedgerEntry,
-  { wasSentAfterSuccess, isUndoneAbove, isLetterResolved, isSecond, sentAt }: Circumstances,
+  {
+    wasSentAfterSuccess,
+    isUndoneAbove,
+    isLetterResolved,
+    isSecond,
+    isRepeated,
+    sentAt,
+  }: Circumstances,
 ): Judgement | undefined {
   const { state, key = "", deadLetterId, compensation } = entry;
   // The provider accepted the compensation, and a lookup has found that it then refused it.
@@ -90,6 +99,8 @@ export function judgeLateCompensation(
   const answer = entry.answer ?? (deadLetterId === undefined ? skip?.answer : undefined);
   if (answer === "undone" || wasUndoneByHand(entry) || isUndoneAbove || isSecond)
     return { evidence: { kind: "undone-twice" } };
+  if (isRepeated)
+    return { evidence: { kind: wasSentAfterSuccess ? "undone-repeated" : "undone-unordered" } };
   // A compensation that ran before the step landed did nothing.
   if (isConfirmed(entry) && deadLetterId !== undefined && !wasSentAfterSuccess) {
     const isDecided = standingOf(entry) !== "cleared" && !awaitsOperator(entry);
@@ -107,6 +118,21 @@ export function judgeLateCompensation(
       ? undefined
       : { evidence: { kind: "undone-unordered" } };
   return { evidence: { kind: "undone-late" }, resolution: "compensated" };
+}
+
+/** Whether a restart since this revision has used the entry's key again, and has then sent its own compensation. */
+export function isCompensatedAfter(
+  instance: InstanceRecord,
+  entry: LedgerEntry,
+  revision: number,
+): boolean {
+  const isRestarted = (runOf(instance.snapshot)?.number ?? 0) > revision;
+  return (
+    isRestarted &&
+    !entry.isSuperseded &&
+    entry.compensation !== undefined &&
+    entry.state !== "applied"
+  );
 }
 
 /** Whether an entry's open dead letter waits for a compensation. One that reports a late compensation does not. */

@@ -30,6 +30,7 @@ import { laneOfDelivery } from "../work/delivery-work.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
 import {
   awaitsCompensation,
+  isCompensatedAfter,
   judgeLateCompensation,
   judgeLateRefusal,
   judgeLateSuccess,
@@ -254,19 +255,45 @@ function findOpenTimeout({ handling, id }: Reply): PastLetter | undefined {
   );
 }
 
+/**
+ * The dead letter whose replay sent this command, if it was still unconfirmed when an operator settled the step and
+ * restarted the saga. The entry can then be `unknown` because of the new run, although no dead letter waits for the reply.
+ */
+function findReplayBeforeRestart({ handling, instance, id }: Reply): PastLetter | undefined {
+  const run = runOf(instance.snapshot);
+  const letters = lettersOf(handling, id);
+  if (letters.some(({ resolution }) => resolution === null)) return undefined;
+  return letters.find(
+    (one) =>
+      requestOfLetter(one)?.undo === id.undo &&
+      one.sentOccurrence &&
+      one.resolution !== "compensated" &&
+      (one.revision ?? 0) < (run?.number ?? 0),
+  );
+}
+
 function planLateCompensation(reply: Reply): Plan {
   const { handling, instance, id, entry } = reply;
+  // A service performs only one of two commands with the same id.
+  const replayed =
+    id.undo === ownUndoOf(runOf(instance.snapshot), id.ofStep)
+      ? undefined
+      : findReplayBeforeRestart(reply);
   const judged =
     entry &&
     judgeLateCompensation(instance, entry, {
       wasSentAfterSuccess: id.undo === "undo-late",
       isUndoneAbove: handling.work.isUndoneAbove === true,
+      isSecond: replayed && entry.state === "undone",
+      isRepeated: replayed && isCompensatedAfter(instance, entry, replayed.revision ?? 0),
       isLetterResolved: lettersOf(handling, id).some(
         (one) => one.id === entry.deadLetterId && one.resolution !== null,
       ),
     });
   if (!entry || !judged) return settled(handling, "ignored");
-  const undo = isConfirmed(entry) ? "undo-late" : "undo-unconfirmed";
+  // An entry that is undone no longer counts as confirmed, but the replay's own dead letter must record this reply.
+  const isAfterSuccess = isConfirmed(entry) || (replayed !== undefined && id.undo === "undo-late");
+  const undo = isAfterSuccess ? "undo-late" : "undo-unconfirmed";
   return reported(reply, { ...id, undo }, judged);
 }
 
@@ -321,6 +348,7 @@ function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   }
   if (entry !== undefined && isConfirmed(entry) && key.undo === "undo-unconfirmed")
     return planOvertakenUndo(reply, key, entry);
+  if (findReplayBeforeRestart(reply)) return planLateCompensation(reply);
   if (entry !== undefined && !awaitsCompensation(entry))
     return (awaitsOperator(entry) && planSecondUndo(reply)) || planLateCompensation(reply);
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];

@@ -25,7 +25,14 @@ export type Evidence =
   /** Its service refused it, although an operator had answered that it took effect. */
   | { readonly kind: "late-refusal" }
   /** Its compensation was confirmed late; see `judgeLateCompensation`. */
-  | { readonly kind: "undone-late" | "undone-twice" | "undone-after-restart" | "undone-unordered" }
+  | {
+      readonly kind:
+        | "undone-late"
+        | "undone-twice"
+        | "undone-repeated"
+        | "undone-after-restart"
+        | "undone-unordered";
+    }
   /** A replay has sent its compensating command, which is not confirmed or was rejected. */
   | { readonly kind: "undo-sent" | "undo-rejected"; readonly why: string };
 
@@ -131,6 +138,11 @@ function errorOf(
       return error(
         LATE_COMPENSATION,
         "may have been undone twice: its service confirmed a compensation late, after the step had been undone in another way",
+      );
+    case "undone-repeated":
+      return error(
+        LATE_COMPENSATION,
+        "may have been undone twice: its service confirmed a replay's compensation late, after the restarted saga had sent its own",
       );
     case "undone-after-restart":
       return error(
