@@ -76,6 +76,15 @@ describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind)
       expect(diagnose().summary).toContain("no longer in effect");
     });
 
+    it("is neither awaited nor advised again once it has landed after a further timeout", async () => {
+      const { land, timeOut, diagnose, kinds, bank } = await start();
+      await timeOut();
+      await land("replayed refund");
+      expect(bank.books()).toEqual([]);
+      expect(diagnose().summary).not.toContain("wait for the reply");
+      expect(kinds()[0]).not.toBe("replay");
+    });
+
     it("is reported if it lands while the saga's own refund is in flight", async () => {
       const { land, run, summary, diagnose } = await start();
       await land("repeated charge", "replayed refund", "own refund");
@@ -88,6 +97,8 @@ describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind)
       const { land, run, summary, diagnose } = await start();
       await land("repeated charge", "own refund", "replayed refund");
       expect(diagnose().summary).toContain(TWICE);
+      expect(diagnose().summary).toContain("Compensated late: charge");
+      expect(diagnose().summary).not.toContain("not compensated");
       await run("resolve");
       await land("replayed refund", "own refund");
       expect(await summary()).toEqual({

@@ -116,7 +116,7 @@ export function compensationText(summary: LedgerSummary): string {
 
 function remainderSentences(summary: LedgerSummary): readonly string[] {
   const { outstanding, irreversible, unknown, resolved, skipped = [], unconfirmed = [] } = summary;
-  const { confirmed = [] } = summary;
+  const { confirmed = [], compensatedLate = [] } = summary;
   return [
     ...listing("Not compensated", [
       ...outstanding.filter((step) => !unconfirmed.includes(step)),
@@ -126,10 +126,11 @@ function remainderSentences(summary: LedgerSummary): readonly string[] {
     ...listing("Compensation skipped by an operator", skipped),
     ...listing("Kept by an operator", summary.kept),
     ...listing("Undone by hand", summary.undoneByHand),
+    ...listing("Compensated late", compensatedLate),
     ...listing("Took effect, and not compensated", confirmed),
     ...listing(
       "May have taken effect, and not compensated",
-      unknown.filter((step) => !confirmed.includes(step)),
+      unknown.filter((step) => !confirmed.includes(step) && !compensatedLate.includes(step)),
     ),
     ...listing("Not known, because a child saga was erased or is hidden", summary.missing),
     ...listing(

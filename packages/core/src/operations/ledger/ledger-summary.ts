@@ -1,3 +1,4 @@
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
   awaitsDecision,
@@ -30,6 +31,8 @@ export interface LedgerSummary {
   readonly unconfirmed?: readonly string[];
   /** Steps of `unknown` that are known to be in effect. Absent if there are none. */
   readonly confirmed?: readonly string[];
+  /** Steps of `unknown` whose dead letter reports a late compensation. Absent if there are none. */
+  readonly compensatedLate?: readonly string[];
   /** Steps that an operator found to be in effect, and decided to keep. */
   readonly kept?: readonly string[];
   /** Steps that an operator undid by hand. */
@@ -39,7 +42,7 @@ export interface LedgerSummary {
 }
 
 /** What became of an entry's effect. */
-export type Remainder = Exclude<keyof LedgerSummary, "confirmed">;
+export type Remainder = Exclude<keyof LedgerSummary, "confirmed" | "compensatedLate">;
 
 /** The list of a {@link LedgerSummary} that an entry belongs in; undefined if it has no effect to report. */
 export function remainderOf(entry: LedgerEntry): Remainder | undefined {
@@ -82,8 +85,15 @@ export function summarizeLedger(
     (one) => one.list === "unknown" && !awaitsDecision(decisiveOf(one)),
   );
   const confirmed = labelsOf("unknown", (step) => doubtful.every((one) => one.step !== step));
+  const untouched = listed.filter(
+    (one) => one.list === "unknown" && decisiveOf(one).error?.name !== LATE_COMPENSATION,
+  );
+  const compensatedLate = labelsOf("unknown", (step) =>
+    untouched.every((one) => one.step !== step),
+  );
   return {
     ...(confirmed.length > 0 && { confirmed }),
+    ...(compensatedLate.length > 0 && { compensatedLate }),
     compensated: labelsOf("compensated").toReversed(),
     irreversible: labelsOf("irreversible"),
     outstanding: [...labelsOf("outstanding"), ...unconfirmed],

@@ -1,0 +1,180 @@
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
+import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
+import { findStepCall, ownUndoOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import {
+  type RequestLetterKey,
+  requestOfLetter,
+  resolveRequestLetter,
+} from "../../ports/saga-work-keys.ts";
+import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import type { RequestId } from "../../sagas/request-id.ts";
+import { positionOf } from "../instance-letter.ts";
+import type { Plan } from "../plan.ts";
+import { stateLetter } from "../state-letter.ts";
+import { failedCompensationOf } from "./failed-compensation.ts";
+import {
+  awaitsCompensation,
+  isCompensatedAfter,
+  judgeLateCompensation,
+  wasUndoneThroughLetter,
+} from "./late-answers.ts";
+import { isCurrent, lettersOf, type Reply, reported, settled, undone } from "./reply.ts";
+
+/**
+ * Plan a reply to the saga's own compensation that is no longer awaited. If that compensation has ended the saga in
+ * `compensationFailed`, a late success updates the saga's dead letter. It also reopens the dead letter if it was
+ * resolved, because the operator may have undone the step a second time.
+ */
+export function planAfterCompensation(reply: Reply): Plan {
+  const { handling, instance, request, id, event } = reply;
+  const { env, runtime, envelope, settlements } = handling;
+  if (event.type !== request.success) return settled(handling, "ignored");
+  if (!isCurrent(instance, id) || failedCompensationOf(runtime, instance) !== request)
+    return wasSkipped(instance, id) ? planSkippedUndo(reply) : settled(handling, "ignored");
+  const { step, service, command } = request;
+  const update = {
+    name: LATE_COMPENSATION,
+    message: `step '${step}' is compensated: ${service} replied '${event.type}' late; resume the saga to finish it`,
+    at: env.clock.now().toISOString(),
+    attempt: 1,
+    source: command,
+  };
+  const cause = { eventType: event.type, envelopeId: envelope.id, update };
+  const deadLetters = [stateLetter(env, runtime, positionOf(instance), cause)];
+  return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
+}
+
+/** Whether an operator passed over the request's compensation. If not, a further confirmation is only a duplicate. */
+function wasSkipped(instance: InstanceRecord, id: RequestId): boolean {
+  const skip = skipAnswersOf(instance.snapshot)?.[id.ofStep];
+  if (skip !== undefined) return !skip.isCompensated;
+  const call = isCurrent(instance, id) ? findStepCall(instance.snapshot, id.step) : undefined;
+  return call?.compensationReply === "operator";
+}
+
+/** Plan the confirmation of a compensation that an operator has skipped, and may have replaced with a replay. */
+function planSkippedUndo(reply: Reply): Plan {
+  const second = planSecondUndo(reply);
+  if (second !== undefined) return second;
+  const { handling, id, entry } = reply;
+  // Without a late success, the step was confirmed before this compensation, and only a restart's copy is unanswered.
+  const isAfterSuccess =
+    entry !== undefined &&
+    isConfirmed(entry) &&
+    !lettersOf(handling, id).some((one) => requestOfLetter(one)?.undo === "undo-late");
+  if (isAfterSuccess && awaitsCompensation(entry) && findOpenTimeout(reply) !== undefined) {
+    const evidence = { kind: "undone-after-restart" } as const;
+    return reported(reply, { ...id, undo: "undo-unconfirmed" }, { evidence });
+  }
+  return entry?.state === "undone" ? settled(handling, "ignored") : planLateCompensation(reply);
+}
+
+/** Report a confirmed compensation that is not the step's only one. Undefined unless a replay or an operator has made another. */
+function planSecondUndo(reply: Reply): Plan | undefined {
+  const { id, entry } = reply;
+  const letters = lettersOf(reply.handling, id);
+  const letter = letters.find((one) => one.id === entry?.deadLetterId);
+  const key = letter && requestOfLetter(letter);
+  const wasSent = letters.some((one) => one.sentOccurrence && one.errorName !== "Rejected");
+  if (letter === undefined || key === undefined) return undefined;
+  if (!wasSent && !wasUndoneThroughLetter(letter)) return undefined;
+  // The new occurrence must not hide that the replay's command is still on its way.
+  const isStillSent = letter.isSent && id.undo !== key.undo && letter.resolution !== "compensated";
+  const occurrence = Number(letter.sentOccurrence) + 1;
+  const sent: Settlement = { kind: "letter-sent", letterId: letter.id, occurrence };
+  return reported(reply, key, { evidence: { kind: "undone-twice" } }, isStillSent ? [sent] : []);
+}
+
+/** The open dead letter of the request's timeout. A confirmed step has one if a restart has sent its id again. */
+function findOpenTimeout({ handling, id }: Reply): PastLetter | undefined {
+  return lettersOf(handling, id).find(
+    (one) => one.resolution === null && requestOfLetter(one)?.undo === "undo-unconfirmed",
+  );
+}
+
+/** {@link findSettledReplay}, unless the request has an open dead letter. The entry can still be `unknown`, because of the new run. */
+function findReplayBeforeRestart(reply: Reply): PastLetter | undefined {
+  const isOpen = lettersOf(reply.handling, reply.id).some(({ resolution }) => resolution === null);
+  return isOpen ? undefined : findSettledReplay(reply);
+}
+
+/** The dead letter whose replay sent this command, if it was still unconfirmed when an operator settled the step and restarted the saga. */
+function findSettledReplay({ handling, instance, id }: Reply): PastLetter | undefined {
+  const run = runOf(instance.snapshot);
+  return lettersOf(handling, id).find(
+    (one) =>
+      requestOfLetter(one)?.undo === id.undo &&
+      one.sentOccurrence &&
+      one.resolution !== null &&
+      one.resolution !== "compensated" &&
+      (one.revision ?? 0) < (run?.number ?? 0),
+  );
+}
+
+function planLateCompensation(reply: Reply): Plan {
+  const { handling, instance, id, entry } = reply;
+  // A service performs only one of two commands with the same id.
+  const replayed =
+    id.undo === ownUndoOf(runOf(instance.snapshot), id.ofStep)
+      ? undefined
+      : findReplayBeforeRestart(reply);
+  const judged =
+    entry &&
+    judgeLateCompensation(instance, entry, {
+      wasSentAfterSuccess: id.undo === "undo-late",
+      isUndoneAbove: handling.work.isUndoneAbove === true,
+      isSecond: replayed && entry.state === "undone",
+      isRepeated: replayed && isCompensatedAfter(instance, entry, replayed.revision ?? 0),
+      isLetterResolved: lettersOf(handling, id).some(
+        (one) => one.id === entry.deadLetterId && one.resolution !== null,
+      ),
+    });
+  if (!entry || !judged) return settled(handling, "ignored");
+  // An entry that is undone no longer counts as confirmed, but the replay's own dead letter must record this reply.
+  const isAfterSuccess = isConfirmed(entry) || (replayed !== undefined && id.undo === "undo-late");
+  const undo = isAfterSuccess ? "undo-late" : "undo-unconfirmed";
+  return reported(reply, { ...id, undo }, judged);
+}
+
+/**
+ * Plan the reply to a compensation that an operator sent by replaying a dead letter. A success resolves that dead
+ * letter; a failure adds an occurrence to it.
+ */
+export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
+  const { handling, instance, request, event, entry } = reply;
+  if (event.type !== request.success) {
+    const why = `${request.service} replied '${event.type}' to '${request.command}'`;
+    return reported(reply, key, { evidence: { kind: "undo-rejected", why } });
+  }
+  if (entry !== undefined && isConfirmed(entry) && key.undo === "undo-unconfirmed")
+    return planOvertakenUndo(reply, key, entry);
+  if (findReplayBeforeRestart(reply)) return planLateCompensation(reply);
+  if (entry !== undefined && !awaitsCompensation(entry))
+    return (awaitsOperator(entry) && planSecondUndo(reply)) || planLateCompensation(reply);
+  // The replay's own dead letter is settled, and only that of a restart's unanswered copy can show this reply.
+  if (key.undo === "undo-late" && findOpenTimeout(reply) && findSettledReplay(reply)) {
+    const evidence = { kind: "undone-after-restart" } as const;
+    return reported(reply, { ...key, undo: "undo-unconfirmed" }, { evidence });
+  }
+  const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
+  return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
+}
+
+/** Plan the confirmation of a compensation that was sent before the step's success arrived, and so may have done nothing. */
+function planOvertakenUndo(reply: Reply, key: RequestLetterKey, entry: LedgerEntry): Plan {
+  // Resolving the timeout's dead letter would discard its report of another compensation.
+  if (findOpenTimeout(reply)?.errorName === LATE_COMPENSATION)
+    return reported(reply, key, { evidence: { kind: "undone-twice" } });
+  const plan = awaitsCompensation(entry)
+    ? reported(reply, { ...key, undo: "undo-late" }, { evidence: { kind: "undone-unordered" } })
+    : planLateCompensation(reply);
+  // The timeout's dead letter, which the success has replaced, records that its command is no longer on its way.
+  const confirmed = { evidence: { kind: "undone-late" }, resolution: "compensated" } as const;
+  const record = reported(reply, key, confirmed).commit?.deadLetters ?? [];
+  const { commit } = plan;
+  return commit
+    ? { ...plan, commit: { ...commit, deadLetters: [...record, ...commit.deadLetters] } }
+    : plan;
+}
