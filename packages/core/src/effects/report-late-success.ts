@@ -14,6 +14,7 @@ import {
   wasUndoneByHand,
   wasUndoneThroughLetter,
 } from "../planner/saga/late-answers.ts";
+import { countLateResponses } from "../planner/saga/replay-key.ts";
 import {
   type Evidence,
   reportUnknownOutcome,
@@ -212,7 +213,21 @@ async function outcomeOfCompensation(
   });
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
   const { revision } = (replays && abandonedCallOf(replays)) ?? effect;
-  return judged && { call: { ...effect, ref, src: step.src, revision }, ...judged };
+  const call = { ...effect, ref, src: step.src, revision };
+  if (judged?.resolution !== undefined && (await hasStepSucceededSince(lanes, effect)))
+    return { call, evidence: { kind: "undone-unordered" } };
+  return judged && { call, ...judged };
+}
+
+/** Whether a further attempt of a step has succeeded late since this replay's key was sent. */
+async function hasStepSucceededSince(
+  lanes: LateSuccessDependencies["lanes"],
+  replay: EffectRecord,
+): Promise<boolean> {
+  const { replays, stepIdempotencyKey: key = "" } = replay.call;
+  if (replays?.lateResponseCount === undefined) return false;
+  const calls = (await lanes.findKeyCalls?.(replay, [key])) ?? [];
+  return countLateResponses(calls, key) > replays.lateResponseCount;
 }
 
 /** Whether every call with this call's key has ended without a result from its service. */

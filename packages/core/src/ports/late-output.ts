@@ -14,13 +14,14 @@ export function lateOutputOf(
 /** What one call's recorded late outcomes show, without their results. */
 export function lateFactsOf(
   recorded: JsonValue,
-): Pick<PastCall, "hasSucceededLate" | "hasLateResult" | "isOnlyFound"> {
+): Pick<PastCall, "hasSucceededLate" | "hasLateResult" | "isOnlyFound" | "lateResponseCount"> {
   const successes = successesOf(recorded);
   if (successes.length === 0) return { hasSucceededLate: false };
+  const lateResponseCount = successes.filter(({ isFound }) => !isFound).length;
   return {
     hasSucceededLate: true,
     ...(successes.some((late) => "output" in late) && { hasLateResult: true }),
-    ...(successes.every(({ isFound }) => isFound) && { isOnlyFound: true }),
+    ...(lateResponseCount === 0 ? { isOnlyFound: true } : { lateResponseCount }),
   };
 }
 

@@ -299,6 +299,9 @@ export interface PastCall
   readonly hasLateResult?: true;
   /** Set if only a lookup, and no response, has reported its late success. */
   readonly isOnlyFound?: true;
+  /** How many responses have reported its late success. */
+  readonly lateResponseCount?: number;
+  readonly replays?: EffectCall["replays"];
   /** See `EffectCall.hasLookup`. It may be missing unless the call was cancelled, or its worker crashed. */
   readonly hasLookup?: true;
 }

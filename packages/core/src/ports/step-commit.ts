@@ -289,6 +289,8 @@ export interface EffectCall {
     readonly occurrences: number;
     /** Set if the step's late success was known by then. */
     readonly isAfterSuccess?: true;
+    /** With `isAfterSuccess`: how many of the step's late responses preceded this key. Release 0.6 did not store it. */
+    readonly lateResponseCount?: number;
   };
   /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */
   readonly traceparent?: string;

@@ -1,8 +1,21 @@
-import { describe } from "vitest";
+import { describe, expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
+import { findViolations } from "./oracle.ts";
+import { buildScenario } from "./scenario.ts";
+import { simulate } from "./simulate.ts";
 import { simulationContract } from "./simulation.contract.ts";
 
 describe("random sagas in memory", () => {
   simulationContract({ scenarios: sized(1, 8), orders: sized(150, 200) }, openMemoryBackend);
+
+  it("releases a reservation that two attempts have each made again after its release", async () => {
+    const scenario = buildScenario(1_500_009_210, 200);
+    const orders = scenario.orders.filter(({ subject }) => subject === "o-218");
+    const run = await simulate({ ...scenario, orders }, await openMemoryBackend());
+    expect(findViolations(run)).toEqual([]);
+    expect(run.requests.map(({ key }) => key)).toContain(
+      "saga8/o-218/compensate_warehouse0/late-3/1",
+    );
+  });
 });

@@ -1,4 +1,5 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
+import { findOvertakenReplay } from "../../planner/saga/replay-key.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
@@ -40,6 +41,11 @@ export function doubleCompensationFindings(
   const isAnswered = skip?.answer === "undone" && !skip.isCompensated;
   if (isAnswered || letter.errorName === LATE_SUCCESS_AFTER_UNDO) {
     const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
+    return [finding("Earlier compensation", "forcible", detail)];
+  }
+  const overtaken = findOvertakenReplay(found.records, key);
+  if (overtaken?.hasSucceeded) {
+    const detail = `a replay has compensated '${step.name}', and another compensates it again under a new key: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
   const others = requestLettersOf(found).filter(({ id }) => id !== letter.id);

@@ -19,6 +19,9 @@ import { IN_FLIGHT, type Proposal } from "./conclude.ts";
 import { doubleCompensationFindings } from "./double-compensation.ts";
 import { findLetterEntry, type LetterEntry, pendingFindings } from "./letter-entry.ts";
 
+const STAYS_OPEN =
+  "this repeats a replay that may have run before the step's latest success, so the dead letter stays open: afterwards, check whether the step is still in effect";
+
 /** A call that may have taken effect, and the compensation of its step. */
 interface CompensationTarget {
   readonly runtime: MachineRuntime;
@@ -58,6 +61,7 @@ export async function planCompensationReplay(
     findings: [
       ...findings,
       ...twice,
+      ...(replayKey.isOvertaken ? [finding("Compensation", "warning", STAYS_OPEN)] : []),
       ...ofKeys,
       ...completionFindings(found),
       ...pendingFindings(found),
@@ -164,7 +168,7 @@ function compensationCall(
   command: CommandRecord,
   letter: LetterRecord,
   { runtime, call, compensation }: CompensationTarget,
-  { key, isAfterSuccess }: ReplayKey,
+  { key, isAfterSuccess, lateResponseCount, isOvertaken }: ReplayKey,
   now: Date,
 ): EffectWrite {
   const { step, ref, src } = compensation;
@@ -187,8 +191,10 @@ function compensationCall(
       stepIdempotencyKey: call.idempotencyKey,
       replays: {
         workKey: letter.workKey,
-        occurrences: letter.occurrences,
+        // A success resolves the dead letter only if the call covers all of its occurrences.
+        occurrences: isOvertaken ? letter.occurrences - 1 : letter.occurrences,
         ...(isAfterSuccess && { isAfterSuccess }),
+        ...(lateResponseCount !== undefined && { lateResponseCount }),
       },
     },
     idempotencyKey: key,

@@ -1,6 +1,6 @@
 import { groupKeyOf } from "../../ports/item-groups.ts";
 import { findKeyHistory } from "../../ports/key-history.ts";
-import type { EarlierCall, SagaRecords } from "../../ports/records.ts";
+import type { EarlierCall, PastCall, SagaRecords } from "../../ports/records.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
 
 /** The idempotency key under which a replay compensates an abandoned call. */
@@ -8,10 +8,21 @@ export interface ReplayKey {
   readonly key: string;
   /** Whether the key is first sent after the call is known to have succeeded. */
   readonly isAfterSuccess: boolean;
+  /** How many of the step's late responses preceded the key. */
+  readonly lateResponseCount?: number;
+  /** Set if the key is repeated although the step has succeeded again since, so that its success cannot settle the step. */
+  readonly isOvertaken?: true;
+}
+
+/** A replay that followed a late success, and may have worked before a further attempt of the step succeeded. */
+interface OvertakenReplay {
+  readonly hasSucceeded: boolean;
+  readonly lateResponseCount: number;
 }
 
 /**
  * A compensation that ran before its call took effect did nothing, so a late success is compensated under a second key.
+ * Once that key has succeeded, a further late success needs a further key. Until then it is repeated, which undoes nothing twice.
  *
  * @param ref - of the compensation
  */
@@ -28,7 +39,39 @@ export function replayKeyOf(
   const first = keyFor("unconfirmed");
   const isAfterSuccess =
     call.hasSucceededLate === true && !(records && mayHaveUndone(records, idempotencyKey, first));
-  return { key: isAfterSuccess ? keyFor("late") : first, isAfterSuccess };
+  if (!isAfterSuccess) return { key: first, isAfterSuccess };
+  // Every attempt reads the result of the same child, so a further one has no effect.
+  if (records === undefined || call.call.child) return { key: keyFor("late"), isAfterSuccess };
+  const key = findReplayAfterSuccess(records, idempotencyKey)?.idempotencyKey ?? keyFor("late");
+  const lateResponseCount = countLateResponses(records.calls, idempotencyKey);
+  const overtaken = findOvertakenReplay(records, idempotencyKey);
+  if (overtaken === undefined) return { key, isAfterSuccess, lateResponseCount };
+  return overtaken.hasSucceeded
+    ? { key: keyFor(`late-${lateResponseCount}`), isAfterSuccess, lateResponseCount }
+    : { key, isAfterSuccess, lateResponseCount: overtaken.lateResponseCount, isOvertaken: true };
+}
+
+/** Undefined unless the step's latest replay is an {@link OvertakenReplay}. */
+export function findOvertakenReplay(
+  records: SagaRecords,
+  stepKey: string,
+): OvertakenReplay | undefined {
+  const replay = findReplayAfterSuccess(records, stepKey);
+  const history = replay && findKeyHistory(records, replay.idempotencyKey);
+  if (!history?.mayHaveTakenEffect) return undefined;
+  const lateResponseCount = replay?.replays?.lateResponseCount ?? 1;
+  const isOvertaken = countLateResponses(records.calls, stepKey) > lateResponseCount;
+  return isOvertaken ? { hasSucceeded: history.hasSucceeded, lateResponseCount } : undefined;
+}
+
+export function countLateResponses(calls: readonly PastCall[], stepKey: string): number {
+  return calls
+    .filter(({ idempotencyKey }) => idempotencyKey === stepKey)
+    .reduce((sum, { lateResponseCount = 0 }) => sum + lateResponseCount, 0);
+}
+
+function findReplayAfterSuccess({ calls }: SagaRecords, stepKey: string): PastCall | undefined {
+  return calls.findLast((one) => one.stepIdempotencyKey === stepKey && one.replays?.isAfterSuccess);
 }
 
 /**

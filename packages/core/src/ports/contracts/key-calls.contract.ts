@@ -73,6 +73,21 @@ export function keyCallsContract(options: EngineContractOptions): void {
       expect(await find("charge")).toMatchObject([{ isOnlyFound: true, hasLateResult: true }]);
       await effects.recordLateAnswer(id, { output: 1 });
       expect((await find("charge"))[0]).not.toHaveProperty("isOnlyFound");
+      await effects.recordLateAnswer(id, { output: 1 });
+      expect(await find("charge")).toMatchObject([{ lateResponseCount: 2 }]);
+    });
+
+    it("include what a replayed compensation covers", async () => {
+      const replays = {
+        workKey: "charge",
+        occurrences: 3,
+        isAfterSuccess: true,
+        lateResponseCount: 2,
+      } as const;
+      const write = effectWrite("compensate_charge#c-1", { kind: "action" });
+      const effects = [{ ...write, call: { ...write.call, replays } }];
+      await bench().stores.lanes.commit([commitOf("o-1", [], { effects })]);
+      expect(await find(write.idempotencyKey)).toMatchObject([{ replays }]);
     });
 
     it("are leased while dead-lettered by one lookup, which may repeat its write", async () => {

@@ -89,6 +89,7 @@ export function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
     ...(row.found && { found: row.found }),
     ...(row.notes && { notes: row.notes }),
     ...(call.hasLookup && { hasLookup: true }),
+    ...(call.replays && { replays: call.replays }),
     ...lateFactsOf(row.late ?? null),
     isSupplied: row.items?.isSupplied === true,
     answer: row.items?.answer ?? null,

@@ -23,7 +23,7 @@ export interface PastCallRow
   readonly child: InstanceKey | null;
   readonly late: JsonObject | null;
   /** The stored call; set only for a compensation, or if an attempt was interrupted. */
-  readonly call: Pick<EffectCall, "stepIdempotencyKey" | "hasLookup"> | null;
+  readonly call: Pick<EffectCall, "stepIdempotencyKey" | "hasLookup" | "replays"> | null;
 }
 
 /** The value of {@link SAGA_RECORDS}. */
@@ -128,6 +128,7 @@ export function toPastCall(stored: PastCallRow): PastCall {
     ...(notes && { notes }),
     ...(pending && { pending }),
     ...(call?.hasLookup && { hasLookup: true }),
+    ...(call?.replays && { replays: call.replays }),
     ...lateFactsOf(late),
     stepIdempotencyKey: call?.stepIdempotencyKey,
     child: child ?? undefined,
