@@ -7,10 +7,10 @@ import { createBank } from "./family-shop.ts";
 import { HOUR_MS } from "./forward-shop.ts";
 import { startIncident } from "./incident-shop.ts";
 
-/** Three attempts to reserve time out, and the first then lands. The warehouse forgets a key once it has released it. */
+/** Three attempts to reserve time out, and land in reverse order. The warehouse releases by id, and then forgets the key. */
 async function start(kind: string) {
   const clock = simulatedClock();
-  const warehouse = { isReserved: false, releaseKeys: new Set<string>(), fault: "none" };
+  const warehouse = { reservation: "", releases: new Map<string, unknown>(), fault: "none" };
   let [sentCount, landedCount] = [0, 0];
   const step = {
     timeoutMs: 60_000,
@@ -19,13 +19,21 @@ async function start(kind: string) {
     compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
     async invoke() {
       const at = sentCount++;
-      while (at >= landedCount) await clock.sleep(HOUR_MS / 2);
-      warehouse.isReserved = true;
+      while (at + landedCount < 3) await clock.sleep(HOUR_MS / 2);
+      warehouse.reservation ||= `r-${landedCount}`;
+      return warehouse.reservation;
     },
-    async compensate({ idempotencyKey }: { idempotencyKey: string }) {
+    async compensate({
+      idempotencyKey: key,
+      result,
+    }: {
+      idempotencyKey: string;
+      result?: unknown;
+    }) {
       if (warehouse.fault === "refused") throw new NonRetryableError("closed");
-      if (!warehouse.releaseKeys.has(idempotencyKey)) warehouse.isReserved = false;
-      warehouse.releaseKeys.add(idempotencyKey);
+      if (warehouse.releases.has(key)) expect.soft(result).toBe(warehouse.releases.get(key));
+      else if (result === warehouse.reservation) warehouse.reservation = "";
+      warehouse.releases.set(key, result);
       if (warehouse.fault === "lost")
         throw Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
       while (warehouse.fault === "slow") await clock.sleep(HOUR_MS / 2);
@@ -48,8 +56,8 @@ async function start(kind: string) {
     return shop.run({ ...advised, request });
   };
   const state = async () => ({
-    isReserved: warehouse.isReserved,
-    releases: warehouse.releaseKeys.size,
+    isReserved: warehouse.reservation !== "",
+    releases: warehouse.releases.size,
     letters: (await shop.summary()).letters,
   });
   return { ...shop, warehouse, land, replay, state };
@@ -60,11 +68,12 @@ const released = (releases: number) => ({ isReserved: false, releases, letters: 
 
 describe.each(["call", "item"])("a further late success of a %s", (kind) => {
   it("is compensated under a further key, and only with force", async () => {
-    const { land, replay, state, kinds } = await start(kind);
+    const { land, replay, state, kinds, diagnose } = await start(kind);
     await replay();
     for (const releases of [2, 3]) {
       await land();
       expect(kinds()).toEqual(["resolve"]);
+      expect(diagnose().summary).toContain("force a replay");
       expect(await replay()).toMatchObject({ outcome: "refused" });
       await replay({ force: true });
       expect(await state()).toEqual(released(releases));
@@ -82,13 +91,25 @@ describe.each(["call", "item"])("a further late success of a %s", (kind) => {
     expect(await state()).toEqual(released(2));
   });
 
+  it("repeats that key with its own result after a third success", async () => {
+    const { land, replay, state, warehouse } = await start(kind);
+    await replay();
+    await land();
+    await replay({ force: true, fault: "lost" });
+    await land();
+    await replay();
+    await replay({ force: true });
+    expect(await state()).toEqual(released(3));
+    expect([...warehouse.releases.values()]).toEqual(["r-1", "r-2", "r-3"]);
+  });
+
   it("needs one key if it precedes the first replay", async () => {
     const { land, replay, state, warehouse } = await start(kind);
     await land();
     await replay({ fault: "lost" });
     await replay();
     expect(await state()).toEqual(released(1));
-    expect([...warehouse.releaseKeys]).toEqual([expect.stringMatching(/\/late\/1$/)]);
+    expect([...warehouse.releases.keys()]).toEqual([expect.stringMatching(/\/late\/1$/)]);
   });
 
   it("needs no force if the earlier replay was refused", async () => {

@@ -19,6 +19,7 @@ const CHECK_CODES = {
   Instance: "instance",
   "Key age": "key_age",
   "Last step": "last_step",
+  "Later success": "later_success",
   Lookup: "lookup",
   Message: "message",
   "Not compensated": "not_compensated",

@@ -145,4 +145,4 @@ export { type CheckCode, checkCodeOf } from "./check-codes.ts";
 export { EVIDENCE_TEXTS, EVIDENCES, type LetterEvidence, mixedEvidenceText } from "./evidence.ts";
 export { foldId, parseFold } from "./folded-causes.ts";
 export { isLookupOutcome, LOOKUP_TEXTS } from "./lookups.ts";
-export { LATE_COMPENSATION } from "./saga-errors.ts";
+export { isLateReport, LATE_COMPENSATION } from "./saga-errors.ts";

@@ -11,6 +11,18 @@ export function lateOutputOf(
   return outcomes.length > 0 ? { hasSucceededLate: true } : {};
 }
 
+/** {@link lateOutputOf}, with the result of each late response. */
+export function lateOutputsOf(
+  recorded: readonly JsonValue[],
+): Pick<EarlierCall, "lateOutput" | "lateOutputs" | "hasSucceededLate"> {
+  const lateOutputs = recorded
+    .flatMap(successesOf)
+    .filter(({ isFound }) => !isFound)
+    .sort((one, other) => Date.parse(String(one.at)) - Date.parse(String(other.at)))
+    .map(({ output }) => output);
+  return { ...lateOutputOf(recorded), ...(lateOutputs.length > 1 && { lateOutputs }) };
+}
+
 /** What one call's recorded late outcomes show, without their results. */
 export function lateFactsOf(
   recorded: JsonValue,

@@ -240,6 +240,8 @@ export interface EarlierCall extends EffectRecord {
   readonly wasOver: boolean;
   /** The result that a call with the same idempotency key returned after the instance had stopped waiting for it. */
   readonly lateOutput?: JsonValue;
+  /** The results of those calls' late responses in the order of arrival, if there are several. An unstorable one is undefined. */
+  readonly lateOutputs?: readonly (JsonValue | undefined)[];
   /** Whether a call with the same idempotency key returned late, even if its result could not be stored. */
   readonly hasSucceededLate?: true;
 }

@@ -109,6 +109,8 @@ interface UnknownOutcome {
   readonly compensation: "available" | "none" | "owed" | "repeats" | "sent" | "confirmed";
   /** Set if the service has reported the step's success, and no compensation has run. */
   readonly hasSucceeded?: true | undefined;
+  /** Set if a further attempt has succeeded since a replay compensated the step, so that only a forced replay undoes it again. */
+  readonly needsForce?: true | undefined;
   /** Set if a lookup has reported its success. */
   readonly isFound?: true | undefined;
   /** Set if an operator had answered `kept` before the dead letter opened. */

@@ -1,5 +1,5 @@
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { mayHaveUndone } from "../../planner/saga/replay-key.ts";
+import { findOvertakenReplay, mayHaveUndone } from "../../planner/saga/replay-key.ts";
 import { answersOf } from "../../ports/key-statements.ts";
 import { awaitsDecision, remainsInEffect } from "../../ports/ledger-standing.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
@@ -70,6 +70,7 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const repeated = isRepeat ? entry.compensation?.error?.message : undefined;
   const replayError = isReport ? repeated : letter.error;
   const letters = found ? [...requestLettersOf(found), found.letter] : [];
+  const compensation = replayOf(letter, found);
   return {
     kind: "unknown-outcome",
     ...(instance && placeOfCall(instance.chart, letter.ref)),
@@ -87,8 +88,15 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     ...(isFound && { isFound: true }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),
     ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
-    compensation: replayOf(letter, found),
+    ...(compensation === "none" && found && needsForce(found) && { needsForce: true }),
+    compensation,
   };
+}
+
+function needsForce(found: LetterEntry): boolean {
+  const { child, key = "" } = found.entry;
+  if (child || !findOvertakenReplay(found.records, key)?.hasSucceeded) return false;
+  return doubleCompensationFindings(found).every(({ weight }) => weight !== "refusal");
 }
 
 /** What the dry run of a replay would find. */

@@ -38,9 +38,13 @@ const DECISION_ADVICE: Partial<Record<keyof typeof REPLAY_ADVICE, string>> = {
   none: "Keep the step or undo it by hand, then resolve the dead letter",
 };
 
+const FORCE_ADVICE =
+  "Another attempt has succeeded since the compensation was sent, so check the step in its service. If it is in effect again, force a replay of the dead letter; otherwise answer 'undone'";
+
 export function unknownOutcomeAdvice(problem: ProblemOf<"unknown-outcome">): string {
   const { compensation, isDuplicate, isFound, hasSucceeded } = problem;
-  const advice = isFound && hasSucceeded ? DECISION_ADVICE[compensation] : undefined;
+  const decision = isFound && hasSucceeded ? DECISION_ADVICE[compensation] : undefined;
+  const advice = problem.needsForce ? FORCE_ADVICE : decision;
   const isSecond = isDuplicate && compensation !== "confirmed";
   const duplicate =
     "The step has also run under another key, so this effect would be a duplicate. ";

@@ -45,7 +45,7 @@ export function doubleCompensationFindings(
   }
   const overtaken = findOvertakenReplay(found.records, key);
   if (overtaken?.hasSucceeded) {
-    const detail = `a replay has compensated '${step.name}', and another compensates it again under a new key: ${advice}`;
+    const detail = `another attempt of '${step.name}' has succeeded since its last compensation was sent, and a replay compensates it again under a new key: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
   const others = requestLettersOf(found).filter(({ id }) => id !== letter.id);

@@ -46,11 +46,12 @@ export async function planCompensationReplay(
   const calls = deps.facts.member(key)?.work.calls ?? [];
   const running = calls.find(({ call }) => call.replays?.workKey === letter.workKey);
   if (running?.commandId === command.id) return IN_FLIGHT;
-  const undoing = await loadCompensationTarget(deps, letter, abandoned);
+  const target = await loadCompensationTarget(deps, letter, abandoned);
   const findings = compensationReplayFindings(letter, running !== undefined);
-  if (!("call" in undoing)) return { findings: [...findings, ...undoing], facts: key };
-  const found = findLetterEntry(deps.facts, letter, undoing.call.idempotencyKey);
-  const replayKey = replayKeyOf(undoing.call, undoing.compensation.ref, found?.records);
+  if (!("call" in target)) return { findings: [...findings, ...target], facts: key };
+  const found = findLetterEntry(deps.facts, letter, target.call.idempotencyKey);
+  const replayKey = replayKeyOf(target.call, target.compensation.ref, found?.records);
+  const undoing = { ...target, call: withResultToUndo(target.call, replayKey, found) };
   const twice = doubleCompensationFindings(found, replayKey.key);
   const keys = undoing.call.call.child ? [] : [replayKey.key];
   const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], {
@@ -61,7 +62,7 @@ export async function planCompensationReplay(
     findings: [
       ...findings,
       ...twice,
-      ...(replayKey.isOvertaken ? [finding("Compensation", "warning", STAYS_OPEN)] : []),
+      ...(replayKey.isOvertaken ? [finding("Later success", "warning", STAYS_OPEN)] : []),
       ...ofKeys,
       ...completionFindings(found),
       ...pendingFindings(found),
@@ -102,6 +103,19 @@ async function loadCompensationTarget(
     : runtime.saga?.calls.get(step)?.compensation;
   if (compensation === undefined) return [refusal(noCompensationText(step)), keyFinding(call)];
   return { runtime, call, compensation };
+}
+
+/** After another compensation, a late success can be a new effect with a new id. A repeated key gets the same result again. */
+function withResultToUndo(
+  call: EarlierCall,
+  { key, lateResponseCount }: ReplayKey,
+  found: LetterEntry | undefined,
+): EarlierCall {
+  const { lateOutputs } = call;
+  if (!lateResponseCount || lateOutputs === undefined) return call;
+  const isFirstKey = (found?.undoKeys[0] ?? key) === key;
+  const first = lateOutputs.find((output) => output !== undefined) ?? call.lateOutput;
+  return { ...call, lateOutput: isFirstKey ? first : lateOutputs[lateResponseCount - 1] };
 }
 
 export function noCompensationText(step: string): string {

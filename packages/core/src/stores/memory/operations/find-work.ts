@@ -1,5 +1,5 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { lateOutputOf } from "../../../ports/late-output.ts";
+import { lateOutputsOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
@@ -82,7 +82,7 @@ export function findCalls(
   return [...new Map(rows.map((row) => [row.ref, row])).values()].map((row) => ({
     ...toEffectRecord(db, row),
     wasOver: wasOver(row),
-    ...lateOutputOf(lateOf(row)),
+    ...lateOutputsOf(lateOf(row)),
   }));
 }
 

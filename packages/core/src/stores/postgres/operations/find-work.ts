@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { lateOutputOf } from "../../../ports/late-output.ts";
+import { lateOutputsOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { type LetterRow, toLetter, UNSEALED_COLUMNS } from "../dead-letters/find-letter.ts";
@@ -102,6 +102,6 @@ export async function findCalls(
   return rows.map((row) => ({
     ...toEffect(row),
     wasOver: row.was_over,
-    ...lateOutputOf(row.late),
+    ...lateOutputsOf(row.late),
   }));
 }
