@@ -42,6 +42,21 @@ describe("verdictOf", () => {
     },
   );
 
+  it("does not call a step undone if the replay only repeats an earlier undo", () => {
+    const checks = ["Compensation", "Later success"].map((name) => ({
+      name,
+      ok: false,
+      detail: "",
+    }));
+    const predicted = { ...REPORT, checks, outcome: "retrying" } as const;
+    expect(verdictOf(predicted).title).toBe("Would repeat the earlier undo");
+    expect(branchLines(predicted)).toMatchObject([{ steps: ["the dead letter stays open"] }]);
+    expect(verdictOf({ ...REPORT, checks, dryRun: false })).toMatchObject({
+      title: "Repeated the earlier undo",
+      tone: "amber",
+    });
+  });
+
   it("shows the error of a step that would fail again, and the reasons for a refusal", () => {
     const error = { name: "TypeError", message: "x is undefined" };
     expect(verdictOf({ ...REPORT, outcome: "dead_lettered", error }).detail).toBe(

@@ -87,6 +87,11 @@ export interface BranchLine {
   readonly steps: readonly string[];
 }
 
+/** Whether a replay only repeats a compensation that was sent before the step's latest success. */
+export function leavesLetterOpen({ checks }: Pick<Report, "checks">): boolean {
+  return checks.some((one) => checkCodeOf(one) === "later_success");
+}
+
 /**
  * Describes the success and failure branches. If nothing handles the failure, adds that the dead letter reopens.
  */
@@ -98,6 +103,8 @@ export function branchLines({
 }: Pick<Report, "branches" | "outcome"> &
   Partial<Pick<Report, "checks" | "effects">>): BranchLine[] {
   if (outcome !== "retrying") return [];
+  if (leavesLetterOpen({ checks }))
+    return [{ when: "even if it succeeds,", states: [], steps: ["the dead letter stays open"] }];
   if (runsCompensation({ checks })) {
     return [
       {

@@ -6,6 +6,7 @@ import {
   asksOnly,
   type CommandAnswer,
   changeOf,
+  leavesLetterOpen,
   type Report,
   runsCompensation,
 } from "./report-format.ts";
@@ -44,6 +45,11 @@ export function verdictOf(report: Report): Verdict {
   // A dialog's dry run names no facts, so its `target` check can fail only for another reason.
   const changed = dryRun || refusals.length === 0 ? undefined : changedVerdict(report);
   if (changed) return changed;
+  if (leavesLetterOpen(report) && report.outcome === (dryRun ? "retrying" : "processed")) {
+    const title = `${dryRun ? "Would repeat" : "Repeated"} the earlier undo`;
+    const detail = "The step may still be in effect, so the dead letter stays open.";
+    return { title, detail, ...STANDING_STYLES.warning };
+  }
   const action = actionOf(report);
   // The end of a backoff only starts an attempt.
   const isAttempt = kind === "retry" && action === "instance" && report.outcome === "processed";

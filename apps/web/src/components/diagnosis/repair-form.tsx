@@ -175,6 +175,7 @@ function Target({ offer: { place, path, key } }: { readonly offer: Offer }) {
 function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
   if (!asksForFinding(cause)) return instructionOf(cause);
   if (isKnownToHaveSucceeded(cause)) return "Its service has reported that it took effect.";
+  const needsForce = cause.problem.kind === "unknown-outcome" && cause.problem.needsForce;
   return (
     <>
       Did it take effect?{" "}
@@ -185,6 +186,8 @@ function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
             , by the key <IdText id={key} lengthMax={key.length} className="break-all" />
           </>
         )}
+        {needsForce &&
+          ". To undo it again, use Other actions on its dead letter’s page, and select Force."}
       </span>
     </>
   );

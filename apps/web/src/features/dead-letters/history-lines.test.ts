@@ -36,6 +36,13 @@ it("historyLines does not show a compensation's late confirmation as a failure",
   ]);
 });
 
+it("historyLines does not show a step's late success as a failure", () => {
+  const occurrences = [{ ...occurrence(2, 5), lastError: { name: "LateSuccess" } }];
+  expect(textsOf({ occurrences })).toEqual([
+    [undefined, "The service reported that the step succeeded."],
+  ]);
+});
+
 describe("historyLines", () => {
   it("lists a dead letter's failures and operator commands in chronological order", () => {
     const history = {

@@ -84,6 +84,13 @@ function captureLine(
       isBad: false,
       text: "A late reply confirmed the compensation.",
     };
+  if (number > 1 && lastError?.name === "LateSuccess")
+    return {
+      ...line,
+      glyph: "st-dead",
+      isBad: true,
+      text: "The service reported that the step succeeded.",
+    };
   const tried = attempts === 0 ? "without an attempt" : `after attempt ${attempts}`;
   return {
     ...line,

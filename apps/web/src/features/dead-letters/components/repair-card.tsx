@@ -9,6 +9,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
+import { useLateReopenings } from "../use-late-reopenings.ts";
 import type { LetterFamily } from "../use-letter-family.ts";
 import type { LetterCardProps } from "./replay-card.tsx";
 import { ReplayCard } from "./replay-card.tsx";
@@ -22,6 +23,7 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
   const { letter, family } = props;
   const repair = useRepair();
   const [isGeneral, setIsGeneral] = useState(false);
+  const reopenings = useLateReopenings(letter);
   const { causes = [], inEffect = [], hiddenMachines } = family.diagnosis ?? {};
   const hasDraft = repair.draft.read !== undefined;
   // A colleague's failed retry moves the problem to a new dead letter.
@@ -33,7 +35,7 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
   const isWaiting = letter.sagaStep !== undefined && family.isLoading;
   // The general form stays once it is shown, because it may hold a reason or a result.
   if (!isGeneral && !isWaiting && !isInUse && !hidden) setIsGeneral(true);
-  if (isGeneral) return <ReplayCard {...props} />;
+  if (isGeneral) return <ReplayCard key={reopenings} {...props} />;
   return (
     <Card
       label="What to do"
