@@ -186,8 +186,12 @@ function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
             , by the key <IdText id={key} lengthMax={key.length} className="break-all" />
           </>
         )}
-        {needsForce &&
-          ". To undo it again, use Other actions on its dead letter’s page, and select Force."}
+        {needsForce && (
+          <span className="block">
+            If it is in effect again, undo it with Force, under Other actions on its dead letter’s
+            page.
+          </span>
+        )}
       </span>
     </>
   );

@@ -1,3 +1,4 @@
+import { isLateReport } from "@sagascope/core/internal/reasons";
 import {
   actionWords,
   type OperatorAction,
@@ -84,7 +85,7 @@ function captureLine(
       isBad: false,
       text: "A late reply confirmed the compensation.",
     };
-  if (number > 1 && lastError?.name === "LateSuccess")
+  if (number > 1 && isLateReport(lastError?.name))
     return {
       ...line,
       glyph: "st-dead",
