@@ -29,8 +29,10 @@ it("project check detects edits to code outside a machine's own source text, or 
     await client.send("failing", kind, { type: "GO", kind });
   }
   await eventually("the engine to finish", async () => {
+    // Waiting for one row while holding the other can deadlock with the engine's commit.
     await pool.query(
-      "UPDATE sagascope.delivery SET attempts = 4 WHERE sink = 'failing' AND attempts < 4",
+      `UPDATE sagascope.delivery SET attempts = 4 WHERE id IN (
+         SELECT id FROM sagascope.delivery WHERE sink = 'failing' AND attempts < 4 FOR UPDATE SKIP LOCKED)`,
     );
     return (await pool.query("SELECT FROM sagascope.delivery")).rowCount === 0;
   });
