@@ -112,6 +112,29 @@ describe.each(["call", "item"])("a further late success of a %s", (kind) => {
     expect([...warehouse.releases.keys()]).toEqual([expect.stringMatching(/\/late\/1$/)]);
   });
 
+  it("needs a further key only if it follows a replay that 0.6 stored without a count", async () => {
+    const { land, replay, state, engine } = await start(kind);
+    const storeAsReleased = () => {
+      const rows = engine.database.effects.rows();
+      const counted = rows.filter(({ call }) => call.includes("lateResponseCount"));
+      expect(counted).toHaveLength(1);
+      for (const row of counted)
+        Object.assign(row, { call: row.call.replace(/,"lateResponseCount":\d+/, "") });
+    };
+    await land();
+    await replay({ fault: "lost" });
+    storeAsReleased();
+    await replay();
+    expect(await state()).toEqual(released(1));
+    storeAsReleased();
+    await replay({ force: true });
+    expect(await state()).toEqual(released(1));
+    storeAsReleased();
+    await land();
+    await replay({ force: true });
+    expect(await state()).toEqual(released(2));
+  });
+
   it("needs no force if the earlier replay was refused", async () => {
     const { land, replay, state } = await start(kind);
     await replay({ fault: "refused" });

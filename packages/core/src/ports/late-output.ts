@@ -18,7 +18,7 @@ export function lateOutputsOf(
   const lateOutputs = recorded
     .flatMap(successesOf)
     .filter(({ isFound }) => !isFound)
-    .sort((one, other) => Date.parse(String(one.at)) - Date.parse(String(other.at)))
+    .sort((one, other) => timeOf(one) - timeOf(other))
     .map(({ output }) => output);
   return { ...lateOutputOf(recorded), ...(lateOutputs.length > 1 && { lateOutputs }) };
 }
@@ -26,15 +26,19 @@ export function lateOutputsOf(
 /** What one call's recorded late outcomes show, without their results. */
 export function lateFactsOf(
   recorded: JsonValue,
-): Pick<PastCall, "hasSucceededLate" | "hasLateResult" | "isOnlyFound" | "lateResponseCount"> {
+): Pick<PastCall, "hasSucceededLate" | "hasLateResult" | "isOnlyFound" | "lateResponsesAtMs"> {
   const successes = successesOf(recorded);
   if (successes.length === 0) return { hasSucceededLate: false };
-  const lateResponseCount = successes.filter(({ isFound }) => !isFound).length;
+  const lateResponsesAtMs = successes.filter(({ isFound }) => !isFound).map(timeOf);
   return {
     hasSucceededLate: true,
     ...(successes.some((late) => "output" in late) && { hasLateResult: true }),
-    ...(lateResponseCount === 0 ? { isOnlyFound: true } : { lateResponseCount }),
+    ...(lateResponsesAtMs.length === 0 ? { isOnlyFound: true } : { lateResponsesAtMs }),
   };
+}
+
+function timeOf({ at }: JsonObject): number {
+  return typeof at === "string" ? Date.parse(at) : 0;
 }
 
 function successesOf(late: JsonValue): readonly JsonObject[] {

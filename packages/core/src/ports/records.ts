@@ -301,8 +301,9 @@ export interface PastCall
   readonly hasLateResult?: true;
   /** Set if only a lookup, and no response, has reported its late success. */
   readonly isOnlyFound?: true;
-  /** How many responses have reported its late success. */
-  readonly lateResponseCount?: number;
+  /** When each response that reported its late success was recorded. */
+  readonly lateResponsesAtMs?: readonly number[];
+  /** For a compensation that an operator has replayed: its dead letter, and what was known of the step by then. */
   readonly replays?: EffectCall["replays"];
   /** See `EffectCall.hasLookup`. It may be missing unless the call was cancelled, or its worker crashed. */
   readonly hasLookup?: true;

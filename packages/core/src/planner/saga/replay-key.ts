@@ -59,15 +59,24 @@ export function findOvertakenReplay(
   const replay = findReplayAfterSuccess(records, stepKey);
   const history = replay && findKeyHistory(records, replay.idempotencyKey);
   if (!history?.mayHaveTakenEffect) return undefined;
-  const lateResponseCount = replay?.replays?.lateResponseCount ?? 1;
+  // Release 0.6 stored no count. Whatever the clocks say, its replay followed at least one success.
+  const lateResponseCount =
+    replay?.replays?.lateResponseCount ??
+    Math.max(1, countLateResponses(records.calls, stepKey, history.firstSentAtMs));
   const isOvertaken = countLateResponses(records.calls, stepKey) > lateResponseCount;
   return isOvertaken ? { hasSucceeded: history.hasSucceeded, lateResponseCount } : undefined;
 }
 
-export function countLateResponses(calls: readonly PastCall[], stepKey: string): number {
+/** How many responses had reported a late success of the step's key by `untilMs`. */
+export function countLateResponses(
+  calls: readonly PastCall[],
+  stepKey: string,
+  untilMs = Number.POSITIVE_INFINITY,
+): number {
   return calls
     .filter(({ idempotencyKey }) => idempotencyKey === stepKey)
-    .reduce((sum, { lateResponseCount = 0 }) => sum + lateResponseCount, 0);
+    .flatMap(({ lateResponsesAtMs = [] }) => lateResponsesAtMs)
+    .filter((atMs) => atMs <= untilMs).length;
 }
 
 function findReplayAfterSuccess({ calls }: SagaRecords, stepKey: string): PastCall | undefined {

@@ -18,6 +18,7 @@ import { laneOfDelivery } from "../work/delivery-work.ts";
 import { type Judgement, reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { compensatedByReplay } from "./saga-events.ts";
 
+/** The handling of a delivery whose machine version and envelope are known. */
 export type ResolvedHandling = Handling & {
   readonly runtime: MachineRuntime;
   readonly envelope: Envelope;
@@ -34,10 +35,12 @@ export interface Reply {
   readonly entry: LedgerEntry | undefined;
 }
 
+/** Whether the id belongs to the latest request of its step. */
 export function isCurrent({ snapshot }: InstanceRecord, { step, ofStep }: RequestId): boolean {
   return findStepCall(snapshot, step)?.requestId === ofStep;
 }
 
+/** The dead letters of a request and of its compensations. */
 export function lettersOf({ work }: Handling, { ofStep }: RequestId): readonly PastLetter[] {
   return work.pastLetters?.filter((one) => requestOfLetter(one)?.ofStep === ofStep) ?? [];
 }
@@ -55,6 +58,7 @@ export function undone({ handling, instance }: Reply): readonly EventWrite[] {
   return eventsOf(env, runtime, subject, undefined, outgoing, cause);
 }
 
+/** A plan that records the reply in its request's dead letter, without stepping the instance. */
 export function reported(
   reply: Reply,
   key: RequestLetterKey,
@@ -79,6 +83,7 @@ export function reported(
   return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
 }
 
+/** A plan that only settles the delivery. */
 export function settled(
   { work, settlements }: Handling,
   outcome: Plan["outcome"],

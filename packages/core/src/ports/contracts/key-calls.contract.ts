@@ -73,8 +73,8 @@ export function keyCallsContract(options: EngineContractOptions): void {
       expect(await find("charge")).toMatchObject([{ isOnlyFound: true, hasLateResult: true }]);
       await effects.recordLateAnswer(id, { output: 1 });
       expect((await find("charge"))[0]).not.toHaveProperty("isOnlyFound");
-      await effects.recordLateAnswer(id, { output: 1 });
-      expect(await find("charge")).toMatchObject([{ lateResponseCount: 2 }]);
+      await effects.recordLateAnswer(id, { output: 1, at: new Date(5_000).toISOString() });
+      expect(await find("charge")).toMatchObject([{ lateResponsesAtMs: [0, 5_000] }]);
     });
 
     it("include what a replayed compensation covers", async () => {
