@@ -66,6 +66,18 @@ export async function awaitReplay(
   output.append(`${what} succeeded`);
 }
 
+/** @throws {CommandFailedError} if a replay's compensation has returned without resolving its dead letter */
+export async function checkCompensation(
+  client: OperatorClient,
+  { commandId, report }: Reported<Pick<InstanceReport, "checks" | "outcome">>,
+): Promise<void> {
+  if (report.outcome !== "processed" || !report.checks.some(({ code }) => code === "compensation"))
+    return;
+  const result = await client.findRepairResult(commandId, "letter");
+  if (result?.status === "failed")
+    throw new CommandFailedError(result.detail ?? "the replay did not succeed");
+}
+
 /** @throws {CommandFailedError} for the first compensation of a finished job that does not succeed in time */
 export async function awaitJobItems(wait: Wait, job: ReplayJobView): Promise<void> {
   const { id, kind, dryRun, outcomes, createdAt } = job;

@@ -8,6 +8,7 @@ import {
 } from "../../../operations/diagnosis/repair-result.ts";
 import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { isSuccess } from "../../../operations/jobs/count-job.ts";
+import type { EffectCall } from "../../../ports/step-commit.ts";
 import type { CommandView } from "../operations/find-command.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { JUDGES } from "../replay-jobs/judge-commands.ts";
@@ -20,6 +21,22 @@ const READ_LETTER = `
          (SELECT count(*)::int FROM sagascope.dead_letter_occurrence o, sagascope.operator_command c
           WHERE o.letter_id = l.id AND c.id = $2 AND o.at > c.finished_at) AS "occurrencesSince"
   FROM sagascope.dead_letter l WHERE l.id = $1`;
+
+/** The compensation that replay `$2` called, and the occurrences that dead letter `$1` had when it ended. */
+const READ_COMPENSATION = `
+  SELECT sagascope.whole(e.call) AS call,
+         (SELECT max(o.number) FROM sagascope.dead_letter_occurrence o WHERE o.letter_id = l.id AND o.at <= e.finished_at) AS occurrences
+  FROM sagascope.dead_letter l
+  JOIN sagascope.effect e ON e.machine_id = l.consumer AND e.subject = l.subject AND e.command_id = $2
+  WHERE l.id = $1 AND l.reason = 'unknown_outcome' AND (l.resolved_at IS NULL OR l.resolved_at > e.finished_at)`;
+
+const LEFT_OPEN =
+  "the compensation ran, but left the dead letter open, because the step may have taken effect after it: check whether the step is still in effect";
+
+interface CompensationRow {
+  readonly call: Pick<EffectCall, "replays"> | null;
+  readonly occurrences: number | null;
+}
 
 interface LetterRow {
   readonly resolution: string | null;
@@ -51,6 +68,7 @@ export async function readRepairResult(
   if ("delivery" in report && report.delivery !== undefined) return undefined;
   if (report.outcome === "pending") return undefined;
   if (report.outcome === "requested") return judgeReply(await readLetter(sql, command));
+  if (await hasLeftLetterOpen(sql, command)) return { status: "failed", detail: LEFT_OPEN };
   if (kind === "restart" || kind === "retry") {
     const [{ outcome } = { outcome: "lost" }] = (await JUDGES[kind]?.(sql, [id])) ?? [];
     if (outcome === undefined) return { status: "running" };
@@ -69,6 +87,23 @@ export async function readRepairResult(
   return judged.status === "failed"
     ? { status: "failed", ...found }
     : { status: "running", detail: found.detail };
+}
+
+/** A replayed compensation resolves its dead letter only if it covers every occurrence. */
+async function hasLeftLetterOpen(
+  sql: Sql,
+  { id, kind, result: report }: CommandView,
+): Promise<boolean> {
+  if (kind !== "replay" || report === null || !("letterId" in report)) return false;
+  const values = [report.letterId, id];
+  const rows = await sql.query<CompensationRow>(
+    "read replayed compensation",
+    READ_COMPENSATION,
+    values,
+  );
+  return rows.some(
+    ({ call, occurrences }) => call?.replays && call.replays.occurrences < (occurrences ?? 0),
+  );
 }
 
 async function readLetter(
