@@ -1,6 +1,6 @@
 // A worker's report says that a compensation has started. These functions wait for how it ends.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { InstanceAction, InstanceReport } from "@sagascope/core";
+import type { InstanceAction, InstanceReport, ReplayReport } from "@sagascope/core";
 import type { Repair, RepairResult, ReplayJobView } from "@sagascope/core/internal";
 import type { OperatorClient, Reported, ShownLetter } from "./client/operator-client.ts";
 import type { Output } from "./command.ts";
@@ -69,12 +69,12 @@ export async function awaitReplay(
 /** @throws {CommandFailedError} if a replay's compensation has returned without resolving its dead letter */
 export async function checkCompensation(
   client: OperatorClient,
-  { commandId, report }: Reported<Pick<InstanceReport, "checks" | "outcome">>,
+  { commandId, report }: Reported<ReplayReport>,
 ): Promise<void> {
   if (report.outcome !== "processed" || !report.checks.some(({ code }) => code === "compensation"))
     return;
   const result = await client.findRepairResult(commandId, "letter");
-  if (result?.status === "failed")
+  if (result?.isLeftOpen)
     throw new CommandFailedError(result.detail ?? "the replay did not succeed");
 }
 

@@ -209,6 +209,18 @@ it("reports a cancellation that waits for a paused step as recorded", async () =
   expect(document.body.textContent).not.toContain("Did not succeed");
 });
 
+it("asks for a check, and promises no safe retry, if an undo leaves its dead letter open", async () => {
+  const leftOpen = () => answer(false, { status: "failed", isLeftOpen: true, detail: "check it" });
+  renderPanel(["resolve", "replay"], {
+    "deadLetters.replay": leftOpen,
+    "deadLetters.command": leftOpen,
+  });
+  await confirm("Yes, undo it", "Undo the step");
+  const title = await screen.findByText("Needs a check: undoing pay[1].");
+  expect(title.parentElement?.textContent).toContain("Check it.");
+  expect(document.body.textContent).not.toMatch(/Did not succeed|Succeeded|same key/);
+});
+
 it("offers a viewer no repair", async () => {
   renderPanel(["view"]);
   await screen.findByText("The role tester may not repair sagas.");

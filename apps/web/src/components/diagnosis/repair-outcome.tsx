@@ -10,7 +10,7 @@ import type { Repair } from "./use-repair.ts";
 
 /** How the last repair ended. A later step's failure is never reported as that of the repaired step. */
 export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Repair }) {
-  const { status, error, paths = [] } = run.answer?.repair ?? {};
+  const { status, error, isLeftOpen, paths = [] } = run.answer?.repair ?? {};
   const next = paths[0]?.at(-1);
   if (intent && next?.step && !paths.flat().some(isSameStep(intent.place))) {
     const step = stepName(next);
@@ -30,6 +30,7 @@ export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Re
         action={isLookupOutcome(run.answer?.report?.outcome ?? "") ? undefined : intent?.action}
       />
       {status === "failed" &&
+        !isLeftOpen &&
         (intent?.kind === "undo" || intent?.kind === "retry-undo") &&
         hasCalled && (
           <p className="text-12 text-ink-2">

@@ -15,6 +15,8 @@ export interface RepairResult {
   readonly detail?: string | undefined;
   /** Set for a cancellation that is recorded, but compensates nothing until an operator settles the step that has stopped. */
   readonly isDeferred?: true | undefined;
+  /** Set if a replayed compensation succeeded, but left its dead letter open because the step may have taken effect after it. */
+  readonly isLeftOpen?: true | undefined;
   /** If the work that followed the command failed: the path to each problem, starting with that of `error`. */
   readonly paths?: readonly (readonly PathLevel[])[] | undefined;
 }

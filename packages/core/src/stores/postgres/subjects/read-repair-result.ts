@@ -68,7 +68,8 @@ export async function readRepairResult(
   if ("delivery" in report && report.delivery !== undefined) return undefined;
   if (report.outcome === "pending") return undefined;
   if (report.outcome === "requested") return judgeReply(await readLetter(sql, command));
-  if (await hasLeftLetterOpen(sql, command)) return { status: "failed", detail: LEFT_OPEN };
+  if (await hasLeftLetterOpen(sql, command))
+    return { status: "failed", detail: LEFT_OPEN, isLeftOpen: true };
   if (kind === "restart" || kind === "retry") {
     const [{ outcome } = { outcome: "lost" }] = (await JUDGES[kind]?.(sql, [id])) ?? [];
     if (outcome === undefined) return { status: "running" };
