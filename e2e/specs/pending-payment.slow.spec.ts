@@ -46,11 +46,14 @@ test("a pending payment says what it waits for, can be asked about, and ends aft
   await page.bringToFront();
   const { dialog, dryRun, outcome, reason } = instance.actions;
   await askNow.click();
-  await expect(outcome).toContainText("Would ask the provider");
+  // The command and its dry run are refused while a scheduled lookup is running.
+  await expect(async () => {
+    if (await outcome.getByText("already running or due").count()) await dryRun.click();
+    await expect(outcome).toContainText("Would ask the provider", { timeout: 5_000 });
+  }).toPass();
   await expect(dialog).not.toContainText("Retry now");
   await reason.fill("the customer says that she has paid");
   await capture("form");
-  // The command is refused while a scheduled lookup is running.
   await expect(async () => {
     await dryRun.click();
     await dialog
