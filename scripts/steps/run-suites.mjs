@@ -79,7 +79,7 @@ const SUITES = {
       ...ADAPTERS,
     ]),
 };
-/** `.ci/run` also names these, to run the slow tier in two stages. */
+/** `.ci/run` also names these, to run the slow tier in separate stages. */
 const DEFAULT_SUITES = ["unit", "int", "e2e"];
 const TIERS = ["quick", "slow", "soak"];
 
