@@ -118,7 +118,9 @@ export async function judgeCells(
     );
     const move = race.moves[race.first];
     const canWait = move.decision !== undefined || (isCommand(move) && !race.isInside);
-    return isMatched || !canWait ? orders : [...orders, { ...race, heldAt: 0 }];
+    if (isMatched || !canWait) return orders;
+    const waiting = { ...race, heldAt: 0 };
+    return [...orders, waiting, ...(move.decision ? [{ ...waiting, isSent: true }] : [])];
   };
   await playNew(
     cells.flatMap((cell) =>
@@ -165,12 +167,13 @@ function isCommand(move: Move): boolean {
   return move.kind === "job" || COMMANDS.some((one) => one === move);
 }
 
-function describePlay({ moves, first, heldAt, isInside, handsOver, servesBetween }: Play): string {
+function describePlay(play: Play): string {
+  const { moves, first, heldAt, isSent, isInside, handsOver, servesBetween } = play;
   const [one, other] = [moves[first].name, moves[1 - first]?.name];
   const served = servesBetween ? " and its calls" : "";
   if (heldAt === undefined) return `${first + 1}. ${one}${served}, then ${other}`;
   if (heldAt === 0)
-    return `${first + 1}. ${one} waits for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
+    return `${first + 1}. ${one} waits ${isSent ? "in the broker " : ""}for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
   const where = isInside ? "before COMMIT" : "at the port";
   return `write ${heldAt} of ${first + 1}. ${one} held ${where} for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
 }

@@ -24,6 +24,8 @@ export interface Play {
   /** Which write of that move is held while the other lands, counting from 1. With 0, the move is a command that
    * waits in its lane before it reads anything, or a reply that is in flight, so the order is still sequential. */
   readonly heldAt?: number;
+  /** With a reply in flight: whether it waits in the broker, and not in the service that has decided it. */
+  readonly isSent?: boolean;
   readonly isInside?: boolean;
   readonly handsOver?: boolean;
   readonly servesBetween?: boolean;
@@ -122,10 +124,11 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
   };
   const { decision } = play.moves[first];
   if (heldAt === 0 && decision !== undefined) {
-    await account.queued?.decide(decision);
+    await (play.isSent ? starts[first]?.() : account.queued?.decide(decision));
+    const deliver = play.isSent ? await stage.delayReplies() : undefined;
     await land(1 - first);
     if (servesBetween) await serveOnce();
-    await land(first);
+    await (deliver ? deliver().then(stage.run) : land(first));
     return { ids, writeCount: 0, hasCalls: false };
   }
   const writesBefore = gate.writeCount();

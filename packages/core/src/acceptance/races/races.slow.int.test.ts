@@ -33,6 +33,7 @@ const SAMPLE: readonly string[] = [
   "call with a follow-up / resolve no-effect / pending call found applied",
   "pending refund / retry / pending call found refused",
   "paused request in a child / resume / compensate at the parent",
+  "paused request in a child / resume at the parent / late refusal",
   "paused pivot / abandon pivot / late refusal",
   "retrying after the pivot / cancel / retry",
   "stopped after the pivot / resume / skip",

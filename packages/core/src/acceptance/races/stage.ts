@@ -1,5 +1,6 @@
 // Two workers and a bank, on which many families are brought into the same trouble.
 
+import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
@@ -53,6 +54,8 @@ export interface Stage {
   idle(): Promise<void>;
   /** Run all work that is due. It may be called while an earlier call is held. */
   run(): Promise<void>;
+  /** Keep back the replies that have been sent. @returns a function that delivers them */
+  delayReplies(): Promise<() => Promise<void>>;
   /** Give the other worker every shard. The first one finds out only when it next runs. */
   handOver(): Promise<void>;
   /** Leave no work behind for the next stage. */
@@ -151,6 +154,13 @@ export async function openStage(
         await owner?.worker.run();
         replies = remote.takeReplies();
       } while (replies.length > 0);
+    },
+    async delayReplies() {
+      await setImmediate();
+      const replies = remote.takeReplies();
+      return async () => {
+        if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
+      };
     },
     async handOver() {
       if (seats.length === 1) seats.push(await addWorker());
