@@ -7,17 +7,24 @@ import { runInProcess } from "../testing/run-in-process.ts";
 
 const PATIENT = { timeout: 30_000, interval: 20 };
 
-it("a replay succeeds only if it resolves its dead letter, and the next one undoes the latest result", async () => {
+/** Three attempts to reserve time out, and one of them then succeeds with `r-1`. */
+async function start() {
   const attempts: ((reservation: string) => void)[] = [];
-  const releases: { key: string; result: unknown; finish: () => void }[] = [];
+  const releases: {
+    key: string;
+    result: unknown;
+    finish: () => void;
+    fail: (error: Error) => void;
+  }[] = [];
   const order = sagaBuilder("order")
     .step("reserve", {
       timeoutMs: 2_000,
       compensateTimeoutMs: 300_000,
       retry: new RetryPolicy({ maxAttempts: 3, baseMs: 1 }),
+      compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
       invoke: () => new Promise<string>((resolve) => attempts.push(resolve)),
       compensate: ({ idempotencyKey: key, result }) =>
-        new Promise<void>((finish) => releases.push({ key, result, finish })),
+        new Promise<void>((finish, fail) => releases.push({ key, result, finish, fail })),
     })
     .machine();
   const database = await createTestDatabase();
@@ -70,6 +77,11 @@ it("a replay succeeds only if it resolves its dead letter, and the next one undo
   await expect.poll(letter, PATIENT).toBeDefined();
   expect(attempts).toHaveLength(3);
   await land("r-1");
+  return { database, sql, releases, letter, land, replay };
+}
+
+it("a replay succeeds only if it resolves its dead letter, and the next one undoes the latest result", async () => {
+  const { database, sql, releases, letter, land, replay } = await start();
   expect(await replay([], () => land("r-2"))).toMatchObject({
     code: 1,
     remarks: expect.stringContaining("left the dead letter open"),
@@ -93,4 +105,25 @@ it("a replay succeeds only if it resolves its dead letter, and the next one undo
     return command && readRepairResult(sql, command);
   });
   expect(await Promise.all(results)).toMatchObject([{ status: "failed" }, { status: "succeeded" }]);
+});
+
+it("a replay fails if it only repeats one whose response was lost before a further success", async () => {
+  const { releases, letter, land, replay } = await start();
+  const lost = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
+  expect(await replay([], async () => releases[0]?.fail(lost))).toMatchObject({ code: 1 });
+  await land("r-2");
+
+  expect(await replay([])).toMatchObject({
+    code: 1,
+    remarks: expect.stringContaining("left the dead letter open"),
+  });
+  expect(await letter()).toMatchObject({ isOpen: true });
+
+  expect(await replay(["--force"])).toMatchObject({ code: 0 });
+  expect(await letter()).toMatchObject({ isOpen: false });
+  expect(releases).toMatchObject([
+    { key: expect.stringContaining("/late/"), result: "r-1" },
+    { key: releases[0]?.key, result: "r-1" },
+    { key: expect.stringContaining("/late-2/"), result: "r-2" },
+  ]);
 });
