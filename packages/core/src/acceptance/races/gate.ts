@@ -20,7 +20,13 @@ export interface Hold {
   outlast(work: Promise<unknown>): Promise<unknown>;
   /** Let the write go on. Unless the hold has ended by then, the next write waits for `pace`. */
   release(pace: () => Promise<void>): Promise<void>;
-  end(): void;
+  /**
+   * Wait for the paced write. No round awaits the write with which a `forEach` starts its items, so that write and
+   * its `pace` could otherwise run on into the next hold.
+   *
+   * @returns whether there was such a write
+   */
+  end(): Promise<boolean>;
 }
 
 export interface Gate {
@@ -86,6 +92,7 @@ export function createGate(pool: pg.Pool, session: pg.Pool): Gate {
       const heldCount = writeCount + at;
       let held: Promise<string> | undefined;
       let open: Write | undefined;
+      let paced: Promise<unknown> | undefined;
       const reached = new Promise<void>((onReached) => {
         const keep = (name: string, begun: Promise<unknown>, finish: Write): Promise<unknown> => {
           held = begun.then(() => name);
@@ -119,12 +126,15 @@ export function createGate(pool: pg.Pool, session: pg.Pool): Gate {
         async release(pace) {
           pass = (_, write) => {
             pass = undefined;
-            return pace().then(write);
+            paced = pace().then(write);
+            return paced;
           };
           await open?.();
         },
-        end() {
+        async end() {
           [pass, passRead] = [undefined, undefined];
+          await Promise.allSettled([paced]);
+          return paced !== undefined;
         },
       };
     },

@@ -134,7 +134,7 @@ export async function judgeCells(
     const violations = races.flatMap((race) => {
       const { outcome, held } = resultOf(race);
       const title = `${cell.name}: ${describePlay(race)}`;
-      if (held === undefined) return `${title}: the hold was not reached`;
+      if (held === undefined) return `${title}: the hold was not reached${compare([], outcome)}`;
       const orders = referencesOf(cell, race);
       const differences = orders.map((order) => compare(resultOf(order).outcome, outcome));
       if (differences.includes("")) return [];

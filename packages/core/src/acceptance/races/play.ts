@@ -155,6 +155,6 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
   await hold?.release(stage.run);
   await Promise.all([landing, crossing ?? other()]);
   if (hold) await stage.run();
-  hold?.end();
+  if (await hold?.end()) await stage.run();
   return { ids, held, writeCount, hasCalls };
 }
