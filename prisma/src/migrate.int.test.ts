@@ -1,8 +1,9 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { MIGRATIONS_DIR, MigrationError, migrate, readMigrations } from "./migrate.ts";
 import { checkSchema } from "./schema/check-schema.ts";
 
@@ -33,6 +34,58 @@ describe("migrate", () => {
     const applied = await Promise.all(Array.from({ length: 5 }, () => migrate(database.url, dir)));
 
     expect(applied.flat()).toEqual(["1_boxes"]);
+  });
+
+  describe("while a reader holds the second of its two tables", () => {
+    const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'relation'`;
+    const RECORD_TIMEOUT = "CREATE TABLE used AS SELECT current_setting('lock_timeout') AS timeout";
+    const readTimeout = async () =>
+      (await database.pool.query("TABLE sagascope.used")).rows[0].timeout;
+
+    async function start(url = database.url) {
+      await writeMigration("2_lids", "CREATE TABLE lid (id int)");
+      await migrate(url, dir);
+      await writeMigration(
+        "3_sizes",
+        `ALTER TABLE box ADD size int; ALTER TABLE lid ADD size int; ${RECORD_TIMEOUT}`,
+      );
+      const reader = database.openPool(1);
+      reader.options.idleTimeoutMillis = 0;
+      await reader.query("BEGIN; SELECT FROM sagascope.lid");
+      const nowMs = performance.now();
+      const clock = vi.spyOn(performance, "now").mockReturnValue(nowMs);
+      onTestFinished(() => clock.mockRestore());
+      const onWait = vi.fn();
+      const migrated = migrate(url, dir, { onWait });
+      await vi.waitUntil(async () => (await database.pool.query(WAITING)).rowCount, 20_000);
+      return { reader, clock, onWait, migrated };
+    }
+
+    it("yields, so that the reader is not aborted as a deadlock", async () => {
+      const { reader, migrated } = await start();
+      // PostgreSQL checks each wait once, after a second. From then on, only the reader could be the victim.
+      await delay(1_200);
+      await reader.query("SELECT FROM sagascope.box; COMMIT");
+      expect(await migrated).toEqual(["3_sizes"]);
+    });
+
+    it("waits for the whole lock timeout after five seconds", async () => {
+      const { reader, clock, onWait, migrated } = await start();
+      clock.mockReturnValue(performance.now() + 5_001);
+      await vi.waitUntil(() => onWait.mock.calls.length, 20_000);
+      await reader.query("COMMIT");
+      await migrated;
+      expect(await readTimeout()).toBe("5s");
+    });
+
+    it("keeps a shorter lock timeout from the URL", async () => {
+      const url = new URL(database.url);
+      url.searchParams.set("lock_timeout", "150");
+      const { reader, migrated } = await start(url.href);
+      await reader.query("COMMIT");
+      await migrated;
+      expect(await readTimeout()).toBe("150ms");
+    });
   });
 
   it("rolls back a failing migration completely, and names it in the error", async () => {

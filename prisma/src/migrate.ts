@@ -29,6 +29,16 @@ export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrat
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
 const REFERENCES_MIGRATION = "20261231020000_result_references";
 const RETRY_MS = 1_000;
+/**
+ * A migration that holds one table and waits for another can deadlock with an application's statement, which PostgreSQL
+ * may then abort. With this timeout, a migration of up to four tables gives up before that statement's deadlock check.
+ */
+const YIELD_TO_TRAFFIC = `
+  SELECT set_config('lock_timeout', min(ceil(setting::int / CASE name WHEN 'deadlock_timeout' THEN 5.0 ELSE 1 END))::text, true)
+  FROM pg_settings WHERE name IN ('deadlock_timeout', 'lock_timeout') AND setting <> '0'`;
+/** A migration stops yielding after this time, because only a wait beyond `deadlock_timeout` interrupts an autovacuum. */
+const YIELD_MS = 5_000;
+const YIELD_RETRY_MS = 100;
 const DEFAULT_WAIT_MS = 600_000;
 /**
  * This statement needs the CREATE privilege on the database even if the schema exists, so it is run only if the schema
@@ -197,20 +207,28 @@ async function underLock<Result>(
   change: () => Promise<Result>,
 ): Promise<Result> {
   const deadlineMs = performance.now() + waitMs;
+  const yieldUntilMs = Math.min(deadlineMs, performance.now() + YIELD_MS);
   for (;;) {
+    const isYielding = performance.now() < yieldUntilMs;
     try {
       await client.query("BEGIN");
       await client.query("SELECT pg_advisory_xact_lock($1)", [PRISMA_LOCK_KEY]);
+      if (isYielding) await client.query(YIELD_TO_TRAFFIC);
       const result = await change();
       await client.query("COMMIT");
       return result;
     } catch (error) {
       await client.query("ROLLBACK").catch(() => undefined);
       if (error instanceof MigrationError || error instanceof OlderWorkersError) throw error;
-      if (!LOCKED_SQLSTATES.has(sqlStateOf(error) ?? "") || performance.now() >= deadlineMs) {
+      const isLast = !isYielding && performance.now() >= deadlineMs;
+      if (!LOCKED_SQLSTATES.has(sqlStateOf(error) ?? "") || isLast) {
         const problem = error instanceof Error ? error.message : String(error);
         throw new MigrationError(name, `could not be applied: ${problem}`, { cause: error });
       }
+    }
+    if (performance.now() < yieldUntilMs) {
+      await delay(YIELD_RETRY_MS);
+      continue;
     }
     onWait?.(
       `migration '${name}' is waiting for another migration (advisory lock ${PRISMA_LOCK_KEY}) or for a table lock; see pg_locks`,
