@@ -1,5 +1,4 @@
-import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
-import { ReleaseTooOldError } from "../kernel/release-too-old.ts";
+import { StoreClosedError } from "../kernel/errors.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { HandOver } from "../ports/hand-over.ts";
 import {
@@ -9,6 +8,7 @@ import {
   type Settling,
 } from "./client-store.ts";
 import { followCommits } from "./local-worker.ts";
+import { isOutage } from "./waits.ts";
 
 /**
  * The fallback polling interval. Polling is needed because notifications can be lost, and do not pass through a
@@ -68,9 +68,7 @@ export function notifiedSettling(
       };
       await Promise.all(batch.map(judge));
     } catch (error) {
-      const isOutage =
-        error instanceof StoreUnavailableError && !(error instanceof ReleaseTooOldError);
-      for (const waiter of isOutage ? last : batch) waiter.end({ error });
+      for (const waiter of isOutage(error) ? last : batch) waiter.end({ error });
     }
   };
 

@@ -22,7 +22,7 @@ import {
   startInputJson,
 } from "./requests.ts";
 import { requireStep } from "./step-outcome.ts";
-import { readTimeout, throwFailure, waitForStep } from "./waits.ts";
+import { readTimeout, retryingLedgers, throwFailure, waitForStep } from "./waits.ts";
 
 /** The `source` of events that clients send, which scopes their idempotency ids. */
 const CLIENT_SOURCE = "sagascope/client";
@@ -113,8 +113,9 @@ export function createStoreClient(
     ) {
       requireTimeout(timeoutMs);
       const key = await keyOf(machine, subject);
+      const ledgers = retryingLedgers(store, timeoutMs, signal);
       const reading = await settling.wait(key, timeoutMs, signal);
-      await throwFailure(store, key, reading);
+      await throwFailure(ledgers, key, reading);
       if (reading.instance?.status === "done") return stateOf(reading.instance).output as never;
       throw await readTimeout(store, key, reading);
     },

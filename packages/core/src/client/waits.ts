@@ -1,5 +1,8 @@
 // The reads with which `result` and `step` end their waits.
 
+import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { ReleaseTooOldError } from "../kernel/release-too-old.ts";
+import { sleep } from "../kernel/wait.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { StepOutcome } from "./client.ts";
 import type { ClientStore, InstanceReading, Settling } from "./client-store.ts";
@@ -13,9 +16,42 @@ import {
   pendingCallsOf,
 } from "./step-outcome.ts";
 
+const OUTAGE_RETRY_MS = 1_000;
+
+type LedgerReader = Pick<ClientStore, "readLedger">;
+
+/** Whether a wait continues after this error. */
+export function isOutage(error: unknown): boolean {
+  const isFinal = error instanceof ReleaseTooOldError || error instanceof StoreClosedError;
+  return error instanceof StoreUnavailableError && !isFinal;
+}
+
+/** Reads ledgers through outages, for a wait that begins now. */
+export function retryingLedgers(
+  store: LedgerReader,
+  timeoutMs: number,
+  signal: AbortSignal | undefined,
+): LedgerReader {
+  const deadlineMs = performance.now() + timeoutMs;
+  return {
+    async readLedger(key) {
+      for (;;) {
+        try {
+          return await store.readLedger(key);
+        } catch (error) {
+          const leftMs = deadlineMs - performance.now();
+          if (!isOutage(error) || leftMs <= 0) throw error;
+          await sleep(Math.min(leftMs, OUTAGE_RETRY_MS), signal && { signal });
+          signal?.throwIfAborted();
+        }
+      }
+    },
+  };
+}
+
 /** @throws {NoResultError} if the instance has ended without a result, or is blocked */
 export async function throwFailure(
-  store: ClientStore,
+  store: LedgerReader,
   key: InstanceKey,
   reading: InstanceReading,
 ): Promise<void> {
@@ -74,14 +110,15 @@ export async function waitForStep(
   const isEnough = async (one: InstanceReading): Promise<boolean> =>
     outcomeInSnapshot(one, step) !== undefined ||
     (one.instance?.status === "active" && isPending(one.instance));
+  const ledgers = retryingLedgers(store, timeoutMs, signal);
   const reading = await settling.wait(key, timeoutMs, signal, isEnough);
   const ended = outcomeInSnapshot(reading, step);
   if (ended?.status === "failed") {
-    const { ledger = [] } = (await store.readLedger(key)) ?? {};
+    const { ledger = [] } = (await ledgers.readLedger(key)) ?? {};
     return { ...ended, mayHaveTakenEffect: mayHaveTakenEffect(ledger, step) };
   }
   if (ended !== undefined) return ended;
   if (pending !== undefined && reading.instance?.status === "active") return pending;
-  await throwFailure(store, key, reading);
+  await throwFailure(ledgers, key, reading);
   throw await readTimeout(store, key, reading);
 }
