@@ -21,7 +21,17 @@ describe("random families in memory", () => {
     ["a late success crosses a resolution without an answer", 1_798_815_843],
     ["a replay's refund lands after that of the restarted saga", 1_798_817_543],
     ["no answer is true of a child, so its dead letter is resolved without one", 1_798_817_565],
+    ["no answer is true of a child, so its compensation is skipped without one", 1_798_878_780],
+    ["a machine's resume completes its saga on a stored result", 1_798_877_522],
   ])("the books and the advice are right if %s", async (_, seed) => {
+    const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
+    expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);
+  });
+
+  it.each([
+    ["a replay that warned of it", 1_798_878_400],
+    ["a restart that has paused at the expired key", 1_798_877_168],
+  ])("reports a queued refund that outlasts %s, and the saga settles", async (_, seed) => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);
   });

@@ -29,6 +29,8 @@ export interface Action {
   readonly isStale?: boolean;
   /** For a replay: whether the step is in effect. The dry run asks for this if it was compensated before. */
   readonly isInEffect?: boolean;
+  /** The rows that `isInEffect` is about. */
+  readonly checked?: readonly LedgerEntry[];
   /** The saga that an answer is true of. The action is not taken if its dry run names another. */
   readonly about?: Order;
   /** The rows of that saga of which the action declares something. */
@@ -43,6 +45,8 @@ export interface Taken extends Action {
   readonly queued: readonly Request[];
   /** Whether its dry run warned that a command may still be delivered. */
   readonly wasWarned: boolean;
+  /** Whether its dry run warned of an earlier compensation. */
+  readonly wasAskedForEffect: boolean;
   /** Whether its dry run said that a failed child runs again. */
   restartsChild: boolean;
   /** How many requests the providers had received from its family. */
@@ -86,6 +90,7 @@ function plainActions(member: Report, isFinal: boolean): readonly Action[] {
         name: "replay",
         order,
         command: { kind: "replay", target: { letterId } },
+        checked: rowsOfLetter(member, letterId),
         isInEffect:
           isFinal &&
           effectsOf(member, rowsOfLetter(member, letterId)).some(({ isUndone }) => !isUndone),

@@ -47,11 +47,14 @@ export function followAll(
   causes: readonly DiagnosedCause[],
   { providers }: World,
 ): readonly Action[] {
-  return causes.flatMap(({ problem, actions }) => {
+  return causes.flatMap(({ at, problem, actions }) => {
     const isPastPivot = problem.kind === "stopped" && problem.pivot === "after";
+    // A cancellation waits for the result of a kept key that has expired, even if a late refund has undone it.
+    const awaitsResult =
+      problem.kind === "stopped" && at.cancellation !== undefined && actions.length === 1;
     return actions
       .filter(({ isKeyExpired }) => !isKeyExpired || hadNoEffect(root, problem, providers))
-      .flatMap((advice) => follow(root, advice, isPastPivot));
+      .flatMap((advice) => follow(root, advice, { isPastPivot, awaitsResult }));
   });
 }
 
@@ -90,7 +93,11 @@ export function withResult(
   return { ...request, action: { ...request.action, ...result } };
 }
 
-function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): readonly Action[] {
+function follow(
+  root: Report,
+  advice: SuggestedAction,
+  { isPastPivot, awaitsResult }: Readonly<Record<"isPastPivot" | "awaitsResult", boolean>>,
+): readonly Action[] {
   const { request, answers, onlyIf } = advice;
   const member = membersOf(root).find((one) =>
     request.kind === "instance"
@@ -118,21 +125,22 @@ function follow(root: Report, advice: SuggestedAction, isPastPivot: boolean): re
           isIrreversible &&
           (state === "applied" || declared === "applied" || answer === "kept")),
     );
+  const tookEffect = (awaitsResult ? effectsOf(member, rows) : standing).length > 0;
   if (
     onlyIf === "took-effect" &&
-    (standing.length === 0 || (advice.kind === "skip" && !isWhole && !isByHand))
+    (!tookEffect || (advice.kind === "skip" && !isWhole && !isByHand))
   )
     return [];
   const isChildSkip = advice.kind === "skip" && !isWhole && !answers;
   const name = isChildSkip ? "skip child" : `advised ${advice.kind}`;
-  const action = { name, order: member.order, isInEffect: standing.length > 0 };
+  const action = { name, order: member.order, checked: rows, isInEffect: standing.length > 0 };
   if (answers === undefined) {
     const command = withResult(advice, rows[0]?.key ?? null);
     return [{ ...action, command, ...(onlyIf === "no-effect" && { rows }) }];
   }
   const truths = trueAnswers(member, rows);
   // No answer fits a child with both an irreversible effect and a skipped refund that succeeded unseen.
-  if (truths.length === 0 && request.kind === "resolve" && childrenOf(member, rows).length > 0)
+  if (truths.length === 0 && advice.kind !== "pass-over" && childrenOf(member, rows).length > 0)
     return [{ ...action, command: request }];
   // The saga wants the effect gone, so the operator keeps it only if it cannot be undone.
   return truths

@@ -12,7 +12,7 @@ import type { Report } from "../world.ts";
 import type { Taken } from "./actions.ts";
 import type { FamilyRule } from "./desk.ts";
 import { entriesOf, membersOf, placesOf, standingPlacesOf } from "./findings.ts";
-import { outlastedAnswer, outlastedRestart } from "./queue-rules.ts";
+import { outlastedAnswer, outlastedReplay, outlastedRestart } from "./queue-rules.ts";
 
 /** These hold whenever the workers and the providers are at rest, whatever an operator has done. */
 export const SAFETY: readonly FamilyRule[] = [
@@ -62,7 +62,9 @@ function* noEffectIsDoubled(root: Report, taken: readonly Taken[]): Iterable<str
 
 function* noEffectIsUndoneTwice(root: Report, taken: readonly Taken[]): Iterable<string> {
   for (const { id, undoneBy } of entriesOf(root))
-    if (undoneBy.filter((by) => !outlastedAnswer(taken, by)).length > 1)
+    if (
+      undoneBy.filter((by) => !outlastedAnswer(taken, by) && !outlastedReplay(taken, by)).length > 1
+    )
       yield `${id} was undone ${undoneBy.length} times (${undoneBy.map(describeUndo).join(", then ")})`;
 }
 
@@ -211,6 +213,8 @@ function* noDuplicateRemains(root: Report, taken: readonly Taken[]): Iterable<st
 
 /** Require a machine's advised resume to reach a provider, if its dry run said that it restarts the failed saga. */
 export function* resumeRestartsChild(root: Report, taken: readonly Taken[]): Iterable<string> {
+  // A saga can also complete on the stored results of late successes.
+  if (root.children.every(({ result }) => result === "completed")) return;
   const total = membersOf(root).flatMap(({ requests }) => requests).length;
   for (const { name, order, restartsChild, requestCount } of taken)
     if (name === "advised resume" && order.saga.isXState && restartsChild && requestCount === total)

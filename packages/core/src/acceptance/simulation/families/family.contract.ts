@@ -37,17 +37,20 @@ export function familyContract(
   const chosen = env.SAGASCOPE_TEST_FAMILY_SEEDS?.split("-").map(Number);
   const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(sample?.seed ?? 1, Date.now()));
   const [first = start, last = first] = chosen ?? [start, start + scenarios - 1];
+  // Fresh seeds can miss a required situation by chance, so the soak draws further scenarios until it occurs.
+  const lastExtra = chosen ? last : last + sized(0, 2 * scenarios);
   const check =
     (required: readonly string[], simulate: (seed: number) => Promise<FamilyRun>) => async () => {
       const occurred = new Set<string>();
       const violations: string[] = [];
-      for (let seed = first; seed <= last; seed += 1) {
+      const listMissing = () => required.filter((situation) => !occurred.has(situation));
+      for (let seed = first; seed <= (listMissing().length > 0 ? lastExtra : last); seed += 1) {
         const run = await simulate(seed);
         violations.push(...run.violations.map((violation) => `seed ${seed}: ${violation}`));
         for (const situation of listSituations(run)) occurred.add(situation);
       }
       expect(violations).toEqual([]);
-      expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
+      expect(listMissing()).toEqual([]);
     };
   const isLarge = (last - first + 1) * families >= 30;
   const rare = (last - first + 1) * families >= RARE_FAMILIES_MIN ? RARE : [];

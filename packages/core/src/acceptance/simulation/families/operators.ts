@@ -66,6 +66,7 @@ export async function playTurn(
         ...action,
         queued: world.providers.queued(),
         wasWarned: report.checks.some(({ code }) => code === "open_request"),
+        wasAskedForEffect: asksForEffect(report.checks),
         restartsChild: restartsChild(report),
         requestCount: world.providers.requests.filter(({ order }) => rootOf(order) === root).length,
       };
@@ -150,7 +151,10 @@ function isTruthful(
   // An answer that is passed on to a descendant may be for another of its steps than the one that was checked.
   const named = cause && checks.find(({ code }) => code === "original_call")?.detail;
   if (named && rows?.every(({ key }) => !named.includes(`'${key}'`))) return false;
-  // Only the provider knows whether a late success came before or after the compensation, so the dry run asks.
-  const asksForEffect = checks.some(({ code }) => code === "earlier_compensation");
-  return (about?.subject ?? subject) === subject && (isInEffect || !asksForEffect);
+  return (about?.subject ?? subject) === subject && (isInEffect || !asksForEffect(checks));
+}
+
+/** Only the provider knows whether a late success came before or after the compensation, so the dry run asks. */
+function asksForEffect(checks: DryRun["checks"]): boolean {
+  return checks.some(({ code }) => code === "earlier_compensation");
 }

@@ -27,7 +27,18 @@ export function outlastedAnswer(taken: readonly Taken[], request: Request | "han
   return findOverruled(taken, request) >= 0;
 }
 
-/** Whether it also stayed there while an operator ran a saga again. Resuming a parent restarts its failed child. */
+/** Whether a compensating call stayed in its queue while an operator, warned of it, found the step in effect and replayed. */
+export function outlastedReplay(taken: readonly Taken[], request: Request | "hand"): boolean {
+  if (request === "hand" || request.step.isRequest) return false;
+  return taken.some(
+    ({ queued, wasAskedForEffect, checked = [] }) =>
+      wasAskedForEffect &&
+      queued.includes(request) &&
+      checked.some(({ key }) => key === request.stepKey),
+  );
+}
+
+/** Whether a request that outlasted an answer also stayed in its queue while an operator ran a saga again. Resuming a parent restarts its failed child. */
 export function outlastedRestart(
   taken: readonly Taken[],
   request: Request | "hand" | undefined,
