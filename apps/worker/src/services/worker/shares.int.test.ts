@@ -249,6 +249,18 @@ describe("two shares", () => {
   });
 });
 
+it("a list names its entry that has not been migrated", async () => {
+  const database = await createTestDatabase({ migrated: false });
+  onTestFinished(() => database.drop());
+  const client = createClient({
+    databases: [new URL("/missing", database.url).href, database.url],
+  });
+  onTestFinished(() => client.close());
+  await expect(client.start("order", subjectsOf(2, "o")[0] ?? "", {})).rejects.toThrow(
+    "databases[1] must hold share 2/2, but holds no share",
+  );
+});
+
 it("a database takes a share only if it owns all of its instances, and no worker runs without one", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());

@@ -104,6 +104,7 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
       .catch((error: unknown) => {
         // During a rolling upgrade, a client may run before the migration that adds shares.
         if (sqlStateOf(error) !== UNDEFINED_TABLE) throw error;
+        if (listed !== undefined) throw wrongShareError(listed, undefined, error);
         return sql.query<Row>("find machine", FIND_MACHINE, [machineId]);
       });
     if (row === undefined) throw new UnknownMachineError(machineId);
