@@ -11,6 +11,7 @@ import { type Finding, finding } from "../findings.ts";
 import { remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
 import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
+import { listUndoneLate, undoneLateFindings } from "../ledger/undone-late.ts";
 import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { endingFindings } from "./family.ts";
 import type { CompensateAction } from "./instance-action.ts";
@@ -62,9 +63,14 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
     const advice = pivot ? `; ${ABANDON_ADVICE}` : "";
     return [finding("Saga", "refusal", `the saga is already ${state}${advice}`)];
   }
-  const ledger = situation.read?.ledger ?? [];
+  const undoneLate = listUndoneLate(situation.read);
+  // The saga does not know of a late compensation, so it treats that step as applied.
+  const ledger = (situation.read?.ledger ?? []).map(
+    (entry): LedgerEntry => (undoneLate.includes(entry) ? { ...entry, state: "applied" } : entry),
+  );
   return [
     ...(pivot ? pivotFindings(saga, pivot.name, ledger) : sagaFindings(saga, ledger, situation)),
+    ...undoneLateFindings(undoneLate),
     ...endingFindings(situation.family),
   ];
 }

@@ -1,0 +1,58 @@
+import { describe, expect, it } from "vitest";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { simulatedClock } from "../testing/kit/simulated-clock.ts";
+import { createBank } from "./family-shop.ts";
+import { HOUR_MS } from "./forward-shop.ts";
+import { startIncident } from "./incident-shop.ts";
+
+const DAY_MS = 24 * HOUR_MS;
+const WARNING = expect.stringContaining("step 'charge' is already compensated");
+const target = { machineId: "order", subject: "o-1" };
+
+/** The charge loses its answer and its refund takes a day. An operator keeps the charge, and restarts the order. */
+async function restartOnKeptCharge(keyLifetimeMs: number) {
+  const bank = createBank({ charge: "lost" });
+  const { invoke, compensate } = bank.step("charge");
+  const clock = simulatedClock();
+  const order = sagaBuilder("order")
+    .step("charge", {
+      invoke,
+      keyLifetimeMs,
+      compensateOnFailure: true,
+      compensateTimeoutMs: 1_000,
+      compensate: (call) => clock.sleep(DAY_MS).then(() => compensate(call)),
+    })
+    .waitFor("approval", { event: "APPROVED" })
+    .machine();
+  const shop = await startIncident(bank, [order], undefined, clock);
+  bank.faults.clear();
+  await shop.run("skip", { answer: "kept" });
+  await shop.run("restart");
+  const dryRun = (kind: "compensate" | "skip") =>
+    shop.run({ kind, request: { kind: "instance", target, action: { kind } } }, { dryRun: true });
+  return { ...shop, bank, dryRun };
+}
+
+describe("if a refund lands after a restart has relied on its charge, the dry run warns before", () => {
+  it.each([
+    ["cancelling the order", "compensate", 7 * DAY_MS],
+    ["cancelling an order that is paused at the expired key", "compensate", HOUR_MS],
+    ["supplying the result for the expired key", "skip", HOUR_MS],
+  ] as const)("%s", async (_, kind, keyLifetimeMs) => {
+    const { bank, dryRun, engine, ledger, run } = await restartOnKeptCharge(keyLifetimeMs);
+    expect((await dryRun(kind)).warnings).not.toContainEqual(WARNING);
+
+    await engine.advance(DAY_MS);
+    expect(bank.books()).toEqual([]);
+    const report = await dryRun(kind);
+    expect(report).toMatchObject({ refusals: [], warnings: expect.arrayContaining([WARNING]) });
+    expect(report.checks.map(({ detail }) => detail).join()).not.toMatch(
+      /no step needs compensation|is not compensated/,
+    );
+
+    const letterId = (await ledger())[0]?.deadLetterId ?? "";
+    await run({ kind: "resolve", request: { kind: "resolve", target: { letterId } } });
+    expect((await ledger())[0]?.state).toBe("undone");
+    expect((await dryRun(kind)).warnings).toContainEqual(WARNING);
+  });
+});
