@@ -1,3 +1,4 @@
+import { provesSuccess } from "../dead-letters/error-fields.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { Found } from "./key-notes.ts";
 import { type AnswerRecords, type KeyStatement, keyStatementsOf } from "./key-statements.ts";
@@ -5,6 +6,8 @@ import type { KeyCall, SagaRecords } from "./records.ts";
 
 /** What is known of an idempotency key that has been sent. */
 export interface KeyHistory extends KeyOutcome {
+  /** Unlike in a {@link KeyOutcome}, this includes a success whose result was lost; see {@link hasLostResult}. */
+  readonly hasSucceeded: boolean;
   readonly statements: readonly KeyStatement[];
   readonly firstSentAtMs: number;
   readonly ageMs: number;
@@ -54,7 +57,8 @@ export function keyHistoryOf(
   const { startedAtMs: firstSentAtMs = 0, ageMs = 0 } = sent[0];
   const statements = keyStatementsOf(sent, answers);
   const outcome = keyOutcomeOf(sent, statements);
-  const { hasSucceeded, isRefused } = outcome;
+  const { isRefused } = outcome;
+  const hasSucceeded = outcome.hasSucceeded || (!isRefused && hasLostResult(sent));
   const attempts = statements.filter((one) => one.kind === "attempt");
   const check = hasSucceeded ? undefined : statements.findLast((one) => one.kind === "checked");
   const result = statements
@@ -66,12 +70,14 @@ export function keyHistoryOf(
     isKept || accepted >= 0 || attempts.some((one) => one.outcome === "unconfirmed");
   return {
     ...outcome,
+    hasSucceeded,
     statements,
     firstSentAtMs,
     ageMs,
     lifeMs: check === undefined ? ageMs : Math.min(ageMs, firstSentAtMs + ageMs - check.atMs),
     mayHaveTakenEffect: hasSucceeded || (isInDoubt && !isRefused),
-    isAccepted: accepted > statements.findLastIndex(deniesEffect) && !hasSucceeded && !isRefused,
+    isAccepted:
+      accepted > statements.findLastIndex(deniesEffect) && !outcome.hasSucceeded && !isRefused,
     hasResult: result !== undefined,
     output: result?.output,
     hasReference: attempts.every((one) => one.hasLookup || one.outcome === "declined"),
@@ -81,6 +87,11 @@ export function keyHistoryOf(
       (one) => one.kind === "attempt" || one.kind === "withheld" || one.kind === "checked",
     )?.kind,
   };
+}
+
+/** Whether a service returned a result that could not be stored, or on which the next transition failed. */
+export function hasLostResult(calls: readonly KeyCall[]): boolean {
+  return calls.some(({ child, errors }) => child === undefined && errors.some(provesSuccess));
 }
 
 function deniesEffect(statement: KeyStatement): boolean {

@@ -91,9 +91,8 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
   const expired = `the idempotency key of '${name}' has expired, and may have taken effect`;
   if (by === "call" && (needsAnswer(history, policy) || !asks))
     return finding("Old key", "refusal", `${expired}: ${adviceOf(history)}`);
-  const unless = asks
-    ? ", before its lookup was declared or on code without it: unless the lookup finds the call, "
-    : ": ";
+  const when = history.hasReference ? "" : ", before its lookup was declared or on code without it";
+  const unless = asks ? `${when}: unless the lookup finds the call, ` : ": ";
   const end =
     by === "retry"
       ? "it stops with an unknown outcome"

@@ -1,7 +1,7 @@
 import { groupBy } from "../../kernel/group-by.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
-import { keyOutcomeOf } from "../../ports/key-history.ts";
+import { hasLostResult, keyOutcomeOf } from "../../ports/key-history.ts";
 import { isAnswered } from "../../ports/key-statements.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
 import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
@@ -82,7 +82,8 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
       isReused: reuse !== undefined,
       blocker: dead && lettersByCall.get(dead.id)?.[0],
       isAnswered: calls.filter(isSince).some(isAnswered),
-      isConfirmed: step.outcome === "succeeded",
+      isConfirmed:
+        step.outcome === "succeeded" || (step.outcome !== "refused" && hasLostResult(calls)),
       isOwnedByRun:
         isPassed ||
         (calls.at(-1)?.status === "done" && !calls.at(-1)?.answer) ||

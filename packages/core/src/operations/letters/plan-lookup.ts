@@ -2,7 +2,7 @@ import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { type MachineRuntime, versionOf } from "../../planner/machines/machine-runtime.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { lookupCallOf } from "../../planner/saga/lookup-call.ts";
-import { findKeyHistory } from "../../ports/key-history.ts";
+import { keyOutcomeOf } from "../../ports/key-history.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, EffectRecord, LetterRecord, PastCall } from "../../ports/records.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
@@ -37,11 +37,13 @@ export function findAskable(read: SagaLedger, letterId: string): Askable | strin
   const entry = isPaused
     ? paused && ledger.find(({ key }) => key === paused.idempotencyKey)
     : letterEntryOf(read, letterId)?.entry;
-  const call = records.calls.findLast(({ idempotencyKey }) => idempotencyKey === entry?.key);
+  const calls = records.calls.filter(({ idempotencyKey }) => idempotencyKey === entry?.key);
+  const call = calls.at(-1);
   if (entry === undefined || call === undefined) return NOT_ASKABLE;
   if (call.child !== undefined)
     return `step '${entry.step}' runs a child saga: look up the dead letters of that saga`;
-  if (findKeyHistory(records, entry.key)?.hasSucceeded || letter.errorName === LATE_COMPENSATION)
+  // A success whose result was lost does not count, because the lookup can recover that result.
+  if (keyOutcomeOf(calls).hasSucceeded || letter.errorName === LATE_COMPENSATION)
     return `its service has already reported what became of step '${entry.step}': diagnose the saga to see what is left to do`;
   if (!isPaused && entry.isPending)
     return `a call of step '${entry.step}' has not ended: wait for it`;
