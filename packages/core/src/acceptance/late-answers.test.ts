@@ -11,10 +11,12 @@ const DAY_MS = 24 * HOUR_MS;
 async function withLateRefund(kind: "request" | "call" | "item") {
   const bank = createBank({ ship: "refused" });
   const { invoke, compensate } = bank.step("charge");
+  const refunds: string[] = [];
   const slow = {
     invoke,
     compensateTimeoutMs: 1_000,
     async compensate(call: Parameters<typeof compensate>[0]): Promise<void> {
+      refunds.push(call.idempotencyKey);
       await shop.engine.clock.sleep(DAY_MS);
       await compensate(call);
     },
@@ -36,8 +38,23 @@ async function withLateRefund(kind: "request" | "call" | "item") {
   expect(await shop.summary()).toMatchObject({ state: "compensationFailed" });
   bank.faults.clear();
   const refund = () => (kind === "request" ? shop.work() : shop.engine.advance(DAY_MS));
-  return { bank, approve, refund, ...shop };
+  return { bank, approve, refund, refunds, ...shop };
 }
+
+it.each(["call", "item"] as const)(
+  "a restarted order that fails does not repeat the late refund of a %s",
+  async (kind) => {
+    const { bank, approve, refund, refunds, run, summary } = await withLateRefund(kind);
+    await run("skip", { answer: "kept" });
+    await run("restart");
+    await refund();
+    bank.faults.set("ship", "refused");
+    await approve();
+    expect(new Set(refunds).size).toBe(1);
+    expect(bank.books()).toEqual([]);
+    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
+  },
+);
 
 describe.each(["request", "call", "item"] as const)("the late refund of a %s", (kind) => {
   it("overrides the answer kept, so that a restart charges again", async () => {

@@ -183,6 +183,7 @@ function itemWrite(
       ...lookupMarkOf(runtime, ref),
       ...((isRepeated || reusedKey) && { repeatsKey: true }),
       stepIdempotencyKey,
+      ...(call.followsRestart && { followsRestart: true }),
       distrustsErrors: call.distrustsErrors,
       pausesOnBugs: call.pausesOnBugs,
       traceparent: call.traceparent,

@@ -35,6 +35,7 @@ import {
 } from "./errors.ts";
 import { startFollowUp } from "./follow-up.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
+import { isUndoneAlready } from "./is-undone-already.ts";
 import { withStoppedGroup } from "./item-calls.ts";
 import { isRetriedByChart, nextAttemptInMs, withError } from "./next-attempt.ts";
 import { parkCall } from "./pending-calls.ts";
@@ -90,7 +91,11 @@ export async function runCall(
   const history = needsHistory(ready, keys)
     ? await loadKeyHistory(deps, ready, keys, controller)
     : undefined;
+  const isUndone =
+    ready.call.followsRestart &&
+    (await whenAvailable(controller.signal, () => isUndoneAlready(deps, ready)));
   if (controller.reason !== undefined) return;
+  if (isUndone) return deps.onResult(ready, { kind: "answered", output: null });
   const firstSentAtMs =
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };

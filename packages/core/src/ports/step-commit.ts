@@ -262,6 +262,8 @@ export interface EffectCall {
   readonly restartsChild?: true;
   /** Set if an earlier call had this idempotency key, and this call is not merely the next attempt of a step. */
   readonly repeatsKey?: true;
+  /** Set for a compensation of a restarted saga, whose step an earlier run's compensation may have undone late. */
+  readonly followsRestart?: true;
   /** Set if the code that planned the call has a lookup, and so sends the reference that the lookup searches for. */
   readonly hasLookup?: true;
   /**

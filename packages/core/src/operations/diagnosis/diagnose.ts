@@ -53,7 +53,11 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
     }));
   const instances = own.map(({ instance, found, below }) => ({
     ...omit(instance, UNSHOWN),
-    diagnosis: toDiagnosis(facts, [...found, ...below], effectsOf(facts, [instance])),
+    diagnosis: toDiagnosis(
+      facts,
+      [...found, ...lateHarmOf(inquiry, instance), ...below],
+      effectsOf(facts, [instance]),
+    ),
   }));
   const causes = own.flatMap(({ found }) => found);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
@@ -179,6 +183,19 @@ function asides(
     .filter((letter) => !isInRepair(letter))
     .slice(0, 1)
     .map((letter) => aside(facts, letter));
+}
+
+/** The late answers that have undone or doubled a step of a running saga, which does not stop for them. */
+function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
+  if (instance.status !== "active") return [];
+  return leftOpen(facts, situationOf(facts, instance), instance)
+    .filter(({ status, links }) => status === "blocked" && links.length === 0)
+    .filter(
+      ({ problem }) =>
+        problem.kind === "unknown-outcome" &&
+        (problem.compensation === "confirmed" || problem.isDuplicate),
+    )
+    .map((cause) => ({ ...cause, isAside: true }));
 }
 
 /** Every open dead letter of an instance's descendants that is not being repaired. */

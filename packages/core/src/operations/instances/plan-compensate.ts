@@ -2,6 +2,7 @@ import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { isCancelling, whyTooLate } from "../../instances/cancel-saga.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { takesEvent } from "../../planner/machines/machine-runtime.ts";
+import { isCompensationWithheld } from "../../planner/saga/withheld-compensation.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
@@ -38,7 +39,7 @@ export function planCompensate(situation: ActionContext<CompensateAction>): Inst
 }
 
 function cancelFindings(situation: ActionContext): readonly Finding[] {
-  const { lookup, instance } = situation;
+  const { lookup, instance, read } = situation;
   if (lookup.kind === "missing" || instance.status !== "active") return [];
   const { runtime } = lookup;
   const { saga } = runtime;
@@ -63,14 +64,16 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
     const advice = pivot ? `; ${ABANDON_ADVICE}` : "";
     return [finding("Saga", "refusal", `the saga is already ${state}${advice}`)];
   }
-  const undoneLate = listUndoneLate(situation.read);
-  // The saga does not know of a late compensation, so it treats that step as applied.
-  const ledger = (situation.read?.ledger ?? []).map(
-    (entry): LedgerEntry => (undoneLate.includes(entry) ? { ...entry, state: "applied" } : entry),
+  const undoneLate = listUndoneLate(read);
+  const ledger = (read?.ledger ?? []).map(
+    (entry): LedgerEntry =>
+      read && undoneLate.includes(entry)
+        ? { ...entry, state: isCompensationWithheld(entry, read.records) ? "undone" : "applied" }
+        : entry,
   );
   return [
     ...(pivot ? pivotFindings(saga, pivot.name, ledger) : sagaFindings(saga, ledger, situation)),
-    ...undoneLateFindings(undoneLate),
+    ...undoneLateFindings(read),
     ...endingFindings(situation.family),
   ];
 }

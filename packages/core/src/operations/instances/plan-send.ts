@@ -7,6 +7,7 @@ import { answeredRequest } from "../../planner/saga/saga-requests.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { type Finding, finding } from "../findings.ts";
+import { undoneLateFindings } from "../ledger/undone-late.ts";
 import {
   type ActionContext,
   causeOf,
@@ -29,7 +30,10 @@ import type { SendAction } from "./instance-action.ts";
 export function planSend(situation: ActionContext<SendAction>): InstancePlan {
   const { action, lookup } = situation;
   const { event: type, payload } = action;
-  const findings = eventFindings(type, lookup.kind === "found" ? lookup.runtime : undefined);
+  const findings = [
+    ...eventFindings(type, lookup.kind === "found" ? lookup.runtime : undefined),
+    ...undoneLateFindings(situation.read),
+  ];
   return planEvent(situation, payload === undefined ? { type } : { type, payload }, findings);
 }
 

@@ -15,7 +15,7 @@ import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { type Finding, finding } from "../findings.ts";
-import { listUndoneLate, undoneLateFindings } from "../ledger/undone-late.ts";
+import { undoneLateFindings } from "../ledger/undone-late.ts";
 import {
   type ActionContext,
   causeOf,
@@ -322,7 +322,7 @@ function consequenceFindings(
   const detail = `this declares that the pivot '${call.ref}' took effect: the saga then only goes forward, even if it was cancelled`;
   return [
     ...(isPivot ? [finding("Pivot", "warning", detail)] : []),
-    ...undoneLateFindings(listUndoneLate(read)),
+    ...undoneLateFindings(read),
     ...orphanFindings(family, [call], "warning"),
     ...(isStepSkipped ? [] : failedChildFindings(family, call)),
   ];

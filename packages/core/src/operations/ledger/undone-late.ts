@@ -1,6 +1,7 @@
 // A restart relies on a kept step, whose skipped compensation can still succeed afterwards.
 
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { isCompensationWithheld } from "../../planner/saga/withheld-compensation.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { SagaLedger } from "./saga-ledger.ts";
@@ -23,13 +24,14 @@ export function listUndoneLate(read: SagaLedger | undefined): readonly LedgerEnt
   );
 }
 
-/** A warning for each step of these entries from {@link listUndoneLate}. */
-export function undoneLateFindings(entries: readonly LedgerEntry[]): readonly Finding[] {
-  return [...new Set(entries.map(({ step }) => step))].map((step) =>
-    finding(
-      "Compensation",
-      "warning",
-      `step '${step}' is already compensated, but the saga counts it as in effect, and would compensate it again under a new key: first check that its service ignores a second compensation`,
-    ),
-  );
+/** A warning for each step of {@link listUndoneLate}. */
+export function undoneLateFindings(read: SagaLedger | undefined): readonly Finding[] {
+  const details = listUndoneLate(read).map((entry) => {
+    const consequence =
+      read && isCompensationWithheld(entry, read.records)
+        ? "if it goes on. While its dead letter is open, no second compensation is sent: resolve that only after the saga has ended, or once you have repeated the step by hand"
+        : "and would compensate it again under a new key: unless you have repeated the step by hand, first check that its service ignores a second compensation";
+    return `step '${entry.step}' is already compensated, but the saga counts it as in effect ${consequence}`;
+  });
+  return [...new Set(details)].map((detail) => finding("Compensation", "warning", detail));
 }

@@ -269,7 +269,12 @@ function newDoubt(name: string, step: StepResult, { unconfirmed }: CallFacts): s
 export interface CallLineage
   extends Pick<
     EffectCall,
-    "earlierAttempts" | "stepIdempotencyKey" | "reusedItemKeys" | "restartsChild" | "repeatsKey"
+    | "earlierAttempts"
+    | "stepIdempotencyKey"
+    | "reusedItemKeys"
+    | "restartsChild"
+    | "repeatsKey"
+    | "followsRestart"
   > {
   readonly idempotencyKey: string;
 }
@@ -307,5 +312,9 @@ export function lineageOf(
     return { idempotencyKey: keyOf(status === "done" ? run?.number : revision) };
   const stepIdempotencyKey = keyOfStepCall(instance, undone);
   const number = run && Math.max(run.number, findStepCall(snapshot, undone)?.revision ?? 0);
-  return { idempotencyKey: keyOf(number), ...(stepIdempotencyKey && { stepIdempotencyKey }) };
+  return {
+    idempotencyKey: keyOf(number),
+    ...(stepIdempotencyKey && { stepIdempotencyKey }),
+    ...(run?.isRestarted && { followsRestart: true }),
+  };
 }

@@ -67,7 +67,7 @@ export function harmIsReported(
     for (const { order, state, letters, requests, entries: own } of membersOf(root))
       for (const entry of own) {
         const harm = harmOf(entry, landed, entries, requests);
-        // A saga does not know of a compensation that outlasted its restart, and runs its own. That one was reported.
+        // A saga may run its own compensation after one that outlasted its restart. That one was reported.
         const [first] = entry.undoneBy;
         const isKnown = !landed.some((one) => one === first) && outlastedRestart(taken, first);
         const row = state?.ledger?.findLast(({ key }) => key === entry.id);
