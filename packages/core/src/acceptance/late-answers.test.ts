@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createBank } from "./family-shop.ts";
 import { HOUR_MS } from "./forward-shop.ts";
@@ -212,6 +213,19 @@ describe("a charge command that waits in a queue", () => {
       letters: 0,
     });
     expect(bank.books()).toEqual(["charge"]);
+  });
+
+  it("is called a duplicate in the diagnosis of a restarted instance that is still waiting", async () => {
+    const order = sagaBuilder("order")
+      .request("charge", CHARGE)
+      .waitFor("approval", { event: "APPROVED" });
+    const { engine, run, prompt, work } = await startIncident(createBank(), [order.machine()]);
+    await run("resolve", { answer: "no-effect" });
+    prompt.add("charge");
+    await run("restart");
+    await work();
+    const [instance] = diagnoseInMemory(engine.database, "o-1").instances;
+    expect(instance?.diagnosis.summary).toContain("would be a duplicate");
   });
 
   it("is reported if it succeeds after its own compensation and a restart", async () => {

@@ -15,6 +15,7 @@ async function restartOnKeptCharge(keyLifetimeMs: number) {
   const bank = createBank({ charge: "lost" });
   const { invoke, compensate } = bank.step("charge");
   const refunds = new Set<string>();
+  const outage = { isOn: false };
   const clock = simulatedClock();
   const order = sagaBuilder("order")
     .step("charge", {
@@ -23,6 +24,7 @@ async function restartOnKeptCharge(keyLifetimeMs: number) {
       compensateOnFailure: true,
       compensateTimeoutMs: 1_000,
       compensate: (call) => {
+        if (outage.isOn) throw new Error("the bank is down");
         refunds.add(call.idempotencyKey);
         return clock.sleep(DAY_MS).then(() => compensate(call));
       },
@@ -45,7 +47,7 @@ async function restartOnKeptCharge(keyLifetimeMs: number) {
       },
       { dryRun: true },
     );
-  return { ...shop, bank, dryRun, refunds };
+  return { ...shop, bank, dryRun, outage, refunds };
 }
 
 describe("if a refund lands after a restart has relied on its charge, the dry run warns before", () => {
@@ -85,11 +87,25 @@ describe("a restarted order whose charge has been refunded late", () => {
     ["has passed the charge", 7 * DAY_MS, ["compensate", "resolve"]],
     ["is paused at the expired key", HOUR_MS, ["compensate", "skip", "resolve"]],
   ] as const)("is cancelled without a second refund if it %s", async (_, lifetimeMs, advice) => {
-    const { engine, refunds, run, summary } = await restartOnKeptCharge(lifetimeMs);
+    const { dryRun, engine, refunds, run, summary } = await restartOnKeptCharge(lifetimeMs);
     await engine.advance(DAY_MS);
+    const { checks } = await dryRun("compensate");
+    expect(checks.map(({ detail }) => detail)).toContain("no step needs compensation");
     for (const kind of advice) await run(kind);
     expect(refunds.size).toBe(1);
     expect(await summary()).toEqual({ state: "failed", entries: ["charge: undone"], letters: 0 });
+  });
+
+  it("is resumed without a second refund if its own had failed before", async () => {
+    const { engine, outage, refunds, run, summary } = await restartOnKeptCharge(7 * DAY_MS);
+    outage.isOn = true;
+    await engine.client.cancel("order", "o-1");
+    await engine.advance(DAY_MS);
+    outage.isOn = false;
+    expect(await summary()).toMatchObject({ state: "compensationFailed" });
+    await run("resume");
+    expect(refunds.size).toBe(1);
+    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
   });
 
   it("is refunded once the report is resolved, because the charge may have been repeated by hand", async () => {

@@ -1,15 +1,16 @@
 import { isCompensationWithheld } from "../planner/saga/withheld-compensation.ts";
+import type { KeyHistory } from "../ports/key-history.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 
-/** Whether a restarted saga's compensation ends without being sent. One that may have been sent needs its own outcome. */
+/** Whether a restarted saga's compensation ends without another attempt. One that its provider has accepted is followed to its end. */
 export async function isUndoneAlready(
   { lanes }: CallRunDependencies,
   effect: EffectRecord,
+  history: KeyHistory | undefined,
 ): Promise<boolean> {
-  const { call, errors, deaths, pending } = effect;
-  if (errors.length + deaths > 0 || pending || call.repeatsKey || call.replays || call.asks)
-    return false;
+  const { call, pending } = effect;
+  if (pending || history?.isAccepted || call.asks) return false;
   const entry = (await lanes.findLedger?.(effect))?.find(
     ({ key }) => key === call.stepIdempotencyKey,
   );

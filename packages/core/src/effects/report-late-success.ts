@@ -207,6 +207,7 @@ async function outcomeOfCompensation(
     wasSentAfterSuccess: replays?.isAfterSuccess === true,
     isUndoneAbove: isUndone,
     isLetterResolved,
+    isLetterOfSaga: letter?.source === "state" && step.child === undefined,
     isSecond,
     isRepeated,
     sentAt: effect.revision,

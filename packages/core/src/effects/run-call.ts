@@ -93,7 +93,7 @@ export async function runCall(
     : undefined;
   const isUndone =
     ready.call.followsRestart &&
-    (await whenAvailable(controller.signal, () => isUndoneAlready(deps, ready)));
+    (await whenAvailable(controller.signal, () => isUndoneAlready(deps, ready, history)));
   if (controller.reason !== undefined) return;
   if (isUndone) return deps.onResult(ready, { kind: "answered", output: null });
   const firstSentAtMs =

@@ -119,7 +119,7 @@ function keptFinding(step: string): Finding {
 function sagaFindings(
   saga: SagaModel,
   ledger: readonly LedgerEntry[],
-  { instance, work }: ActionContext,
+  { instance, work, read }: ActionContext,
 ): readonly Finding[] {
   const open = work.calls.filter(({ kind }) => kind === "invoke");
   const active = saga.steps.filter((step) => progressOf(step, instance).isAtStep);
@@ -129,8 +129,16 @@ function sagaFindings(
   const isRunning = (step: string): boolean =>
     open.some(({ ref }) => ref === step) || awaited.some((one) => one.step === step);
   const applied = ledger.filter((entry) => standingOf(entry) === "in-effect");
+  // The other items of a `forEach` may still need their compensation.
+  const isWithheld = (step: string): boolean =>
+    read !== undefined &&
+    findStep(saga, step)?.kind === "call" &&
+    listUndoneLate(read).some(
+      (one) => one.step === step && isCompensationWithheld(one, read.records),
+    );
   const undone = saga.compensations.flatMap(({ step, isOnFailure }) => {
     const isDone = applied.some((one) => one.step === step && !one.isSuperseded);
+    if (isWithheld(step)) return [];
     if (isDone || (isOnFailure && active.some(({ name }) => name === step))) return `'${step}'`;
     return isRunning(step) ? `'${step}' (if it succeeds)` : [];
   });

@@ -66,6 +66,8 @@ interface Circumstances {
   readonly isUndoneAbove: boolean;
   /** Whether the entry's dead letter is resolved. The entry can still be `unknown`, while another compensation is in doubt. */
   readonly isLetterResolved: boolean;
+  /** Whether that dead letter only says that the saga's own compensation has failed, and so advises another attempt. */
+  readonly isLetterOfSaga?: boolean;
   /** Whether the entry's dead letter was settled by a compensation under another key, or by hand. */
   readonly isSecond?: boolean;
   /** Whether a replay sent it, and a restart has since sent a compensation under another key, which may yet succeed. */
@@ -82,6 +84,7 @@ export function judgeLateCompensation(
     wasSentAfterSuccess,
     isUndoneAbove,
     isLetterResolved,
+    isLetterOfSaga,
     isSecond,
     isRepeated,
     sentAt,
@@ -101,6 +104,8 @@ export function judgeLateCompensation(
     return { evidence: { kind: "undone-twice" } };
   if (isRepeated)
     return { evidence: { kind: wasSentAfterSuccess ? "undone-repeated" : "undone-unordered" } };
+  if (isLetterOfSaga && isCalledAfter(instance, entry, skip?.revision))
+    return { evidence: { kind: "undone-after-restart" } };
   // A compensation that ran before the step landed did nothing.
   if (isConfirmed(entry) && deadLetterId !== undefined && !wasSentAfterSuccess) {
     const isDecided = standingOf(entry) !== "cleared" && !awaitsOperator(entry);
