@@ -16,7 +16,8 @@ export async function runUnderFault(
 ): Promise<void> {
   const topic = newTopic();
   const [publisher, consumer] = [connect(), connect()];
-  await publisher.createTopics([topic]);
+  // These brokers have short timeouts, which a first connection can miss on a busy machine.
+  await retryWhileUnavailable("the topic", () => publisher.createTopics([topic]));
   const seen = new Map<string, number[]>();
   let isOver = false;
 
@@ -73,9 +74,13 @@ export async function publishWithRetry(
   n: number,
 ): Promise<void> {
   const envelope = envelopeOf(subject, n);
-  await eventually("a publish", async () => {
+  await retryWhileUnavailable("a publish", () => broker.publish(topic, envelope));
+}
+
+async function retryWhileUnavailable(what: string, request: () => Promise<unknown>): Promise<void> {
+  await eventually(what, async () => {
     try {
-      await broker.publish(topic, envelope);
+      await request();
       return true;
     } catch (error) {
       expect(error).toMatchObject({ fault: "infrastructure" });
