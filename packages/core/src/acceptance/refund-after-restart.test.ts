@@ -1,30 +1,33 @@
 import { describe, expect, it } from "vitest";
+import { PendingError } from "../kernel/pending-error.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../testing/fixtures/diagnose-in-memory.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createBank } from "./family-shop.ts";
 import { HOUR_MS } from "./forward-shop.ts";
-import { startIncident } from "./incident-shop.ts";
+import { CHARGE, startIncident } from "./incident-shop.ts";
 
 const DAY_MS = 24 * HOUR_MS;
 const WARNING = expect.stringContaining("step 'charge' is already compensated");
 const target = { machineId: "order", subject: "o-1" };
 
 /** The charge loses its answer and its refund takes a day. An operator keeps the charge, and restarts the order. */
-async function restartOnKeptCharge(keyLifetimeMs: number) {
+async function restartOnKeptCharge(keyLifetimeMs: number, options = {}) {
   const bank = createBank({ charge: "lost" });
   const { invoke, compensate } = bank.step("charge");
   const refunds = new Set<string>();
-  const outage = { isOn: false };
+  const outage = { isOn: false, error: new Error("the bank is down") };
   const clock = simulatedClock();
   const order = sagaBuilder("order")
     .step("charge", {
+      ...options,
       invoke,
       keyLifetimeMs,
       compensateOnFailure: true,
       compensateTimeoutMs: 1_000,
       compensate: (call) => {
-        if (outage.isOn) throw new Error("the bank is down");
+        if (outage.isOn) throw outage.error;
         refunds.add(call.idempotencyKey);
         return clock.sleep(DAY_MS).then(() => compensate(call));
       },
@@ -108,6 +111,43 @@ describe("a restarted order whose charge has been refunded late", () => {
     expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
   });
 
+  it("sends no second refund when its own is due for a retry", async () => {
+    const compensateRetry = new RetryPolicy({
+      maxAttempts: 2,
+      baseMs: HOUR_MS / 2,
+      jitter: "none",
+    });
+    const { engine, outage, refunds, summary } = await restartOnKeptCharge(7 * DAY_MS, {
+      compensateRetry,
+    });
+    // Three hours have passed, so the first run's refund lands between the two attempts.
+    await engine.advance(20.75 * HOUR_MS);
+    outage.isOn = true;
+    await engine.client.cancel("order", "o-1");
+    await engine.advance(1_000);
+    outage.isOn = false;
+    expect(await engine.client.get("order", "o-1")).toMatchObject({ status: "active" });
+    await engine.advance(HOUR_MS);
+    expect(refunds.size).toBe(1);
+    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
+  });
+
+  it("follows its own refund to the end if the bank has accepted it", async () => {
+    let found = "nothing";
+    const { engine, outage, summary } = await restartOnKeptCharge(7 * DAY_MS, {
+      compensatePendingMs: 7 * DAY_MS,
+      compensateLookup: async () => ({ found }),
+    });
+    Object.assign(outage, { isOn: true, error: new PendingError() });
+    found = "pending";
+    await engine.client.cancel("order", "o-1");
+    await engine.advance(3 * DAY_MS);
+    expect(await engine.client.get("order", "o-1")).toMatchObject({ status: "active" });
+    found = "applied";
+    await engine.advance(2 * DAY_MS);
+    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
+  });
+
   it("is refunded once the report is resolved, because the charge may have been repeated by hand", async () => {
     const { advice, engine, refunds, run } = await restartOnKeptCharge(7 * DAY_MS);
     await engine.advance(DAY_MS);
@@ -116,4 +156,42 @@ describe("a restarted order whose charge has been refunded late", () => {
     expect((await run(cancel)).warnings).toEqual([expect.stringContaining("compensate it again")]);
     expect(refunds.size).toBe(2);
   });
+});
+
+describe("a restarted order whose charge is a request", () => {
+  it.each(["refused", "unanswered"])(
+    "reports the first run's refund and resumes without another, after its own was %s",
+    async (outcome) => {
+      const bank = createBank({ ship: "refused" });
+      const order = sagaBuilder("order")
+        .request("charge", CHARGE)
+        .step("ship", bank.step("ship"))
+        .waitFor("approval", { event: "APPROVED" })
+        .machine();
+      const { diagnose, engine, queue, run, summary, work } = await startIncident(
+        bank,
+        [order],
+        new Set(["charge"]),
+      );
+      const firstRefund = queue.splice(0);
+      bank.faults.clear();
+      await run("skip", { answer: "kept" });
+      await run("restart");
+      await engine.client.cancel("order", "o-1");
+      await engine.advance(1_000);
+      const ownRefund = queue.splice(0);
+      expect(ownRefund).toHaveLength(1);
+      bank.faults.set("undo charge", "refused");
+      await work(outcome === "refused" ? ownRefund : []);
+      expect(await summary()).toMatchObject({ state: "compensationFailed" });
+
+      bank.faults.clear();
+      await work(firstRefund);
+      expect(diagnose().summary).toContain("payments replied 'refunded' late");
+      await run("resume");
+      expect(queue).toEqual([]);
+      expect(bank.books()).toEqual([]);
+      expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
+    },
+  );
 });
