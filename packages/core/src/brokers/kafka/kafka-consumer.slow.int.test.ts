@@ -21,6 +21,7 @@ const events = {
   onAdmitted() {},
   onReset() {},
   onRecreated() {},
+  onOffsetsFailed() {},
   onTrouble() {},
 };
 

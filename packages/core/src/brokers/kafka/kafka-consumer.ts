@@ -42,6 +42,8 @@ export interface ConsumerEvents extends RebalanceEvents {
   onReset(partition: number, offset: number): void;
   /** Called when the topic was deleted and created again. */
   onRecreated(): void;
+  /** Called when a request for the group's offsets has failed, whether or not it is retried. */
+  onOffsetsFailed(): void;
   /** Called when librdkafka reports an error, which may be transient. */
   onTrouble(error: KafkaError): void;
 }
@@ -112,6 +114,7 @@ export async function openConsumer(
     else if (notice?.kind === "admitted") events.onAdmitted();
     else if (notice?.kind === "reset") events.onReset(notice.partition, notice.offset);
     else if (notice?.kind === "recreated") events.onRecreated();
+    else if (notice?.kind === "offsets-failed") events.onOffsetsFailed();
   });
   consumer.on("event.error", events.onTrouble);
   consumer.on("partition.eof", ({ partition, offset }) => events.onEnd(partition, offset));

@@ -87,6 +87,34 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out, roomBytes = I
 const until = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
 describe("a Kafka message source", () => {
+  it.each([
+    ["rejoins if a partition stays silent after a failed request for its offsets", true, false, 2],
+    ["keeps its consumer if the partition answers after that failure", true, true, 1],
+    ["keeps its consumer if a partition is silent without such a failure", false, false, 1],
+  ])("%s", async (_, hasFailed, answers, count) => {
+    const now = vi.spyOn(performance, "now").mockReturnValue(0);
+    const { source, consumers, pushed } = setup();
+    const poll = (act = () => {}) =>
+      new Promise((resolve) => consumers.at(-1)?.onTake.push(() => resolve(act())));
+    await until(() => expect(consumers).toHaveLength(1));
+    const [first] = consumers;
+    first?.events.onAssigned([0, 1]);
+    if (hasFailed) first?.events.onOffsetsFailed();
+    if (answers) await poll(() => first?.events.onEnd(1, 0));
+    await poll(() => {
+      now.mockReturnValue(10_000);
+      first?.next.push(messageAt(0));
+    });
+    await until(() => expect([pushed.length, consumers.length]).toEqual([1, count]));
+
+    consumers[1]?.events.onAssigned([0, 1]);
+    await poll();
+    await poll();
+    expect(consumers).toHaveLength(count);
+    now.mockRestore();
+    await source.close();
+  });
+
   it("keeps a partition paused that has had its turn, while a slow consumer reads another", async () => {
     const now = vi.spyOn(performance, "now").mockReturnValue(0);
     const { source, consumers, pushed, settle } = setup((out) => 1 - out);

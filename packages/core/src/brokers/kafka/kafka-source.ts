@@ -17,6 +17,7 @@ import { createOffsetCommits } from "./offset-commits.ts";
 import { createPartitionTurns } from "./partition-turns.ts";
 import { planPauses } from "./plan-pauses.ts";
 import { createPollTimer } from "./poll-timer.ts";
+import { watchUnstartedPartitions } from "./unstarted-partitions.ts";
 
 interface OpenSession extends ConsumerSession {
   /** The number of partitions that `open` has checked, if it matters. The session is replaced when that number changes. */
@@ -116,6 +117,12 @@ export function createKafkaSource(inflow: SizedInflow, parts: KafkaSourceParts):
     }),
   );
   const partitions = createKafkaPartitions(inflow, commits);
+  const unstarted = watchUnstartedPartitions({
+    unanswered: () =>
+      partitions.states().flatMap(({ partition, next }) => (next === undefined ? partition : [])),
+    isPaused: (partition) => paused.has(partition),
+    waitMs: quietMs,
+  });
 
   const stopping = new Promise<void>((resolve) =>
     signal.addEventListener("abort", () => resolve()),
@@ -179,6 +186,9 @@ export function createKafkaSource(inflow: SizedInflow, parts: KafkaSourceParts):
     onRecreated() {
       isRecreated ||= own === current;
     },
+    onOffsetsFailed() {
+      if (own === current) unstarted.suspect();
+    },
     onTrouble(error) {
       if (own !== current) return;
       needsProbe = true;
@@ -201,6 +211,7 @@ export function createKafkaSource(inflow: SizedInflow, parts: KafkaSourceParts):
     membership = "joining";
     isRecreated = false;
     isBroken = false;
+    unstarted.clear();
     paused.clear();
     ends.clear();
     overflow = [];
@@ -357,6 +368,7 @@ export function createKafkaSource(inflow: SizedInflow, parts: KafkaSourceParts):
     if (room > 0 || isFetching)
       overflow.push(...messages.filter(({ partition }) => partitions.has(partition)));
     if (room > 0) pushFitting(room);
+    isBroken ||= unstarted.isStuck();
     if (room > 0 && messages.length > 0) return 0;
     await checkQuiet(session);
     if (!commits.isBusy()) return POLL_INTERVAL_MS;
