@@ -15,7 +15,11 @@ import path from "node:path";
 import { promisify } from "node:util";
 
 /** The commits of the releases that tests can run, oldest first. */
-export const RELEASE_COMMITS = { "0.5.0": "a9d0cd81", "0.6.0": "b3ebb069" } as const;
+export const RELEASE_COMMITS = {
+  "0.5.0": "a9d0cd81",
+  "0.6.0": "b3ebb069",
+  "0.7.0": "abd9075b",
+} as const;
 export type Release = keyof typeof RELEASE_COMMITS;
 export const PREVIOUS_RELEASE = Object.keys(RELEASE_COMMITS).at(-1) as Release;
 
