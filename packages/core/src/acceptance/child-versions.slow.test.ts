@@ -77,13 +77,13 @@ it("a worker without the code of an instance's version makes none of its calls, 
 describe("a migration", () => {
   type Name = keyof ReturnType<typeof createShop>["orders"];
 
-  async function migrate(from: Name, to: Name, afterMs: number) {
+  async function migrate(from: Name, to: Name, afterMs: number, force = false) {
     const { shop, orders, deploy } = createShop();
     const { engine: older } = deploy(orders[from]);
     await older.client.start("order", "o-1", {});
     await older.advance(afterMs);
     const { engine, operate } = deploy(orders[to], orders[from]);
-    return { shop, engine, report: await operate({ kind: "migrate" }) };
+    return { shop, engine, report: await operate({ kind: "migrate", force }) };
   }
 
   it.each([
@@ -93,6 +93,7 @@ describe("a migration", () => {
     ["function", "list", 60_000, "has changed from step() to forEach()"],
     ["function", "renamedChild", 60_000, "lacks it"],
     ["child", "renamed", 60_000, "lacks it"],
+    ["function", "renamed", 60_000, "neither its result nor its idempotency key"],
   ] as const)(
     "from %s to %s after %i ms is refused, so a cancellation still refunds",
     async (from, to, afterMs, text) => {
@@ -112,10 +113,11 @@ describe("a migration", () => {
     expect(shop.books()).toEqual(["charge"]);
   });
 
-  it("warns of a finished step that is renamed", async () => {
-    expect((await migrate("function", "renamed", 60_000)).report).toMatchObject({
+  it("that is forced warns of a finished step that is renamed", async () => {
+    expect((await migrate("function", "renamed", 60_000, true)).report).toMatchObject({
       refusals: [],
       warnings: [
+        expect.stringContaining("step 'pay' is in effect"),
         expect.stringContaining("lacks it, so it is not compensated"),
         expect.stringContaining("past step 'bill' without its result"),
       ],

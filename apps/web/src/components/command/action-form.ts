@@ -19,6 +19,8 @@ export interface ActionForm {
   readonly version: string;
   /** For a migration, maps old state paths to new ones. An empty value keeps the path. */
   readonly states: Readonly<Record<string, string>>;
+  /** Whether a migration overrides the checks that its dry run has failed. */
+  readonly force?: boolean;
   /** Steps that a restart may run twice. */
   readonly repeat: readonly string[];
   /** Whether a cancellation declares that the paused pivot had no effect. */
@@ -71,7 +73,12 @@ export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
     case "rewind":
       return readRewind(form);
     case "migrate":
-      return order({ kind, ...optional("version", form.version), ...statesOf(form.states) });
+      return order({
+        kind,
+        ...optional("version", form.version),
+        ...statesOf(form.states),
+        ...(form.force && { force: true }),
+      });
   }
 }
 

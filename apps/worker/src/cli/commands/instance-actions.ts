@@ -144,18 +144,21 @@ export const instancesRewind = defineCommand({
   },
 });
 
+export const FORCE_HELP = "accept that a step may run twice, or never be compensated";
+
 export const instancesMigrate = defineCommand({
   summary: "Move a running instance to another version of its chart.",
-  usage: `KEY [--to VERSION] [--states OLD=NEW,…] ${CONSENT}`,
+  usage: `KEY [--to VERSION] [--states OLD=NEW,…] [--force] ${CONSENT}`,
   arguments: ["KEY"],
   options: {
     ...OPTIONS,
     to: text("target version (default: the current one)"),
     states: parsed("map removed states to new ones", mappingOf),
+    force: flag(FORCE_HELP),
   },
   run: async (invocation) => {
-    const { to: version, states } = invocation.options;
-    await act(invocation, { kind: "migrate", version, states });
+    const { to: version, states, force } = invocation.options;
+    await act(invocation, { kind: "migrate", version, states, ...(force && { force }) });
   },
 });
 

@@ -3,10 +3,10 @@ import { oneOf, parseInstantOption } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
-import { commaList, type OptionValues, parsed, text } from "../options.ts";
+import { commaList, flag, type OptionValues, parsed, text } from "../options.ts";
 import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
-import { mappingOf, REPEAT_HELP, readPayload } from "./instance-actions.ts";
+import { FORCE_HELP, mappingOf, REPEAT_HELP, readPayload } from "./instance-actions.ts";
 import { PHASES } from "./instances.ts";
 
 const FILTER_OPTIONS = {
@@ -48,6 +48,7 @@ const ACTION_OPTIONS = {
   migrate: {
     to: text("migrate: the target version (default: the current one)"),
     states: parsed("migrate: OLD=NEW,… for states missing from the target version", mappingOf),
+    force: flag(`migrate: ${FORCE_HELP}`),
   },
 };
 
@@ -66,7 +67,7 @@ export const instancesSelect = defineCommand({
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start.",
   usage:
-    "send|resume|compensate|terminate|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
+    "send|resume|compensate|terminate|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,… --force]",
   arguments: ["ACTION"],
   options: OPTIONS,
   run: async (invocation) => {
@@ -89,7 +90,9 @@ async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promi
     );
   const own = { ...CLIENT_OPTIONS, ...FILTER_OPTIONS, ...ACTION_OPTIONS[kind] };
   const [foreign] =
-    Object.entries(options).find(([name, value]) => value !== undefined && !(name in own)) ?? [];
+    Object.entries(options).find(
+      ([name, value]) => value !== undefined && value !== false && !(name in own),
+    ) ?? [];
   if (foreign !== undefined) throw new UsageError(`--${foreign} does not apply to ${action}`);
   switch (kind) {
     case "send":
@@ -103,7 +106,12 @@ async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promi
     case "restart":
       return { kind, repeat: options.repeat };
     case "migrate":
-      return { kind, version: options.to, states: options.states };
+      return {
+        kind,
+        version: options.to,
+        states: options.states,
+        ...(options.force && { force: true }),
+      };
   }
 }
 

@@ -110,6 +110,8 @@ export interface MigrateAction extends Guarded {
   readonly version?: string;
   /** Maps old state paths to new ones, for states that no longer exist. */
   readonly states?: Readonly<Record<string, string>>;
+  /** Migrate even if that could repeat a step or its compensation, or leave a step uncompensated. */
+  readonly force?: boolean;
 }
 
 /** The fields that each kind of action accepts. */
@@ -122,7 +124,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   compensate: ["abandonPivot", "answer"],
   rewind: ["revision"],
   restart: ["repeat"],
-  migrate: ["version", "states"],
+  migrate: ["version", "states", "force"],
 };
 
 /** The maximum length of a name; the same limit as for an envelope attribute. */
@@ -189,6 +191,7 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         kind,
         ...optional("version", readName),
         ...optional("states", readMapping),
+        ...optional("force", readFlag),
         ...guarded,
       };
   }

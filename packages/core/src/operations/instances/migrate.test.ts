@@ -151,6 +151,21 @@ describe("migrating an instance", () => {
     });
   });
 
+  it("needs force to make an open call again under another id", async () => {
+    const { shop, first, deploy, clock } = bench();
+    shop.services.chargeCard = ({ signal }) => clock.sleep(HOUR_MS, signal).then(() => "tx");
+    await first.handle(orderEvent("PLACE"));
+    const next = await deploy(
+      version2({ paying: { ...paying, invoke: { ...paying.invoke, id: "pay" } } }),
+    );
+    expect((await operate(next, { kind: "migrate" })).refusals).toEqual([
+      expect.stringContaining("'chargeCard' may be in effect, and would run again"),
+    ]);
+    expect(await operate(next, { kind: "migrate", force: true })).toMatchObject({
+      effects: [{ ref: "pay" }],
+    });
+  });
+
   it("cancels a call that the target version does not wait for", async () => {
     const { shop, first, deploy, clock } = bench();
     shop.services.chargeCard = ({ signal }) => clock.sleep(HOUR_MS, signal).then(() => "tx");
@@ -209,7 +224,7 @@ describe("a worker without the code of an instance's version", () => {
     return next;
   }
   const why =
-    /^machine 'order' version 1 needs logic that is missing or has changed in this deployment \(states\.\S+: 'keepTotal' is not in logic\.actions\): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'$/;
+    /^machine 'order' version 1 needs logic that is missing or has changed in this deployment \(states\.\S+: 'keepTotal' is not in logic\.actions\): list that version under 'previous' and deploy again, or start a worker with its code; use 'sagascope instances migrate' only if its dry run shows that nothing runs twice$/;
 
   it("refuses a command with a message that names the machine and version, and explains what to do", async () => {
     const next = await deployedWithout();

@@ -5,6 +5,13 @@ import { findStep, type ModelStep, type SagaModel, sagaModelOf } from "../../sag
 import { type Finding, finding } from "../findings.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import type { ActionContext } from "./action-context.ts";
+import {
+  type ChangedCalls,
+  endangeredEffects,
+  hasEffect,
+  isBehind,
+  repeatedCalls,
+} from "./migrated-effects.ts";
 
 type Instance = ActionContext["instance"];
 
@@ -17,18 +24,21 @@ const REMEDY = "let the instance finish on its version, listed under 'previous'"
  * @param states - the instance's states in the new chart
  */
 export function migrationFindings(
-  { instance, work }: ActionContext,
+  situation: ActionContext,
   from: Chart,
   to: Chart,
   states: readonly string[],
+  calls: ChangedCalls,
 ): readonly Finding[] {
+  const { instance, work } = situation;
   const children = changedChildrenOf(from, to);
   const [before, after] = [sagaModelOf(from), sagaModelOf(to)];
   if (before === undefined || after === undefined) {
     const running = new Set(work.calls.map(({ src }) => src));
-    return [...children]
+    const ofChildren = [...children]
       .filter(([name]) => running.has(name))
       .map(([name, runs]) => refusal(`'${name}' is running, and the new version runs ${runs}`));
+    return [...ofChildren, ...repeatedCalls(calls).map(forcible)];
   }
   const ofSteps = before.steps
     .filter((step) => hasBegun(step, instance))
@@ -38,16 +48,21 @@ export function migrationFindings(
         ? removalFindings(step, before, after)
         : changeFindings(step, next, children.get(step.name), instance);
     });
-  return [...ofSteps, ...passedStepFindings(before, after, { ...instance, states })];
+  const ofEffects = endangeredEffects(situation, {
+    from: { saga: before, states: instance.states },
+    to: { saga: after, states },
+    calls,
+  });
+  return [
+    ...ofEffects.map(forcible),
+    ...ofSteps,
+    ...passedStepFindings(before, after, { ...instance, states }),
+  ];
 }
 
 function hasBegun(step: ModelStep, instance: Instance): boolean {
   const { result, call, isAtStep, failure } = progressOf(step, instance);
   return isAtStep || result !== undefined || (call ?? failure) !== undefined;
-}
-
-function hasEffect({ kind, isReadOnly }: ModelStep): boolean {
-  return kind !== "wait" && kind !== "sleep" && !isReadOnly;
 }
 
 /** @param runs - what the step runs now, if its child has changed */
@@ -96,9 +111,8 @@ function passedStepFindings(
   after: SagaModel,
   moved: Instance,
 ): readonly Finding[] {
-  const active = after.steps.findIndex((step) => progressOf(step, moved).isAtStep);
   return after.steps
-    .slice(0, Math.max(0, active))
+    .filter((step) => isBehind({ saga: after, states: moved.states }, step))
     .filter((step) => step.kind !== "sleep" && !findStep(before, step.name)?.choiceState)
     .filter((step) => !hasBegun(step, moved))
     .map(({ name, compensation }) =>
@@ -110,6 +124,10 @@ function passedStepFindings(
 
 function refusal(problem: string): Finding {
   return finding("Version", "refusal", `${problem}: ${REMEDY}`);
+}
+
+function forcible(problem: string): Finding {
+  return finding("Step", "forcible", `${problem}: ${REMEDY}`);
 }
 
 function warning(problem: string): Finding {

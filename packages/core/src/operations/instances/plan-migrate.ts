@@ -100,7 +100,7 @@ export function planMigrate(
       ],
     };
     const { from, to } = namesOf(own, runtime);
-    const detail = { fromVersion: from, toVersion: to };
+    const detail = { fromVersion: from, toVersion: to, ...(action.force && { isForced: true }) };
     return planRestoration(situation, report, restoration, detail);
   } catch (error) {
     return failedPlan(situation, base, error);

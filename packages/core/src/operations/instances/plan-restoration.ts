@@ -124,7 +124,7 @@ function checkedReport(
   report: InstanceReport,
   { runtime, formerChart, standing, phase, turnover, findings: further = [] }: Restoration,
 ): InstanceReport {
-  const { instance, lookup } = situation;
+  const { action, instance, lookup } = situation;
   const own = lookup.kind === "found" ? lookup.runtime : runtime;
   const keepsCompensating = phase === "compensating" && instance.phase !== "completed";
   const { starts } = turnover;
@@ -141,13 +141,14 @@ function checkedReport(
     hasChildren: runtime.definition.logic.children !== undefined && !isRetry,
   });
   const ofCharts = formerChart
-    ? migrationFindings(situation, formerChart, runtime.compiled.chart, standing.states)
+    ? migrationFindings(situation, formerChart, runtime.compiled.chart, standing.states, turnover)
     : [];
   const findings = [...ofMove, ...ofCharts];
   const isRefused = findings.some(({ weight }) => weight === "refusal");
   const { checks, refusals, warnings } = summarizeFindings(
-    isRefused ? findings : [...findings, ...further],
-    false,
+    // Force is not offered where it would not help.
+    isRefused ? findings.filter(({ weight }) => weight !== "forcible") : [...findings, ...further],
+    action.kind === "migrate" && action.force === true,
   );
   return {
     ...report,

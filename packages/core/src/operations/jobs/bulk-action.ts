@@ -24,6 +24,7 @@ export type BulkAction =
       readonly kind: "migrate";
       readonly version?: string;
       readonly states?: Readonly<Record<string, string>>;
+      readonly force?: boolean;
     };
 
 /** An instance as it was when it was selected. */

@@ -9,7 +9,7 @@ import { compileVersion } from "./machine-catalog.ts";
 const CHART = { id: "m", version: "1", entry: "greet" };
 const CURRENT: MachineDefinition = { chart: { id: "m", version: "2" }, logic: {} };
 const REMEDY =
-  "start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'";
+  "list that version under 'previous' and deploy again, or start a worker with its code; use 'sagascope instances migrate' only if its dry run shows that nothing runs twice";
 
 const stored = (chart: unknown): ChartRecord => ({ id: 1, ...chartVersionOf(chart) });
 const inline = (version: string): MachineDefinition =>

@@ -21,7 +21,7 @@ export interface Judgement {
 
 /** The message for a version whose code is missing, with the operator's options. */
 export function missingCodeText(problem: string): string {
-  return `needs logic that is missing or has changed in this deployment (${problem}): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'`;
+  return `needs logic that is missing or has changed in this deployment (${problem}): list that version under 'previous' and deploy again, or start a worker with its code; use 'sagascope instances migrate' only if its dry run shows that nothing runs twice`;
 }
 
 /**

@@ -3,8 +3,10 @@ import { type ReactNode, useState } from "react";
 import { type ActionForm, EMPTY_FORM, readForm } from "@/components/command/action-form.ts";
 import { ACTION_KINDS, type ActionKind } from "@/components/command/actions.ts";
 import { CommandForm } from "@/components/command/command-form.tsx";
+import { isForcible } from "@/components/command/report-format.ts";
 import { useOperatorCommand } from "@/components/command/use-operator-command.ts";
 import { Dialog } from "@/ui/dialog.tsx";
+import { Checkbox } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import { type Moment, pivotOf } from "../instance.ts";
@@ -42,7 +44,8 @@ export function ActionDialog(props: ActionDialogProps) {
       ? { ...read.order, machineId, subject }
       : read.why;
   const command = useOperatorCommand(order, { chart: moment.chart });
-  const preview = usePreview(moment, command.dry.answer?.report);
+  const report = command.dry.answer?.report;
+  const preview = usePreview(moment, report);
   // The dialog keeps its words when the answer ends the call.
   const [wasPending] = useState(hasPendingCall(moment.instance));
   const isAsking = (wasPending || hasPendingCall(moment.instance)) && !isRetrying(moment.instance);
@@ -88,10 +91,21 @@ export function ActionDialog(props: ActionDialogProps) {
           form={form}
           onChange={(part) => {
             command.clear();
-            setForm((old) => ({ ...old, ...part }));
+            // Force applies only to the version and states whose refusal the operator has read.
+            setForm((old) => ({ ...old, force: false, ...part }));
           }}
           errors={isTyped ? { [read.field]: read.why } : {}}
         />
+        {kind === "migrate" && (form.force || (report && isForcible(report))) && (
+          <Checkbox
+            label="Force: accept that a step may run twice, or never be compensated."
+            checked={form.force === true}
+            onChange={({ target: { checked } }) => {
+              command.clear();
+              setForm((old) => ({ ...old, force: checked }));
+            }}
+          />
+        )}
       </CommandForm>
     </Dialog>
   );

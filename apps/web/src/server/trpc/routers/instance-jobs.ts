@@ -26,6 +26,7 @@ const action = z.discriminatedUnion("kind", [
     kind: z.literal("migrate"),
     version: name.optional(),
     states: z.record(name, name).optional(),
+    force: z.boolean().optional(),
   }),
 ]);
 

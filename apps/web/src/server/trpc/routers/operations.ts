@@ -147,11 +147,17 @@ export const operationsRouter = router({
 
   /** Move the instance to another version of its chart. */
   migrate: protectedProcedure("operate")
-    .input(orderInput.extend({ version: name.optional(), states: z.record(name, name).optional() }))
-    .mutation(({ ctx, input: { version, states, ifRevision, ...order } }) =>
+    .input(
+      orderInput.extend({
+        version: name.optional(),
+        states: z.record(name, name).optional(),
+        force: z.boolean().optional(),
+      }),
+    )
+    .mutation(({ ctx, input: { version, states, force, ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, {
         ...order,
-        action: { kind: "migrate", version, states, ifRevision },
+        action: { kind: "migrate", version, states, force, ifRevision },
       }),
     ),
 });
