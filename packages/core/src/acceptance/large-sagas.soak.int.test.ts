@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { WITHHELD } from "../kernel/redaction/redact-what-fits.ts";
+import { WITHHELD } from "../kernel/redaction/mask.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";

@@ -43,15 +43,27 @@ export function messageView(message: RawMessage): MessageView {
 /**
  * The view with its secrets masked, safe to store. Redaction rules work on key names, so a body that is not a JSON
  * object or array is masked entirely.
+ *
+ * @param original - the message before an edit, whose secrets the remaining headers may still quote
  */
-export function maskedMessageView(message: RawMessage, capture: LetterCapture): Redacted {
+export function maskedMessageView(
+  message: RawMessage,
+  capture: LetterCapture,
+  original?: RawMessage,
+): Redacted {
   const headers = tableView(message.rawHeaders);
   const content = unwrapBody(message.body, SHOWN_BYTES_MAX).content;
   const json = content.byteLength > SHOWN_BYTES_MAX ? undefined : structuredBody(content);
   const body = json === undefined ? { value: MASK, paths: [""] } : capture.redact(json, undefined);
+  const quotable = [
+    ...(body.paths.length > 0 && json !== undefined ? [json] : []),
+    ...(original && maskedMessageView(original, capture).paths.length > 0
+      ? [messageView(original)]
+      : []),
+  ];
   const parts = {
     body: message.body.byteLength === 0 ? { value: "", paths: [] } : body,
-    headers: maskedHeaders(headers, body.paths.length > 0 ? json : undefined, capture),
+    headers: maskedHeaders(headers, quotable, capture),
     properties: maskedProperties(message, capture),
   };
   const entries = Object.entries(parts);
@@ -71,14 +83,18 @@ export function maskedProperties(message: RawMessage, capture: LetterCapture): R
  * Redact the headers, and also scrub their text: an exception stored in a header may quote secrets from the body or
  * from another header.
  */
-function maskedHeaders(headers: JsonObject, body: unknown, capture: LetterCapture): Redacted {
+function maskedHeaders(
+  headers: JsonObject,
+  quotable: readonly JsonValue[],
+  capture: LetterCapture,
+): Redacted {
   const masked = capture.redact(headers, undefined);
-  if ((body === undefined && masked.paths.length === 0) || !isJsonObject(masked.value))
+  if ((quotable.length === 0 && masked.paths.length === 0) || !isJsonObject(masked.value))
     return masked;
   const paths = new Set(masked.paths);
   const entries = Object.entries(masked.value).map(([name, value]) => {
     const scrubbed =
-      typeof value === "string" ? capture.scrub(value, undefined, [body, headers]) : value;
+      typeof value === "string" ? capture.scrub(value, undefined, [...quotable, headers]) : value;
     if (scrubbed !== value) paths.add(`/${escapePointerName(name)}`);
     return [name, scrubbed];
   });

@@ -2,7 +2,7 @@ import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../envelope/envelope.ts";
 import { contextText } from "../kernel/context-texts.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { utf8Bytes } from "../kernel/parse-json.ts";
-import { WITHHELD } from "../kernel/redaction/redact-what-fits.ts";
+import { WITHHELD } from "../kernel/redaction/mask.ts";
 import { shareJson } from "../kernel/share-json.ts";
 
 /** Leaves room for the event's attributes. */

@@ -1,4 +1,5 @@
 import { parseTagged, stringifyTagged, taggedDigits } from "@sagascope/core/internal/json-text";
+import { findMasks } from "@sagascope/core/internal/masks";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
 /** A JSON Patch (RFC 6902) operation. */
@@ -6,6 +7,8 @@ export interface EditStep {
   readonly op: "add" | "replace" | "remove";
   readonly path: string;
   readonly value?: unknown;
+  /** For each mask in `value`, the path of the original value that it stands for. */
+  readonly masks?: readonly { readonly at: string; readonly from: string }[];
 }
 
 /** The patch as the server's input type. */
@@ -53,14 +56,15 @@ export function parseData(text: string): EditedData {
 }
 
 /**
- * Computes a minimal JSON Patch. Unchanged values are never included, so an untouched masked value keeps its original.
- * Arrays grow and shrink at the end.
+ * Computes a JSON Patch whose paths all refer to `before`. Masks must have labels (see `labelData`): two bare masks are
+ * equal whatever they hide.
  *
  * @param path - the JSON Pointer of the compared values
  */
 export function patchOf(before: unknown, after: unknown, path = "/data"): readonly EditStep[] {
   if (isObject(before) && isObject(after)) return objectPatch(before, after, path);
-  if (Array.isArray(before) && Array.isArray(after)) return listPatch(before, after, path);
+  if (Array.isArray(before) && Array.isArray(after))
+    return (findMasks(before).length > 0 ? alignedPatch : listPatch)(before, after, path);
   return isSame(before, after) ? [] : [{ op: "replace", path, value: after }];
 }
 
@@ -97,6 +101,37 @@ function listPatch(
   ];
 }
 
+/** Pairs items by their first mask, so that removing or inserting one leaves the others untouched. */
+function alignedPatch(
+  before: readonly unknown[],
+  after: readonly unknown[],
+  path: string,
+): readonly EditStep[] {
+  const identityOf = (item: unknown) => findMasks(item)[0]?.text ?? stringifyTagged(item);
+  const [olds, news] = [before.map(identityOf), after.map(identityOf)];
+  const distance = (identities: readonly string[], start: number, wanted = "") => {
+    const found = identities.indexOf(wanted, start);
+    return found < 0 ? Number.POSITIVE_INFINITY : found - start;
+  };
+  const perItem: (readonly EditStep[])[] = [];
+  for (let from = 0, to = 0; from < olds.length || to < news.length; ) {
+    const at = `${path}/${from}`;
+    const insertions = distance(news, to, olds[from]);
+    const removals = distance(olds, from, news[to]);
+    const isPair = insertions === 0 || !Number.isFinite(Math.min(insertions, removals));
+    if (from < olds.length && to < news.length && isPair) {
+      perItem.push(patchOf(before[from++], after[to++], at));
+    } else if (from < olds.length && removals <= insertions) {
+      perItem.push([{ op: "remove", path: at }]);
+      from += 1;
+    } else {
+      perItem.push([{ op: "add", path: at, value: after[to++] }]);
+    }
+  }
+  // Last item first, so that no step shifts the index of a later one.
+  return perItem.reverse().flat();
+}
+
 function isObject(value: unknown): value is Fields {
   return (
     typeof value === "object" &&
@@ -111,6 +146,6 @@ function isSame(one: unknown, other: unknown): boolean {
 }
 
 /** Escapes `~` and `/`, which are special in a JSON Pointer (RFC 6901). */
-function escapePointer(name: string): string {
+export function escapePointer(name: string): string {
   return name.replaceAll("~", "~0").replaceAll("/", "~1");
 }

@@ -10,6 +10,7 @@ import {
   START_EVENT,
 } from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
+import { describeMask, findMasks } from "@sagascope/core/internal/masks";
 import { fromPgPool } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -115,6 +116,8 @@ function dataProblem({ takes, schema }: MachineStart, text: string): string | un
     if (Object.hasOwn(data, "type"))
       return "a field named type would replace the event's name; send this event to the HTTP endpoint";
   }
+  const mask = findMasks(data, "data").find(({ isCertain }) => isCertain);
+  if (mask !== undefined) return describeMask(mask);
   return schema && mismatchWords(compileSchema(schema)(data));
 }
 

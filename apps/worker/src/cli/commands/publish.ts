@@ -24,6 +24,8 @@ export const publish = defineCommand({
     const { findTopicRouting } = await import("@sagascope/core/internal");
     const { readEnvelopes } = await import("../../services/publish/read-envelopes.ts");
     const { scheduleTimeOf } = await import("../../services/publish/schedule-time.ts");
+    const { findPublishedMask } = await import("../../services/publish/find-published-mask.ts");
+    const { describeMask } = await import("@sagascope/core/internal/masks");
     const { readText } = await import("../read-text.ts");
     const { args, cwd, output } = invocation;
     const { TOPIC: topic, FILE: file } = args;
@@ -46,6 +48,13 @@ export const publish = defineCommand({
     checkKey(key, time, total);
     if (routing === undefined) throw new UsageError(`topic '${topic}' is not declared`);
     const done = await withDatabase(invocation, async (sql) => {
+      const mask = await findPublishedMask(sql, envelopes);
+      if (mask !== undefined) {
+        const problem = `event '${mask.eventId}': ${describeMask(mask)}`;
+        if (mask.isCertain)
+          throw new UsageError(`${problem}, or replay its dead letter; nothing was published`);
+        output.note(problem);
+      }
       return time === undefined
         ? publishNow(sql, topic, envelopes)
         : publishLater(sql, topic, envelopes, { ...time, key });

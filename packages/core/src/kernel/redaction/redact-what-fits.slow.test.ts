@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { redactWhatFits, WITHHELD } from "./redact-what-fits.ts";
+import { WITHHELD } from "./mask.ts";
+import { redactWhatFits } from "./redact-what-fits.ts";
 import { createRedactor } from "./redactor.ts";
 
 const SECRET = "plum-orchard-4471";

@@ -1,11 +1,9 @@
 import { isJsonObject, type JsonValue } from "../json.ts";
 import { UnredactableError } from "./errors.ts";
 import { EMBEDDED_JSON } from "./has-nothing-to-mask.ts";
+import { WITHHELD } from "./mask.ts";
 import { DEPTH_MAX, PARTS_MAX, type Redacted } from "./redact-parts.ts";
 import type { Redactor } from "./redactor.ts";
-
-/** Stands for a part that could not be masked. */
-export const WITHHELD = "[not shown: too large or too deep to mask]";
 
 /** How far down an object is split into its fields: to a step's result in a snapshot, and one level further. */
 const SPLIT_LEVEL_MAX = 3;

@@ -33,6 +33,7 @@ import {
   type WaitedFor,
   waitedFor,
 } from "./instance-report.ts";
+import { maskFindings } from "./mask-findings.ts";
 
 /** An operator command on an instance, with everything loaded to plan it. */
 export interface ActionContext<Action extends InstanceAction = InstanceAction> {
@@ -69,6 +70,7 @@ export type InstancePlan = CommandPlan<InstanceReport>;
 
 /** The checks that apply to every action. */
 export function commonFindings({
+  env,
   command,
   action,
   instance,
@@ -80,6 +82,7 @@ export function commonFindings({
   return [
     ...(target?.findings ?? []),
     ...ofKeys,
+    ...maskFindings(env, action, instance),
     ...(command.dryRun || reason !== ""
       ? []
       : [finding("Reason", "refusal", "a reason is required")]),

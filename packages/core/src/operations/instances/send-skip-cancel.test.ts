@@ -30,6 +30,35 @@ async function waitingOrder() {
   return parts;
 }
 
+describe("a mask in an operator's data", () => {
+  it("is refused in a payload and in a result", async () => {
+    const { engine, history } = await waitingOrder();
+    const data = { payees: [{ iban: "***" }] };
+    for (const action of [
+      { kind: "send", event: "SHIPPED", payload: data },
+      { kind: "skip", output: data },
+    ] as const)
+      expect(await operate(engine, action)).toMatchObject({
+        outcome: "refused",
+        refusals: [expect.stringContaining("/payees/0/iban' holds a mask")],
+      });
+    expect(await history()).toHaveLength(1);
+  });
+
+  it("is refused within text from the context, while other asterisks only cause a warning", async () => {
+    const { engine } = bench();
+    await engine.handle(orderEvent("SHIPPED"));
+    const send = (event: string, total: string) =>
+      operate(engine, { kind: "send", event, payload: { total } });
+    await send("PLACE", "7 to DE89370400440532013000");
+    expect(await send("SHIPPED", "7 to ***")).toMatchObject({ outcome: "refused" });
+    expect(await send("SHIPPED", "*** urgent ***")).toMatchObject({
+      outcome: "processed",
+      warnings: [expect.stringContaining("sent as typed")],
+    });
+  });
+});
+
 describe("sending an event to an instance", () => {
   it("advances the instance like an external event, records the command as the cause, and is audited", async () => {
     const { engine, statesOf, history } = bench();

@@ -1,5 +1,6 @@
 import { deflateSync, gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
+import { maskedMessageView } from "../../dead-letters/message-view.ts";
 import { createLetterCapture } from "../../dead-letters/redacting-capture.ts";
 import { editedMessage } from "./edited-message.ts";
 
@@ -58,4 +59,63 @@ it.each([
   ],
 ])("editedMessage refuses to edit the body %j with the steps %j", (body, steps, problem) => {
   expect(() => edit(body, ...steps)).toThrow(problem);
+});
+
+const move = (from: string, path: string) => ({
+  op: "add",
+  path,
+  value: "***",
+  masks: [{ at: "", from }],
+});
+
+it.each([
+  [{ password: "hunter22" }, move("/body/password", "/body/note"), "/body/note"],
+  [{ iban: "DE89370400440532013000" }, move("/body/iban", "/body/note"), "/body/note"],
+  [{ name: "password", value: "hunter22" }, replace("/body/name", "colour"), "/body/value"],
+  [["--password", "hunter22"], remove("/body/0"), "/body/0"],
+  [{ password: "hunter22", error: "hunter22 is wrong" }, remove("/body/password"), "/body/error"],
+])("editedMessage refuses to reveal the secret of %j with %j", (body, step, path) => {
+  expect(() => edit(JSON.stringify(body), step)).toThrow(`no longer be masked at '${path}'`);
+});
+
+it.each(["/body/password/old", "/body/password/none", "/body/n", "/body"])(
+  "editedMessage moves only a value that is shown as a mask, and not %s",
+  (from) => {
+    expect(() => edit('{"password":{"old":"x"},"n":1}', move(from, "/body/secret"))).toThrow(
+      `'${from}' is not a value that this worker masks`,
+    );
+  },
+);
+
+it("editedMessage limits how much an edit copies", () => {
+  const copies = ["a", "b", "c"].map((name) => move("/body/password", `/body/${name}Password`));
+  expect(() => edit(`{"password":"${"x".repeat(200_000)}"}`, ...copies)).toThrow("too much data");
+});
+
+it("editedMessage sends ordinary asterisks with a warning", () => {
+  const { message, warnings } = edit('{"password":"x","note":""}', replace("/body/note", "*** hi"));
+  expect(Buffer.from(message.body).toString()).toBe('{"password":"x","note":"*** hi"}');
+  expect(warnings).toEqual([expect.stringContaining("sent as typed")]);
+});
+
+it("editedMessage reports the right items when steps shift a list", () => {
+  const append = { op: "add", path: "/body/-", value: 5 };
+  const steps = [replace("/body/2", 9), remove("/body/0"), remove("/body/0"), append];
+  expect(edit("[1,2,3]", ...steps).changes).toMatchObject([
+    { before: 3, after: 9 },
+    { before: 1 },
+    { before: 2 },
+    { after: 5 },
+  ]);
+});
+
+it("the view of an edited message masks a header that quotes the replaced secret", () => {
+  const capture = createLetterCapture({ machines: [] }, undefined);
+  const rawHeaders = [["x-why", "hunter22 is wrong"]] as const;
+  const body = Buffer.from('{"password":"hunter22"}');
+  const stored = { body, headers: {}, rawHeaders, properties: {} };
+  const { message } = editedMessage(stored, [replace("/body/password", "other")], capture);
+  expect(maskedMessageView(message, capture, stored).value).toMatchObject({
+    headers: { "x-why": "*** is wrong" },
+  });
 });

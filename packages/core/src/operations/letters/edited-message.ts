@@ -4,10 +4,12 @@ import { unwrapBody } from "../../dead-letters/body-encoding.ts";
 import type { LetterCapture } from "../../dead-letters/capture.ts";
 import { maskedMessageView } from "../../dead-letters/message-view.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import type { JsonValue } from "../../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { pointerNames } from "../../kernel/json-pointer.ts";
-import { parseVerbatim, stringifyTagged } from "../../kernel/json-text.ts";
+import { parseTagged, parseVerbatim, stringifyTagged } from "../../kernel/json-text.ts";
+import { MASK } from "../../kernel/redaction/mask.ts";
 import { ReplayRefusedError } from "../errors.ts";
+import { checkEditMasks } from "./check-edit-masks.ts";
 import {
   applyEdit,
   changesOf,
@@ -24,6 +26,7 @@ export interface EditedMessage {
   readonly removedHeaders: readonly string[];
   /** The changes that the edit made, with secrets masked. */
   readonly changes: readonly EditChange[];
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -41,11 +44,13 @@ export function editedMessage(
   const steps = parseLetterEdit(edit, MESSAGE_ROOTS);
   const removedHeaders = steps.flatMap((step, at) => removedHeader(stored, step, at));
   const isBodyEdited = removedHeaders.length < steps.length;
-  const body = isBodyEdited ? editedBody(stored, steps, removedHeaders) : stored.body;
+  const { body, warnings } = isBodyEdited
+    ? editedBody(stored, steps, removedHeaders, capture)
+    : { body: stored.body, warnings: [] };
   const message = withoutHeaders({ ...stored, body }, (name) => removedHeaders.includes(name));
   const show = (one: RawMessage): JsonValue => maskedMessageView(one, capture).value;
   const changes = changesOf(steps, show(stored), show(message));
-  return { message, isBodyEdited, removedHeaders, changes };
+  return { message, isBodyEdited, removedHeaders, changes, warnings };
 }
 
 /** A copy of the message without the headers whose names match. */
@@ -72,14 +77,24 @@ function editedBody(
   stored: RawMessage,
   steps: readonly EditStep[],
   removedHeaders: readonly string[],
-): Uint8Array {
+  capture: LetterCapture,
+): { readonly body: Uint8Array; readonly warnings: readonly string[] } {
   // Apply the header steps too, so that an error reports the failing step's position in the whole edit.
   const headers = Object.fromEntries(removedHeaders.map((name) => [name, null]));
   const { content, encoding } = unwrapBody(stored.body);
-  const { body } = applyEdit({ body: parsedBody(content), headers }, steps);
+  const original = { body: parsedBody(content), headers };
+  const warnings = checkEditMasks(original, steps, (document) => withMaskedBody(document, capture));
+  const { body } = applyEdit(original, steps);
   if (body === undefined) throw new ReplayRefusedError("edit: the body cannot be removed");
   const bytes = Buffer.from(stringifyTagged(body));
-  return encoding?.encode(bytes, stored.body) ?? bytes;
+  return { body: encoding?.encode(bytes, stored.body) ?? bytes, warnings };
+}
+
+/** Masks as `maskedMessageView` does, but at any size, so that an edit can shorten a body that is too large to show. */
+function withMaskedBody(document: JsonObject, capture: LetterCapture): JsonObject {
+  const text = stringifyTagged(document.body);
+  const body = /^[{[]/.test(text) ? capture.redact(parseTagged(text), undefined).value : MASK;
+  return { ...document, body };
 }
 
 function parsedBody(body: Uint8Array): JsonValue {

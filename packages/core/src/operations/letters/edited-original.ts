@@ -7,6 +7,7 @@ import { parseTagged, parseVerbatim, stringifyTagged } from "../../kernel/json-t
 import { errorMessage } from "../../kernel/thrown.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import { checkEditMasks, requireStillMasked } from "./check-edit-masks.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { applyEdit, changesOf, type EditChange, parseLetterEdit } from "./letter-edit.ts";
 import type { ReplayTarget } from "./replay-destination.ts";
@@ -16,6 +17,7 @@ export interface LetterEdit {
   readonly envelope: Envelope;
   /** The changes that the edit made, with secrets masked. */
   readonly changes: readonly EditChange[];
+  readonly warnings: readonly string[];
 }
 
 /** The result of applying a request's edit to an original. */
@@ -44,15 +46,29 @@ export function editedOriginal(
   try {
     const before = parseVerbatim(original.text) as JsonObject;
     const steps = parseLetterEdit(command.parameters.edit);
+    if (
+      original.kind === "redacted" &&
+      letter.redactedPaths.length > 0 &&
+      steps.some(({ masks }) => masks?.length)
+    )
+      return { kind: "refused", why: `a masked value cannot be moved: ${original.why}` };
+    const showFor = (machineId: string | undefined) => (value: JsonObject) =>
+      env.capture.redact(parseTagged(stringifyTagged(value)), machineId).value;
+    const show = showFor(letter.machineId);
+    const warnings = checkEditMasks(before, steps, show);
+    if (target.kind === "machine" && target.machine !== letter.machineId)
+      requireStillMasked(before, steps, showFor(target.machine));
     const after = { ...applyEdit(before, steps), id: command.id, ...causationLinkTo(before) };
     const envelope = readEnvelope(stringifyTagged(after));
     const problem =
       target.kind === "machine" ? schemaProblem(env, target.machine, envelope) : undefined;
     if (problem !== undefined) return { kind: "refused", why: problem };
-    const show = (value: JsonObject) =>
-      env.capture.redact(parseTagged(stringifyTagged(value)), letter.machineId).value;
     const changes = changesOf(steps, show(before), show(after));
-    return { kind: "edited", text: encodeEnvelope(envelope), edit: { envelope, changes } };
+    return {
+      kind: "edited",
+      text: encodeEnvelope(envelope),
+      edit: { envelope, changes, warnings },
+    };
   } catch (error) {
     return { kind: "refused", why: errorMessage(error) };
   }
@@ -75,5 +91,6 @@ function schemaProblem(
   const { type } = envelope;
   const mismatch = env.declaredCheck(machine, type)?.(roundedDataOf(envelope) ?? {});
   if (mismatch === undefined) return undefined;
-  return `the edited data does not match the schema of '${type}': ${mismatch.field} ${mismatch.problem}`;
+  const field = env.capture.scrub(mismatch.field, machine);
+  return `the edited data does not match the schema of '${type}': ${field} ${mismatch.problem}`;
 }

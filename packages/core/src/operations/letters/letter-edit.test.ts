@@ -45,6 +45,16 @@ describe("parseLetterEdit", () => {
     [[{ op: "add", path: "/data/x" }], "edit[0].value is missing"],
     [[{ op: "add", path: "/data/x", value: 1, from: "/data/y" }], "edit[0].from is not known"],
     [[{ op: "add", path: "/data/x", value: "x".repeat(300_000) }], "must be at most"],
+    [[{ op: "add", path: "/data/x", value: [{ iban: "***" }] }], "'/data/x/0/iban' holds a mask"],
+    [[{ op: "add", path: "/data/x", value: "to ***[1:k3f9a]" }], "'/data/x' holds a mask"],
+    [[{ op: "add", path: "/data/x", value: '{"iban":"***"}' }], "'/data/x' holds a mask"],
+    [[{ op: "add", path: "/data/***#2", value: 1 }], "holds a mask"],
+    [[{ op: "add", path: "/data/x", value: 1, masks: {} }], "masks must be a list"],
+    [[{ op: "add", path: "/data/x", value: 1, masks: [{ at: "" }] }], "masks[0].at must point"],
+    [
+      [{ op: "add", path: "/data/x", value: "***", masks: [{ at: "", from: "/source" }] }],
+      "masks[0].from must be",
+    ],
   ])("rejects the invalid edit %j", (given, problem) => {
     expect(() => parseLetterEdit(given)).toThrow(problem);
   });
@@ -108,6 +118,36 @@ describe("a replay with edited data", () => {
     expect((await scene.engine.findInstance("till", "p-1"))?.context).toEqual({ coins: [7] });
     expect(await scene.engine.openLetters()).toEqual([]);
     expect(JSON.stringify(await scene.engine.inspect.audit())).not.toContain("5555555555554444");
+  });
+
+  it("moves a masked value only to a masked field, and shows it in no report", async () => {
+    const scene = await sceneWith();
+    const moveTo = (name: string) => [
+      ...GENUINE,
+      { op: "remove", path: "/data/card" },
+      {
+        op: "replace",
+        path: "/data/n",
+        value: { [name]: "***" },
+        masks: [{ at: `/${name}`, from: "/data/card" }],
+      },
+    ];
+    const reports = [];
+    for (const name of ["orderId", "card"])
+      for (const dryRun of [true, false]) reports.push(await replay(scene, moveTo(name), dryRun));
+    expect(reports.map(({ outcome }) => outcome)).toEqual([
+      "refused",
+      "refused",
+      "processed",
+      "processed",
+    ]);
+    expect((await scene.engine.findInstance("till", "p-1"))?.context).toEqual({
+      coins: [{ card: "4111111111111111" }],
+    });
+    expect(reports.at(-1)?.edit?.changes.at(-1)?.masks).toEqual([
+      { at: "/card", from: "/data/card" },
+    ]);
+    expect(JSON.stringify(reports)).not.toContain("4111111111111111");
   });
 
   it("resolves the dead letter, so that a second edit is refused", async () => {

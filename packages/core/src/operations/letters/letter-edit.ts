@@ -1,6 +1,8 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { pointerNames, valueAt } from "../../kernel/json-pointer.ts";
 import { hasNumberTag } from "../../kernel/json-text.ts";
+import { describeMask, type FoundMask, findMasks } from "../../kernel/redaction/find-masks.ts";
+import { MASK } from "../../kernel/redaction/mask.ts";
 import { ReplayRefusedError } from "../errors.ts";
 
 const STEPS_MAX = 100;
@@ -17,6 +19,11 @@ export interface EditStep {
   /** JSON Pointer into the envelope, below `/data`; into an imported message, below `/body` or at `/headers/<name>`. */
   readonly path: string;
   readonly value?: JsonValue;
+  /**
+   * The masked values that `value` keeps. `at` points to a `"***"` in `value`, and `from` to the masked value that it
+   * stands for, in the dead letter before any step. Any other `"***"` is refused.
+   */
+  readonly masks?: readonly { readonly at: string; readonly from: string }[];
 }
 
 /** A change for display, with masked values. */
@@ -25,6 +32,8 @@ export interface EditChange {
   readonly path: string;
   readonly before?: JsonValue;
   readonly after?: JsonValue;
+  /** Where the masked values in `after` came from. */
+  readonly masks?: EditStep["masks"];
 }
 
 /**
@@ -46,10 +55,10 @@ export function parseLetterEdit(
 }
 
 function parseStep(given: unknown, place: string, roots: readonly string[]): EditStep {
-  const { op, path, value, ...rest } = (given ?? {}) as Readonly<Record<string, unknown>>;
+  const { op, path, value, masks, ...rest } = (given ?? {}) as Readonly<Record<string, unknown>>;
   const known = OPERATIONS.find((operation) => operation === op);
   if (known === undefined) throw refused(`${place}.op must be one of ${OPERATIONS.join(", ")}`);
-  if (typeof path !== "string" || !roots.some((root) => `${path}/`.startsWith(`${root}/`))) {
+  if (!isBelow(path, roots)) {
     throw refused(`${place}.path must be a JSON Pointer at or below ${roots.join(" or ")}`);
   }
   const [unknownField] = Object.keys(rest);
@@ -57,7 +66,41 @@ function parseStep(given: unknown, place: string, roots: readonly string[]): Edi
   if (pointerNames(path).includes("__proto__")) throw refused(`${place}.path names '__proto__'`);
   if (known === "remove") return { op: known, path };
   if (value === undefined) throw refused(`${place}.value is missing`);
-  return { op: known, path, value: value as JsonValue };
+  const plain = { op: known, path, value: value as JsonValue };
+  const step = masks === undefined ? plain : { ...plain, masks: parseMasks(masks, plain, place) };
+  const mask = typedMasks(step).find(({ isCertain }) => isCertain);
+  if (mask !== undefined)
+    throw refused(`${place}: ${describeMask(mask)}, or name its origin in 'masks'`);
+  return step;
+}
+
+function parseMasks(given: unknown, { path, value }: EditStep, place: string): EditStep["masks"] {
+  if (!Array.isArray(given)) throw refused(`${place}.masks must be a list of { at, from }`);
+  const root = `/${pointerNames(path)[0]}`;
+  const unnamed = new Set(findMasks(value).map((mask) => mask.path));
+  return given.map((mask, index) => {
+    const { at, from } = (mask ?? {}) as Readonly<Record<string, unknown>>;
+    const field = `${place}.masks[${index}]`;
+    if (typeof at !== "string" || !unnamed.delete(at) || valueAt(value, at) !== MASK)
+      throw refused(`${field}.at must point to a "${MASK}" in the value that no other entry names`);
+    if (at.includes(MASK)) throw refused(`${field}.at has a masked field name`);
+    if (!isBelow(from, [root]))
+      throw refused(`${field}.from must be a JSON Pointer at or below ${root}`);
+    return { at, from };
+  });
+}
+
+function isBelow(path: unknown, roots: readonly string[]): path is string {
+  return typeof path === "string" && roots.some((root) => `${path}/`.startsWith(`${root}/`));
+}
+
+/** The masks that a step would write as data: in its value, or as the name of a new field. */
+export function typedMasks({ op, path, value, masks = [] }: EditStep): readonly FoundMask[] {
+  const named = new Set(masks.map(({ at }) => path + at));
+  return [
+    ...(op === "add" ? findMasks(pointerNames(path).at(-1), path) : []),
+    ...findMasks(value, path).filter((mask) => !named.has(mask.path)),
+  ];
 }
 
 /**
@@ -67,7 +110,19 @@ function parseStep(given: unknown, place: string, roots: readonly string[]): Edi
  */
 export function applyEdit(envelope: JsonObject, steps: readonly EditStep[]): JsonObject {
   const edited = structuredClone(envelope) as Record<string, JsonValue>;
-  for (const [at, step] of steps.entries()) applyStep(edited, step, `[${at}]`);
+  let charactersLeft = JSON.stringify(envelope).length + CHARACTERS_MAX;
+  for (const [index, step] of steps.entries()) {
+    const place = `[${index}]`;
+    const filled = { value: structuredClone(step.value ?? null) };
+    for (const { at, from } of step.masks ?? []) {
+      const text = JSON.stringify(valueAt(envelope, from));
+      if (text === undefined) throw refused(`${place}.masks: '${from}' does not exist`);
+      charactersLeft -= text.length;
+      if (charactersLeft < 0) throw refused(`${place}.masks copies too much data`);
+      applyStep(filled, { op: "replace", path: `/value${at}`, value: JSON.parse(text) }, place);
+    }
+    applyStep(edited, { ...step, ...filled }, place);
+  }
   return edited;
 }
 
@@ -112,15 +167,36 @@ export function changesOf(
   shownBefore: JsonValue,
   shownAfter: JsonValue,
 ): readonly EditChange[] {
+  const befores = valuesAlong(steps, shownBefore, "add");
+  const afters = valuesAlong([...steps].reverse(), shownAfter, "remove").reverse();
+  return steps.map(({ op, path, masks }, at) => ({
+    op,
+    path,
+    ...(befores[at] === undefined ? {} : { before: befores[at] }),
+    ...(afters[at] === undefined ? {} : { after: afters[at] }),
+    ...(masks && { masks }),
+  }));
+}
+
+/**
+ * The value at each step's path, allowing for the list items that the steps before it have shifted.
+ *
+ * @param inserting - the operation whose value is not in `shown`: `add` going forwards, `remove` going backwards
+ */
+function valuesAlong(
+  steps: readonly EditStep[],
+  shown: JsonValue,
+  inserting: "add" | "remove",
+): (JsonValue | undefined)[] {
+  const document = structuredClone(shown);
   return steps.map(({ op, path }) => {
-    const before = op === "add" ? undefined : valueAt(shownBefore, path);
-    const after = op === "remove" ? undefined : valueAt(shownAfter, path);
-    return {
-      op,
-      path,
-      ...(before === undefined ? {} : { before: before as JsonValue }),
-      ...(after === undefined ? {} : { after: after as JsonValue }),
-    };
+    const list = valueAt(document, parentOf(path));
+    if (!Array.isArray(list) || op === "replace")
+      return op === inserting ? undefined : structuredClone(valueAt(document, path) as JsonValue);
+    const index = path.endsWith("/-") ? undefined : Number(pointerNames(path).at(-1));
+    if (op !== inserting) return list.splice(index ?? -1, 1)[0];
+    list.splice(index ?? list.length, 0, null);
+    return undefined;
   });
 }
 

@@ -5,6 +5,7 @@ import type { DecodedEnvelope, Dedup } from "../../planner/work/delivery-work.ts
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../../ports/records.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { describeStep } from "../describe-step.ts";
+import { finding } from "../findings.ts";
 import { checkReplay, type ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Prepared, Proposal } from "./conclude.ts";
 import type { LetterEdit } from "./edited-original.ts";
@@ -42,7 +43,10 @@ const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
  */
 export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): Proposal {
   const { original, decoded, target } = replay;
-  const findings = checkReplay(env, replay);
+  const findings = [
+    ...checkReplay(env, replay),
+    ...(replay.edit?.warnings ?? []).map((warning) => finding("Request", "warning", warning)),
+  ];
   if (original.kind === "none" || !decoded || target.kind === "none") return { findings };
   return {
     findings,

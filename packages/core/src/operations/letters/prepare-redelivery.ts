@@ -62,7 +62,12 @@ export async function prepareRedelivery(
     original: stored,
   });
   if (edited !== undefined) requireEditSent(edited, stored, planned.message, queue.kind);
-  const all = [...warnings, ...(edited?.isBodyEdited ? [BODY_REWRITTEN] : []), ...planned.warnings];
+  const all = [
+    ...warnings,
+    ...(edited?.warnings ?? []),
+    ...(edited?.isBodyEdited ? [BODY_REWRITTEN] : []),
+    ...planned.warnings,
+  ];
   return {
     stored,
     redelivery: { ...planned, warnings: all, send: () => planned.send() },

@@ -18,9 +18,10 @@ export function EditChanges(props: {
           aria-label="Changes"
           className="mono overflow-hidden rounded-2 border border-line bg-surface text-[11.5px]"
         >
-          {patch.map((step) => (
+          {patch.map((step, at) => (
             <Change
-              key={`${step.op} ${step.path} ${JSON.stringify(step.value)}`}
+              // biome-ignore lint/suspicious/noArrayIndexKey: two steps can be equal, and rows have no state
+              key={at}
               step={step}
               before={before}
             />
@@ -40,7 +41,7 @@ function Change({ step, before }: { readonly step: EditStep; readonly before: un
         <li className="flex gap-2 bg-red-tint px-2.5 py-0.5">
           <span aria-hidden>−</span>
           <span className="sr-only">removed</span>
-          <span className="min-w-0 truncate">
+          <span className="min-w-0 wrap-anywhere">
             {name} <JsonInline value={(valueAt(before, path) ?? null) as never} />
           </span>
         </li>
@@ -49,7 +50,7 @@ function Change({ step, before }: { readonly step: EditStep; readonly before: un
         <li className="flex gap-2 bg-green-tint px-2.5 py-0.5">
           <span aria-hidden>+</span>
           <span className="sr-only">added</span>
-          <span className="min-w-0 truncate">
+          <span className="min-w-0 wrap-anywhere">
             {name} <JsonInline value={(value ?? null) as never} />
           </span>
         </li>

@@ -1,11 +1,12 @@
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import { CommandForm } from "@/components/command/command-form.tsx";
 import { useOperatorCommand } from "@/components/command/use-operator-command.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { TextArea } from "@/ui/field.tsx";
-import { type Edit, editableOf, headerRemoval, parseData, patchOf } from "../edit-patch.ts";
+import { labelData, readEdit } from "../edit-masks.ts";
+import { type Edit, editableOf, headerRemoval } from "../edit-patch.ts";
 import { useLetterChart } from "../use-letter-chart.ts";
 import { EditChanges } from "./edit-changes.tsx";
 import { HeaderChoice } from "./header-choice.tsx";
@@ -26,15 +27,13 @@ export function EditDialog(props: {
   const { letter, alwaysRemoved, onClose } = props;
   const isImported = letter.source === "external";
   const { path, data, headers } = editableOf(letter);
-  const before = data ?? null;
-  const [text, setText] = useState(() => stringifyTagged(before, 2));
+  const before = useMemo(() => labelData(data ?? null, path, letter.id), [data, path, letter.id]);
+  const [text, setText] = useState(() => stringifyTagged(before.data, 2));
   const [removed, setRemoved] = useState<readonly string[]>([]);
-  const edited = parseData(text);
-  const patch =
-    edited.kind === "data"
-      ? [...patchOf(before, edited.value, path), ...removed.map(headerRemoval)]
-      : [];
-  const missing = edited.kind === "problem" ? "This is not valid JSON." : "Nothing is edited yet.";
+  const edited = useMemo(() => readEdit(before, text), [before, text]);
+  const removals = removed.map(headerRemoval);
+  const patch = edited.kind === "patch" ? [...edited.patch, ...removals] : [];
+  const missing = edited.kind === "problem" ? edited.summary : "Nothing is edited yet.";
   const order =
     patch.length === 0 ? missing : ({ kind: "edit", id: letter.id, edit: patch as Edit } as const);
   const command = useOperatorCommand(order, { chart: useLetterChart(letter) });
@@ -64,7 +63,11 @@ export function EditDialog(props: {
         ) : (
           <TextArea
             label={isImported ? "Body" : "Data"}
-            hint="as JSON; unedited masked values keep their original"
+            hint={
+              before.origins.size === 0
+                ? "as JSON"
+                : "as JSON; a mask keeps its value if you keep its [label]"
+            }
             spellCheck={false}
             className="[&>textarea]:h-72 [&>textarea]:font-mono [&>textarea]:text-12"
             value={text}
@@ -72,7 +75,12 @@ export function EditDialog(props: {
             onChange={({ target }) => setText(target.value)}
           />
         )}
-        <EditChanges patch={patch} before={letter.envelope} />
+        {edited.kind === "patch" && (
+          <EditChanges
+            patch={[...edited.changes, ...removals]}
+            before={{ ...(letter.envelope as object), [path.slice(1)]: before.data }}
+          />
+        )}
         {isImported ? (
           <HeaderChoice
             headers={headers}

@@ -1,6 +1,8 @@
+import { describeMask, findMasks } from "@sagascope/core/internal/masks";
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type FormEvent, type ReactNode, useState } from "react";
+import { readJson } from "@/components/command/action-form.ts";
 import { paths } from "@/lib/paths.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -46,6 +48,8 @@ export function StartForm(props: {
   const answer = isAnswered ? mutation.data : undefined;
   const errorOf = (field: string) =>
     answer?.outcome === "invalid" && answer.field === field ? `${answer.problem}.` : undefined;
+  const json = readJson(data);
+  const [mask] = json.kind === "json" ? findMasks(json.value, "data") : [];
   const isBusy = mutation.isPending || answer?.outcome === "started";
   const submit = (submitted: FormEvent) => {
     submitted.preventDefault();
@@ -75,6 +79,7 @@ export function StartForm(props: {
               error={errorOf("data")}
               onChange={(change) => setEdited({ of: start, text: change.target.value })}
             />
+            {mask && !errorOf("data") && <Note kind="warn" title={`${describeMask(mask)}.`} />}
             <SchemaHelp start={start} isEdited={edited?.of === start} />
           </>
         )}
