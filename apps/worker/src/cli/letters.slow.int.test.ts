@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { assign, defineProject, type Engine } from "@sagascope/core";
@@ -75,9 +75,9 @@ const rows = async <Row>(text: string, ...values: unknown[]) =>
 const REAL = ["--no-dry-run", "--yes", "--reason", "mended"];
 
 /** Publish an event that fails, and wait for its dead letter. */
-async function letterOf(subject: string, type = "pay"): Promise<string> {
+async function letterOf(subject: string, type = "pay", data = {}): Promise<string> {
   shop.isBroken = true;
-  await publish(database.pool, "commands", type, subject, { n: 1 });
+  await publish(database.pool, "commands", type, subject, { n: 1, ...data });
   const letter = await eventually(`a letter of ${subject}`, async () => {
     const [row] = await rows<{ id: string }>(
       "SELECT id FROM sagascope.dead_letter WHERE subject = $1",
@@ -222,6 +222,39 @@ describe("sagascope dlq", () => {
     });
     expect((await run(...REAL)).code).toBe(2);
     expect(await cli("dlq", "replay", id, "--edit", "{")).toMatchObject({ code: 2 });
+  });
+
+  it("sends a dead letter's masked value only through an edit that names its origin", async () => {
+    const id = await letterOf("mask-1", "pay", { iban: "hidden account" });
+    const publishCopy = (subject: string) => {
+      const copy = { specversion: "1.0", id: "copy", source: "/t", type: "pay", subject };
+      writeFileSync(
+        path.join(dir, "copy.json"),
+        JSON.stringify({ ...copy, data: { iban: "***" } }),
+      );
+      return cli("publish", "events", "copy.json");
+    };
+    const refused = { code: 2, stderr: expect.stringContaining("/iban' holds a mask") };
+    expect(await publishCopy("mask-1")).toMatchObject(refused);
+    expect(await publishCopy("other")).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining("sent as typed"),
+    });
+
+    const step = { op: "replace", path: "/data", value: { to: { iban: "***" } } };
+    const masks = [{ at: "/to/iban", from: "/data/iban" }];
+    const replay = (one: object) =>
+      cli("dlq", "replay", id, "--edit", JSON.stringify([one]), ...REAL);
+    expect(await replay(step)).toMatchObject(refused);
+    expect(await replay({ ...step, masks })).toMatchObject({ code: 0 });
+    expect(
+      await rows(
+        "SELECT envelope -> 'data' AS data FROM sagascope.event WHERE subject = 'mask-1' AND topic = 'commands.edited'",
+      ),
+    ).toEqual([{ data: { to: { iban: "hidden account" } } }]);
+    const audit = await auditOf(`dead letter ${id}`);
+    expect(audit.at(-1)).toMatchObject({ detail: { edit: { changes: [{ masks }] } } });
+    expect(JSON.stringify(audit)).not.toContain("hidden account");
   });
 
   it("lists open dead letters in order of capture, and includes resolved ones only with --all [DLQ-07] [DLQ-08]", async () => {

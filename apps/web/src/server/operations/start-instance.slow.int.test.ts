@@ -77,6 +77,9 @@ it("operations.start names the invalid field and stores nothing when the input i
     field: "data",
     problem: "amount must be number",
   });
+  expect(await start("b-2", '{"amount":5,"iban":"***"}')).toMatchObject({
+    problem: expect.stringContaining("'data/iban' holds a mask"),
+  });
   expect(await start("b-2", "{")).toMatchObject({
     problem: expect.stringMatching(/^not valid JSON/),
   });
