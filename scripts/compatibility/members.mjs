@@ -3,7 +3,7 @@ import { createProgram, ENTRY_POINTS } from "../docs/program.mjs";
 
 /**
  * The public members of every published class and interface, as `Name.member` or `Name.static:member`. Inherited
- * members count, unless they come from the standard library or a dependency.
+ * members count, unless they come from the standard library or a dependency. An optional member ends with `?`.
  */
 export function listPublicMembers() {
   const program = createProgram(new Map());
@@ -12,7 +12,7 @@ export function listPublicMembers() {
     checker
       .getPropertiesOfType(type)
       .filter(({ declarations }) => declarations?.some(isPublic))
-      .map(({ name }) => name);
+      .map(({ name, flags }) => (flags & ts.SymbolFlags.Optional ? `${name}?` : name));
   return Object.values(ENTRY_POINTS)
     .map((file) => checker.getSymbolAtLocation(program.getSourceFile(file)))
     .flatMap((entryPoint) => checker.getExportsOfModule(entryPoint))
@@ -25,7 +25,7 @@ export function listPublicMembers() {
       return [
         ...namesOf(checker.getDeclaredTypeOfSymbol(symbol)),
         ...statics.map((name) => `static:${name}`),
-      ].map((member) => `${exported.name}.${member}`);
+      ].map((member) => ({ name: `${exported.name}.${member}`, isOfInterface: !isClass }));
     });
 }
 

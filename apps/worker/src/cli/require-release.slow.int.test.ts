@@ -26,6 +26,18 @@ it("a new database requires 0.7.0, also if two processes create it at once", asy
   expect([await oldest(), await advice()]).toEqual(["0.7.0", undefined]);
 });
 
+it("0.8.0 can be required once no worker of 0.7 is alive", async () => {
+  const { databaseUrl, run, oldest, register } = await setUp({ upgraded: true });
+  await register("a", "'0.7.0'");
+  await expect(migrate({ databaseUrl, require: "0.8.0" })).rejects.toMatchObject({
+    code: "OLDER_WORKERS",
+  });
+  await run("UPDATE sagascope.worker SET stopped_at = now()");
+  await migrate({ databaseUrl, require: "0.8.0" });
+  expect(await oldest()).toBe("0.8.0");
+  await expect(run("SELECT sagascope.require_release('0.7.0')")).rejects.toThrow("0.8.0 or newer");
+});
+
 it("an upgraded database requires a release only when asked, once no older worker is alive, and never a lower one again", async () => {
   const { databaseUrl, run, oldest, advice, register } = await setUp({ upgraded: true });
   await migrate({ databaseUrl });
