@@ -498,6 +498,13 @@ describe("the chart version of an instance", () => {
     const { stdout } = await run("select", "migrate", "--machine", "parcel", ...versions, "--json");
     expect(json(stdout)).toMatchObject({ sample: ["m-1"], action: { version: "1.0" } });
   });
+
+  it("is changed by force only if the selection says so", async () => {
+    const select = (...argv: string[]) => run("select", ...argv, "--machine", "parcel", "--json");
+    expect(json((await select("migrate")).stdout).action).not.toHaveProperty("force");
+    expect(json((await select("migrate", "--force")).stdout).action).toMatchObject({ force: true });
+    expect((await select("terminate", "--force")).code).toBe(2);
+  });
 });
 
 describe("the MACHINE/SUBJECT argument of 'sagascope instances'", () => {

@@ -3,6 +3,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { PendingError } from "../index.ts";
 import type { InstanceAction } from "../operations/instances/instance-action.ts";
 import type { InstanceReport } from "../operations/instances/instance-report.ts";
+import type { EngineStores } from "../ports/engine-stores.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
@@ -83,14 +84,36 @@ async function startOrder(layout: string, initial: Faults) {
   let engine = createMemoryEngine(projectOf(first));
   await engine.client.start("order", "o-1", {});
   await engine.advance(1_000);
+  let beforeCommit: (() => Promise<unknown>) | undefined;
+  const wrapStores = (stores: EngineStores): EngineStores => ({
+    ...stores,
+    lanes: {
+      ...stores.lanes,
+      async commit(...args) {
+        const cross = beforeCommit;
+        beforeCommit = undefined;
+        await cross?.();
+        return stores.lanes.commit(...args);
+      },
+    },
+  });
+  const older = engine;
   return {
     books,
+    /** Between the next command's plan and its commit, the provider recovers, and the old worker continues the order. */
+    crossNextCommit(): void {
+      beforeCommit = async () => {
+        faults = {};
+        await older.client.wake("order", "o-1");
+        await older.advance(1_000);
+      };
+    },
     states: async () => (await engine.findInstance("order", "o-1"))?.states ?? [],
     /** @returns the states that the new version's steps and compensations have */
     deploy(next: string, previous = [first]): readonly string[] {
       const order = { ...build(next, "2"), previous };
       const { clock, database } = engine;
-      engine = createMemoryEngine(projectOf(order), { clock, database });
+      engine = createMemoryEngine(projectOf(order), { clock, database, wrapStores });
       const { steps = [], compensations = [] } = sagaModelOf(parseChart(order.chart)) ?? {};
       return [...steps, ...compensations].map(({ state }) => state);
     },
@@ -174,11 +197,11 @@ describe("a migration that renames a step", () => {
     expect(String((await order.operate(RENAME)).refusals)).toContain("'charge' may be in effect");
   });
 
-  it("is refused if the step has run since the dry run", async () => {
+  it("is refused if the step has run between the plan and the commit", async () => {
     const order = await startOrder(PLAIN, { hold: PENDING });
     order.deploy(RENAMED);
     expect(await order.operate({ kind: "migrate" }, true)).toMatchObject({ refusals: [] });
-    await order.proceed();
+    order.crossNextCommit();
     expect(String((await order.operate({ kind: "migrate" })).refusals)).toContain("is in effect");
   });
 

@@ -99,6 +99,42 @@ async function sendPayEvent() {
 }
 
 describe("ActionDialog", () => {
+  it("offers to force a refused migration, and withdraws the force when the mapping changes", async () => {
+    const detail = "step 'charge' is pending";
+    const checks = [{ name: "Step", ok: false, detail, forcible: true }];
+    renderWithMockServer(
+      <ActionDialog
+        moment={MOMENT}
+        kind="migrate"
+        onKind={() => {}}
+        onClose={() => {}}
+        renderPreview={() => null}
+      />,
+      {
+        "instances.versions": () => ({ rows: [{ chartId: 99, version: "2", isCurrent: true }] }),
+        "operations.migrate": ({ force }: { readonly force?: boolean }) => ({
+          ...answer(true, force ? "done" : "refused"),
+          report: {
+            ...report(true),
+            kind: "migrate",
+            checks,
+            ...(force ? { warnings: [detail] } : { outcome: "refused", refusals: [detail] }),
+          },
+        }),
+      },
+    );
+    const force = () => screen.findByRole<HTMLInputElement>("checkbox", { name: /^Force/ });
+    const isDisabled = () => button("Migrate the instance").disabled;
+    fireEvent.change(screen.getByRole("textbox", { name: /Reason/ }), { target: { value: "v2" } });
+    expect([(await force()).checked, isDisabled()]).toEqual([false, true]);
+    fireEvent.click(await force());
+    await waitFor(() => expect(isDisabled()).toBe(false));
+    fireEvent.change(screen.getByRole("textbox", { name: /New state/ }), {
+      target: { value: "paid" },
+    });
+    expect([(await force()).checked, isDisabled()]).toEqual([false, true]);
+  });
+
   it("starts a dry run as soon as an event is picked from the list, but for a typed event only after a pause", async () => {
     const sent = renderDialog();
     for (const text of ["O", "OD", "ODD"]) fireEvent.change(typed(), { target: { value: text } });
