@@ -126,6 +126,7 @@ export {
   previewLetters,
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
+export { isLimitQueue } from "./ports/call-limits.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";

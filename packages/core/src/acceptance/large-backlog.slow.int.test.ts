@@ -30,7 +30,11 @@ async function setUp(step = {}) {
       },
     })
     .machine();
-  const note = sagaBuilder("note").sleep("wait", { durationMs: 1 }).machine();
+  const note = sagaBuilder("note")
+    .sleep("wait", { durationMs: 1 })
+    .step("send", { invoke: async () => null })
+    .forEach("copy", { items: () => [1, 2], invoke: async () => null })
+    .machine();
   const project = defineProject({ name: "shop", machines: [order, note] });
   const database = await createTestDatabase();
   const client = createPostgresClient({ databaseUrl: database.url });
@@ -60,7 +64,7 @@ async function setUp(step = {}) {
 }
 
 it(
-  "large starts wait in the database while calls use the memory, and small events pass them",
+  "large starts wait in the database while calls use the memory, and small events and calls pass them",
   PATIENT,
   async () => {
     const { bank, client, note, start, finish, pool } = await setUp();

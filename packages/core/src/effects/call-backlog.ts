@@ -1,5 +1,8 @@
-import { isCallback } from "../instances/actors/actor-call.ts";
+import type { Logger } from "../kernel/logger.ts";
+import { type DeferredCall, LARGE_QUEUE } from "../ports/call-limits.ts";
+import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { whenAvailable } from "./when-available.ts";
 
 /**
  * Maximum number of calls waiting for a slot in a worker's memory. Each needs its lease renewed, so holding a whole
@@ -7,55 +10,78 @@ import type { EffectRecord } from "../ports/records.ts";
  */
 export const WAITING_MAX = 2_000;
 
+/** Whether a claim reached its limit for all calls, and that for large ones. */
+export interface ClaimResult {
+  readonly isFull: boolean;
+  readonly isLargeFull: boolean;
+}
+
 /**
- * Keeps a backlog of service calls in the store rather than in memory. Once too many calls wait in memory, new calls
- * are released to the store. They are claimed again in order as slots become free, until a claim finds no more. Pausing
- * deliveries instead would let one slow service delay every machine.
+ * The calls that wait in the store for a slot or for memory. They hold no lease there, so their timeouts do not run, and
+ * neither a crash nor a cancellation leaves their outcome unknown. Large and small calls are each claimed in order.
+ * Pausing deliveries instead would let one slow service delay every machine.
  */
 export interface CallBacklog {
-  /**
-   * Whether to release this call to the store instead of holding it in memory.
-   *
-   * @param waiting - the number of calls already waiting in memory
-   * @param isFull - whether those calls have used up their memory
-   */
-  overflows(effect: EffectRecord, waiting: number, isFull: boolean): boolean;
-  /**
-   * Record that calls were released or a claim finished. `hasMore` is false if the claim found fewer than it asked for.
-   */
-  note(hasMore: boolean): void;
-  /** Whether a free slot should trigger a claim immediately. */
-  hasMore(): boolean;
-  /** Whether calls that were released for lack of memory may still be in the store. */
-  lacksMemory(): boolean;
+  /** Give up the lease of a call that has not started, with the next {@link CallBacklog.flush}. */
+  add(effect: EffectRecord, isLarge: boolean): void;
+  flush(): void;
+  /** The calls whose leases are still being given up. */
+  heldIds(): readonly string[];
+  /** Resolves when the calls that were flushed so far can be claimed. */
+  written(): Promise<unknown>;
+  /** Whether a new call of this size would overtake one that this worker has added. */
+  isAhead(isLarge: boolean): boolean;
+  /** Whether room for a call of this size should trigger a claim immediately. */
+  hasMore(isLarge: boolean): boolean;
+  /** @returns a function to call with the claim's result */
+  beginClaim(): (result: ClaimResult) => void;
 }
 
-export function createCallBacklog(): CallBacklog {
-  let isOverflowing = false;
-  let hasMore = false;
-  let lacksMemory = false;
+/** @param stopped - ends the retries of a write during an outage */
+export function createCallBacklog(
+  store: Pick<EffectStore, "deferCalls" | "releaseEffects">,
+  logger: Logger,
+  stopped: AbortSignal,
+): CallBacklog {
+  const small = { isAhead: false, hasMore: false };
+  const large = { isAhead: false, hasMore: false };
+  const writes = new Map<readonly DeferredCall[], Promise<unknown>>();
+  const added: DeferredCall[] = [];
+  let writeCount = 0;
+
+  const write = (calls: readonly DeferredCall[]): Promise<void> =>
+    store.deferCalls?.(calls) ?? store.releaseEffects(calls.map(({ id }) => id));
+
   return {
-    overflows(effect, waiting, isFull) {
-      if (!isOverflowing && !isFull && waiting < WAITING_MAX) return false;
-      isOverflowing = true;
-      lacksMemory ||= isFull;
-      return canWaitInStore(effect);
+    add({ id, token, queue, permitId }, isLarge) {
+      added.push({ id, token, isLarge });
+      const own = isLarge || queue === LARGE_QUEUE ? large : small;
+      own.hasMore = true;
+      own.isAhead ||= permitId === undefined;
     },
-    note(more) {
-      hasMore = more;
-      isOverflowing &&= more;
-      lacksMemory &&= more;
+    flush() {
+      if (added.length === 0) return;
+      const calls = added.splice(0);
+      const task = whenAvailable(stopped, () => write(calls))
+        .catch((error: unknown) => logger.warn("service calls could not be released", { error }))
+        .finally(() => writes.delete(calls));
+      writes.set(calls, task);
+      writeCount += 1;
     },
-    hasMore: () => hasMore,
-    lacksMemory: () => lacksMemory,
+    heldIds: () => [...writes.keys()].flat().map(({ id }) => id),
+    written: () => Promise.all(writes.values()),
+    isAhead: (isLarge) => (isLarge ? large : small).isAhead,
+    hasMore: (isLarge) => (isLarge ? large : small).hasMore,
+    beginClaim() {
+      const visibleCount = writeCount - writes.size;
+      const note = (own: typeof small, isFull: boolean): void => {
+        own.isAhead &&= isFull;
+        own.hasMore = isFull || (own.hasMore && writeCount > visibleCount);
+      };
+      return ({ isFull, isLargeFull }) => {
+        note(small, isFull);
+        note(large, isFull || isLargeFull);
+      };
+    },
   };
-}
-
-/**
- * Whether a call may be released to the store's backlog. Excluded are calls that were claimed from the store, which
- * have already waited there, and an XState machine's callbacks and actions, which must start in the order of their
- * step.
- */
-function canWaitInStore({ token, kind, call }: EffectRecord): boolean {
-  return token === "1" && (call.actor === undefined || (kind === "invoke" && !isCallback(call)));
 }

@@ -1,3 +1,4 @@
+import type { Timers } from "../kernel/clock.ts";
 import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -5,12 +6,12 @@ import type { EffectRecord } from "../ports/records.ts";
 /** Smaller results and `forEach` contexts are not tracked. The number of calls already limits their memory. */
 export const TRACKED_BYTES_MIN = 65_536;
 /**
- * A service that has not returned a result yet may return large ones, all at once. Its calls therefore reserve this much
- * for up to {@link PRESUMED_MS}, which spreads the first of them out on a small heap. It is what a result of 1 MB and its JSON
- * take at two bytes per character.
+ * A service that has not returned a result yet may return large ones, all at once. For the {@link PRESUMED_MS} after its very
+ * first call, only as many of its calls start as results of this size would fit. It is what a result of 1 MB and its JSON take
+ * at two bytes per character.
  */
 const PRESUMED_BYTES = 4_000_000;
-const PRESUMED_MS = 5_000;
+const PRESUMED_MS = 500;
 /** How many such calls may start together, however small the budget. */
 const PRESUMED_CALLS_MIN = 32;
 /** How much of the expected size of a service's results remains after a smaller result. */
@@ -18,7 +19,8 @@ const DECAY = 0.9;
 
 /**
  * Limits the memory of calls, each of which holds its instance's context. Running calls and uncommitted results may take
- * half of the budget, and those results alone an eighth. Calls that wait for a slot may take a quarter.
+ * half of the budget, and those results alone an eighth. Calls that wait for a slot may take a quarter. Small calls
+ * need only a slot, because all slots together hold at most an eighth of the budget with them.
  */
 export interface CallMemory {
   /** The memory for calls that wait for a slot. */
@@ -31,27 +33,37 @@ export interface CallMemory {
   begin(effect: EffectRecord, bytes: number): () => void;
   /** @param callBytes - the size of the call, if it is known */
   noteResult(effect: EffectRecord, outcome: EffectOutcome, callBytes?: number): void;
-  /** Whether running calls or uncommitted results have used up their part, so that no further call should start. */
-  isFull(): boolean;
+  /** The memory that a call of this size needs with its result; 0 if that is small. */
+  needOf(effect: EffectRecord, bytes: number): number;
+  /** How many more calls with this need may start. One large call may always run, whatever its size. */
+  roomFor(need: number): number;
+  /** Whether uncommitted results have used up their part, or the first results of a service may be about to. */
+  awaitsResults(): boolean;
 }
 
-/** @param uncommittedIds - the calls whose results are not committed yet */
-export function createCallMemory(
-  inFlightBytes: number,
-  uncommittedIds: () => readonly string[],
-  nowMs: () => number,
-): CallMemory {
+export function createCallMemory(deps: {
+  readonly inFlightBytes: number;
+  readonly concurrency: number;
+  readonly timers: Timers;
+  /** The calls whose results are not committed yet. */
+  readonly uncommittedIds: () => readonly string[];
+  /** Called when time alone has made room. */
+  readonly onRoom: () => void;
+}): CallMemory {
+  const { inFlightBytes, concurrency, uncommittedIds } = deps;
   const [runningBytesMax, resultBytesMax] = [inFlightBytes / 2, inFlightBytes / 8];
-  const presumedBytes = Math.min(PRESUMED_BYTES, runningBytesMax / PRESUMED_CALLS_MIN);
+  const smallBytesMax = inFlightBytes / 8 / concurrency;
+  const presumedMax = Math.max(PRESUMED_CALLS_MIN, runningBytesMax / PRESUMED_BYTES);
   const results = new Map<string, number>();
-  /** The expected size of a result, by the name of its service. */
+  /** The expected size of a result, by service. */
   const expected = new Map<string, number>();
-  /** The start times of running calls whose services had returned no result by then. */
-  const presumed = new Map<EffectRecord, number>();
+  /** The running calls of each service for which nothing is expected yet. */
+  const presumed = new Map<string, Set<EffectRecord>>();
   /** The number of running items of each `forEach` with a large context, which they share. */
   const items = new Map<string, number>();
   let resultBytes = 0;
   let runningBytes = 0;
+  let largeCount = 0;
 
   const countItem = ({ call: { forEach } }: EffectRecord, change: 1 | -1): void => {
     if (forEach?.contextBytes === undefined) return;
@@ -62,47 +74,80 @@ export function createCallMemory(
     else items.set(forEach.groupId, after);
   };
 
-  const isOver = (): boolean =>
-    resultBytes > resultBytesMax ||
-    runningBytes + resultBytes + presumed.size * presumedBytes >= runningBytesMax;
+  const expect = (service: string, bytes: number): void => {
+    expected.set(service, Math.max(bytes, Math.floor(DECAY * (expected.get(service) ?? 0))));
+    presumed.delete(service);
+  };
 
-  const dropOutdated = (): void => {
+  const presume = (service: string, effect: EffectRecord): void => {
+    if (!presumed.has(service))
+      deps.timers.after(PRESUMED_MS, () => {
+        if (!presumed.has(service)) return;
+        expect(service, 0);
+        deps.onRoom();
+      });
+    presumed.set(service, (presumed.get(service) ?? new Set<EffectRecord>()).add(effect));
+  };
+
+  const needOf: CallMemory["needOf"] = (effect, bytes) => {
+    const { groupId = "", contextBytes = 0 } = effect.call.forEach ?? {};
+    const need =
+      bytes + (expected.get(serviceOf(effect)) ?? 0) + (items.has(groupId) ? 0 : contextBytes);
+    return need > smallBytesMax ? need : 0;
+  };
+
+  const dropCommitted = (): void => {
     const uncommitted = new Set(results.size > 0 ? uncommittedIds() : []);
     for (const [id, bytes] of results) {
       if (uncommitted.has(id)) continue;
       results.delete(id);
       resultBytes -= bytes;
     }
-    const sinceMs = nowMs() - PRESUMED_MS;
-    for (const [effect, atMs] of presumed) if (atMs <= sinceMs) presumed.delete(effect);
   };
 
   return {
     waitingBytesMax: inFlightBytes / 4,
     begin(effect, callBytes) {
-      const result = expected.get(effect.src);
+      const service = serviceOf(effect);
+      const result = expected.get(service);
       const bytes = callBytes + (result ?? 0);
-      if (result === undefined) presumed.set(effect, nowMs());
+      const large = Math.sign(needOf(effect, callBytes));
+      if (result === undefined && presumedMax < concurrency) presume(service, effect);
+      largeCount += large;
       runningBytes += bytes;
       countItem(effect, 1);
       return () => {
-        presumed.delete(effect);
+        presumed.get(service)?.delete(effect);
+        largeCount -= large;
         runningBytes -= bytes;
         countItem(effect, -1);
       };
     },
-    noteResult({ id, src, call }, outcome, callBytes = estimateBytes(call)) {
+    noteResult(effect, outcome, callBytes = estimateBytes(effect.call)) {
+      const { id } = effect;
       const output = outcome.kind === "answered" ? estimateBytes(outcome.output) : 0;
-      if (outcome.kind === "answered")
-        expected.set(src, Math.max(output, Math.floor(DECAY * (expected.get(src) ?? 0))));
+      if (outcome.kind === "answered") expect(serviceOf(effect), output);
       const bytes = callBytes + output;
       if (bytes < TRACKED_BYTES_MIN) return;
       resultBytes += bytes - (results.get(id) ?? 0);
       results.set(id, bytes);
     },
-    isFull() {
-      if (isOver()) dropOutdated();
-      return isOver();
+    needOf,
+    roomFor(need) {
+      if (need === 0) return Number.POSITIVE_INFINITY;
+      dropCommitted();
+      const freeBytes = runningBytesMax - runningBytes - resultBytes;
+      return Math.max(largeCount === 0 ? 1 : 0, Math.ceil(freeBytes / need));
+    },
+    awaitsResults() {
+      if (resultBytes > resultBytesMax) dropCommitted();
+      let presumedCount = 0;
+      for (const calls of presumed.values()) presumedCount += calls.size;
+      return resultBytes > resultBytesMax || presumedCount >= presumedMax;
     },
   };
+}
+
+function serviceOf({ machineId, src }: EffectRecord): string {
+  return `${machineId}/${src}`;
 }

@@ -1,17 +1,22 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { EffectCalls } from "../dispatcher/effect-calls.ts";
+import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import { sleep } from "../kernel/wait.ts";
 import { effectError } from "../planner/effect-error.ts";
+import { versionOf } from "../planner/machines/machine-runtime.ts";
+import { isWithdrawn, LARGE_QUEUE } from "../ports/call-limits.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { isReferring, RESULT_IS_MISSING } from "../ports/referring-form.ts";
-import { createCallAdmission } from "./call-admission.ts";
-import { createCallBacklog } from "./call-backlog.ts";
+import type { ServiceLimit } from "../projects/service-limits.ts";
+import { createCallAdmission, findLimit } from "./call-admission.ts";
+import { type CallBacklog, createCallBacklog, WAITING_MAX } from "./call-backlog.ts";
 import { CallControl } from "./call-control.ts";
 import { createCallLog } from "./call-log.ts";
 import { createCallMemory } from "./call-memory.ts";
 import { createCallbackMailboxes } from "./callback-mailboxes.ts";
+import { endsWithoutAttempt } from "./cancelled-while-queued.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { createHeldDelay } from "./held-delay.ts";
 import { createItemCalls } from "./item-calls.ts";
@@ -26,15 +31,13 @@ import { createWaitingCalls } from "./waiting-calls.ts";
 export interface EffectRunner extends EffectCalls {
   /** Whether a suspected poison call is running or about to run, in which case no other work may start. */
   isAlone(): boolean;
-  /** The number of free call slots; none while calls have used up their memory. */
-  room(): number;
+  /** How many calls may be claimed: small ones, or those of a limit or of the queue of large calls. */
+  room(of?: ServiceLimit | typeof LARGE_QUEUE): number;
   /** The number of calls that run or wait for a slot. */
   activeCount(): number;
-  /**
-   * Record that a claim of calls finished. If it reached one of its limits (`wasFull`), the next claim should
-   * follow as soon as a slot is free.
-   */
-  noteClaim(wasFull: boolean): void;
+  readonly backlog: Pick<CallBacklog, "written" | "beginClaim">;
+  /** Whether calls wait in the store for which there is room now. */
+  shouldClaim(): boolean;
   /** Report to the store which limited calls have been sent or have ended; call it before each claim. */
   reportLimited(): Promise<void>;
   /** The ids of running and waiting calls. */
@@ -75,7 +78,17 @@ interface Running {
 
 export function createEffectRunner(given: EffectRunnerDependencies): EffectRunner {
   const { inFlightBytes = Number.POSITIVE_INFINITY, heldEffectIds = () => [] } = given;
-  const memory = createCallMemory(inFlightBytes, heldEffectIds, () => performance.now());
+  const memory = createCallMemory({
+    inFlightBytes,
+    concurrency: given.concurrency,
+    timers: given.timers ?? systemTimers,
+    uncommittedIds: heldEffectIds,
+    onRoom() {
+      pump();
+      askForBacklog();
+      deps.onEnded?.();
+    },
+  });
   const deps: EffectRunnerDependencies = {
     ...given,
     onResult(effect, outcome) {
@@ -87,8 +100,10 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   const running = new Map<string, Running>();
   const waiting = createWaitingCalls();
   const released = new Set<Promise<void>>();
-  const backlog = createCallBacklog();
-  const overflowing = new Set<string>(); // ids being released to the store
+  const stopped = new AbortController();
+  const backlog = createCallBacklog(deps.store, deps.logger, stopped.signal);
+  /** The memory that the latest call of each limit needed, and the latest large call. It predicts how many more fit. */
+  const needs = new Map<string, number>();
   const callbacks = createRunningCallbacks(deps.logger);
   const mailboxes = createCallbackMailboxes({
     isRunning: (message) => callbacks.find(message, message.call.actor?.serial ?? 0) !== undefined,
@@ -118,7 +133,9 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
 
   /** One call may always run, so that results that cannot be committed do not stop all others. */
   const freeSlots = (): number =>
-    Math.max(0, (memory.isFull() ? 1 : deps.concurrency) - running.size);
+    stopping || suspects.isAlone()
+      ? 0
+      : Math.max(0, (memory.awaitsResults() ? 1 : deps.concurrency) - running.size);
 
   const isWaitingFull = (): boolean => waiting.bytes() >= memory.waitingBytesMax;
 
@@ -127,19 +144,24 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     suspects.waiting().reduce((sum, { call }) => sum + estimateBytes(call), 0) >=
     memory.waitingBytesMax;
 
-  const room = (): number =>
-    isWaitingFull() || areSuspectsFull() ? 0 : Math.max(0, freeSlots() - waiting.count());
+  const fits = (effect: EffectRecord, bytes: number): boolean =>
+    memory.roomFor(memory.needOf(effect, bytes)) > 0;
 
-  const askForBacklog = (): void => {
-    if (backlog.hasMore() && !stopping && room() > 0 && !memory.isFull()) deps.onBacklog?.();
+  const room: EffectRunner["room"] = (of) => {
+    if (isWaitingFull() || areSuspectsFull()) return 0;
+    const need = of === undefined ? 0 : (needs.get(nameOf(of)) ?? 0);
+    return Math.min(freeSlots(), memory.roomFor(need));
   };
 
-  const release = (
-    effects: readonly EffectRecord[],
-    onEnd?: () => void,
-    error?: ErrorRecord,
-    delayMs = 0,
-  ): void => {
+  const shouldClaim = (): boolean =>
+    ((backlog.hasMore(false) && room() > 0) || (backlog.hasMore(true) && room(LARGE_QUEUE) > 0)) &&
+    !memory.awaitsResults();
+
+  const askForBacklog = (): void => {
+    if (shouldClaim()) deps.onBacklog?.();
+  };
+
+  const release = (effects: readonly EffectRecord[], error?: ErrorRecord, delayMs = 0): void => {
     if (effects.length === 0) return;
     const task = deps.store
       .releaseEffects(
@@ -148,10 +170,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
         error,
       )
       .catch((error: unknown) => deps.logger.warn("service calls could not be released", { error }))
-      .finally(() => {
-        released.delete(task);
-        onEnd?.();
-      });
+      .finally(() => released.delete(task));
     released.add(task);
   };
 
@@ -160,24 +179,39 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     if (!isReferring(effect.call)) return true;
     const { machineId, subject, src } = effect;
     deps.logger.error(`a call is held, because ${RESULT_IS_MISSING}`, { machineId, subject, src });
-    release([effect], undefined, undefined, MISSING_RESULT_DELAY_MS);
+    release([effect], undefined, MISSING_RESULT_DELAY_MS);
     return false;
   };
 
-  const enqueue = (effects: readonly EffectRecord[]): void => {
-    const excess: EffectRecord[] = [];
-    for (const effect of effects) {
-      if (isWaitingFull()) pump();
-      const isExcess =
-        deps.onBacklog !== undefined && backlog.overflows(effect, waiting.count(), isWaitingFull());
-      (isExcess ? excess : waiting).push(effect);
+  /** Whether a call that cannot start waits in the store, and not in memory. A saga's call does, so that it is provably unsent. */
+  const waitsInStore = (effect: EffectRecord, isLarge: boolean): boolean => {
+    const { kind, call, token } = effect;
+    // An XState machine's callbacks and actions must start in the order of their step.
+    if (call.actor !== undefined && (kind !== "invoke" || isCallback(call))) return false;
+    if (isWithdrawn(effect)) return false; // every claim would return it first
+    if (deps.store.deferCalls !== undefined) {
+      const lookup = versionOf(deps.env.machines, effect);
+      if (isLarge || lookup.kind === "missing" || lookup.runtime.saga !== undefined) return true;
     }
-    for (const { id } of excess) overflowing.add(id);
-    release(excess, () => {
-      for (const { id } of excess) overflowing.delete(id);
-      backlog.note(true);
-      askForBacklog();
-    });
+    if (deps.onBacklog === undefined || token !== "1") return false;
+    return backlog.isAhead(isLarge) || isWaitingFull() || waiting.count() >= WAITING_MAX;
+  };
+
+  const launchOrQueue = (effect: EffectRecord): void => {
+    if (endsWithoutAttempt(effect) && !suspects.isAlone()) return void launch(effect);
+    const bytes = estimateBytes(effect.call);
+    const need = memory.needOf(effect, bytes);
+    const isLarge = need > 0;
+    const limit = effect.permitId === undefined ? undefined : findLimit(deps.env.machines, effect);
+    if (limit) needs.set(nameOf(limit), need);
+    if (isLarge || effect.queue === LARGE_QUEUE) needs.set(LARGE_QUEUE, need);
+    const overtakes = effect.token === "1" && backlog.isAhead(isLarge);
+    const mayStart = freeSlots() > 0 && memory.roomFor(need) > 0;
+    if (mayStart && !overtakes && (waiting.count() === 0 || waitsInStore(effect, isLarge)))
+      return void launch(effect, bytes);
+    if (waitsInStore(effect, isLarge)) backlog.add(effect, isLarge);
+    else waiting.push(effect, bytes);
+    pump();
   };
 
   const launch = (effect: EffectRecord, bytes = estimateBytes(effect.call)): Promise<void> => {
@@ -201,9 +235,10 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   };
 
   const pump = (): void => {
-    while (!stopping && !suspects.isAlone() && waiting.count() > 0 && freeSlots() > 0) {
-      const next = waiting.shift();
-      if (next !== undefined) void launch(next.effect, next.bytes);
+    while (waiting.count() > 0 && freeSlots() > 0) {
+      const next = waiting.shift(fits);
+      if (next === undefined) return;
+      void launch(next.effect, next.bytes);
     }
   };
 
@@ -221,6 +256,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     launch,
     onChange: () => {
       pump();
+      askForBacklog();
       deps.onSuspect?.();
     },
   });
@@ -237,7 +273,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     ...running.keys(),
     ...[...queued(), ...callbacks.effects(), ...mailboxes.waiting()].map(({ id }) => id),
   ];
-  const heldIds = () => [...runnerIds(), ...admission.heldIds()];
+  const heldIds = () => [...runnerIds(), ...admission.heldIds(), ...backlog.heldIds()];
 
   const schedule = (effects: readonly EffectRecord[]): void => {
     const isToTryAlone = (effect: EffectRecord) =>
@@ -245,8 +281,9 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
       isSuspectCall(effect) &&
       unknownVersionOf(deps.env, effect) === undefined &&
       !isPoisonCall(effect, policyOf(deps.env, effect));
-    enqueue(effects.filter((effect) => !isToTryAlone(effect)));
     pump();
+    for (const effect of effects) if (!isToTryAlone(effect)) launchOrQueue(effect);
+    backlog.flush();
     suspects.add(effects.filter(isToTryAlone));
   };
 
@@ -268,8 +305,10 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   return {
     start(leased) {
       const effects = leased.filter((effect) => isWhole(effect) && admission.admits(effect));
-      if (stopping) release(effects);
-      else schedule(effects.filter((effect) => !mailboxes.keeps(effect)));
+      if (stopping) {
+        for (const effect of effects) backlog.add(effect, false);
+        backlog.flush();
+      } else schedule(effects.filter((effect) => !mailboxes.keeps(effect)));
       askForBacklog(); // the commit may have freed memory, or the claim was limited by it
     },
 
@@ -301,11 +340,14 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     room,
     activeCount: () => running.size + waiting.count(),
     // Half, so that some calls are ready for the next free slots, and those of the events in flight still fit.
-    isBehind: () => backlog.lacksMemory() || waiting.bytes() >= memory.waitingBytesMax / 2,
-    noteClaim: backlog.note,
+    isBehind: () =>
+      (deps.onBacklog !== undefined && backlog.isAhead(true)) ||
+      waiting.bytes() >= memory.waitingBytesMax / 2,
+    backlog,
+    shouldClaim,
     reportLimited: admission.report,
 
-    heldIds: () => [...heldIds(), ...overflowing],
+    heldIds,
 
     async renew(alsoIds) {
       await admission.report({ renew: true });
@@ -343,6 +385,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
 
     async stop(deadlineMs) {
       stopping = true;
+      stopped.abort(new WorkerStoppingError());
       release([
         ...waiting.remove(() => true),
         ...suspects.remove(() => true),
@@ -360,13 +403,17 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
         controller.abort(error);
         // Release the call with an error record that shows that this attempt may have taken effect. The saga needs that
         // if it later abandons the step.
-        release([effect], undefined, effectError(deps.env, effect, error));
+        release([effect], effectError(deps.env, effect, error));
       }
       release(callbacks.stop(() => true));
-      await Promise.all(released);
+      await Promise.all([...released, backlog.written()]);
       await admission.report().catch((error: unknown) => {
         deps.logger.warn("limited service calls count until their leases expire", { error });
       });
     },
   };
+}
+
+function nameOf(queue: ServiceLimit | typeof LARGE_QUEUE): string {
+  return queue === LARGE_QUEUE ? queue : `${queue.machineId}/${queue.src}`;
 }

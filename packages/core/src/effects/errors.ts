@@ -66,7 +66,7 @@ export class ProgressNotSavedError extends SagascopeError {
   }
 }
 
-/** A saga was cancelled while the call of its step waited for a limit or a retry. */
+/** A saga was cancelled while the call of its step waited for a worker, a limit or a retry. */
 export class CallNotMadeError extends SagascopeError {
   readonly code = "CALL_NOT_MADE";
   readonly fault = "message";
@@ -75,7 +75,7 @@ export class CallNotMadeError extends SagascopeError {
 
   constructor(service: string) {
     super(
-      `service '${callLabel(service)}' was not called, because the saga was cancelled while the call waited for a limit or a retry`,
+      `service '${callLabel(service)}' was not called, because the saga was cancelled while the call waited for a worker, a limit or a retry`,
     );
   }
 }

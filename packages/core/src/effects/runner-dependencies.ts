@@ -48,11 +48,11 @@ export interface EffectRunnerDependencies {
    * simulated clock, calls are never isolated.
    */
   readonly onSuspect?: () => void;
-  /** Called when a slot is free and calls are waiting in the store. If absent, all calls wait in memory. */
+  /** Called when a slot is free and calls are waiting in the store. If absent, the caller polls `shouldClaim`. */
   readonly onBacklog?: () => void;
   /** Called when a claim may admit more calls to a limited service. */
   readonly onLimited?: () => void;
-  /** Called when a call ends, whatever its outcome. */
+  /** Called when a call ends, whatever its outcome, and when there is room for calls for another reason. */
   readonly onEnded?: () => void;
   /** Used for call timeouts. Defaults to the system timers. */
   readonly timers?: Timers;

@@ -1,4 +1,4 @@
-import { estimateBytes } from "../kernel/estimate-bytes.ts";
+import { laneKey } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
 interface Waiting {
@@ -8,8 +8,9 @@ interface Waiting {
 
 /** The calls that wait for a slot in a worker's memory, in order, and their size. */
 export interface WaitingCalls {
-  push(effect: EffectRecord): void;
-  shift(): Waiting | undefined;
+  push(effect: EffectRecord, bytes: number): void;
+  /** Take the first call that fits, and that follows no other call of its instance. */
+  shift(fits: (effect: EffectRecord, bytes: number) => boolean): Waiting | undefined;
   remove(isMeant: (effect: EffectRecord) => boolean): readonly EffectRecord[];
   effects(): readonly EffectRecord[];
   count(): number;
@@ -20,13 +21,18 @@ export function createWaitingCalls(): WaitingCalls {
   const waiting: Waiting[] = [];
   let total = 0;
   return {
-    push(effect) {
-      const bytes = estimateBytes(effect.call);
+    push(effect, bytes) {
       waiting.push({ effect, bytes });
       total += bytes;
     },
-    shift() {
-      const first = waiting.shift();
+    shift(fits) {
+      const blocked = new Set<string>();
+      const at = waiting.findIndex(({ effect, bytes }) => {
+        if (!blocked.has(laneKey(effect)) && fits(effect, bytes)) return true;
+        blocked.add(laneKey(effect));
+        return false;
+      });
+      const [first] = at < 0 ? [] : waiting.splice(at, 1);
       total -= first?.bytes ?? 0;
       return first;
     },

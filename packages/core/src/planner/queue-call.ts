@@ -21,18 +21,14 @@ export function withQueue(
   return { ...effect, isQueued: true, queue: queueOf(limit, subject, effect.call) };
 }
 
-/**
- * Link a timer to its call if the timer is the timeout of a saga step whose service has a limit, so that the time that
- * the call spends queued does not count towards the timeout.
- */
+/** Link the timeout of a saga's step to its call, so that the time that the call spends waiting does not count. */
 export function callRefOf(
-  { saga, definition }: MachineRuntime,
+  { saga }: MachineRuntime,
   { state }: Pick<TimerWrite, "state">,
 ): Pick<TimerWrite, "callRef"> {
-  if (definition.services === undefined) return {};
-  const steps = [...(saga?.calls.values() ?? [])];
-  const step = steps.find((one) => one.state === state);
-  return step && serviceLimitOf(definition, step.src) ? { callRef: step.name } : {};
+  for (const step of saga?.calls.values() ?? [])
+    if (step.state === state) return { callRef: step.name };
+  return {};
 }
 
 /** The ref of this call's timeout timer; undefined unless the call belongs to a saga step with a timeout. */

@@ -9,6 +9,25 @@ import { queueRangeOf } from "../projects/service-limits.ts";
  */
 export const WITHDRAWN_QUEUE = "withdrawn";
 
+/**
+ * The queue for large calls that have had to wait, so that a worker without memory for them can still claim small ones.
+ * Like {@link WITHDRAWN_QUEUE}, it belongs to no service, so workers of earlier releases claim its calls too.
+ */
+export const LARGE_QUEUE = "large";
+
+/** Whether a call's queue is that of a service's limit. */
+export function isLimitQueue(queue = ""): boolean {
+  return !["", WITHDRAWN_QUEUE, LARGE_QUEUE].includes(queue);
+}
+
+/** A leased call that its worker has not started. */
+export interface DeferredCall {
+  readonly id: string;
+  readonly token: string;
+  /** Whether it moves to the queue of large calls, unless it is in another queue. */
+  readonly isLarge: boolean;
+}
+
 /** Whether a store has withdrawn this call; see {@link WITHDRAWN_QUEUE}. */
 export function isWithdrawn(call: { readonly queue?: string }): boolean {
   return call.queue === WITHDRAWN_QUEUE;

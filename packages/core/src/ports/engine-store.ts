@@ -3,7 +3,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
-import type { PermitReport, QueuedCall } from "./call-limits.ts";
+import type { DeferredCall, PermitReport, QueuedCall } from "./call-limits.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -213,13 +213,20 @@ export interface EffectStore extends Partial<ItemStore> {
    *
    * @param except - services whose queues are left to `claimLimited`
    * @param bytesMax - once the JSON of the claimed calls reaches this size, the store may claim no more
+   * @param largeLimit - how many of them may be calls that were deferred as large; default `limit`
    */
   claimEffects(
     shards: readonly number[],
     limit: number,
     except?: readonly ServiceLimit[],
     bytesMax?: number,
+    largeLimit?: number,
   ): Promise<readonly EffectRecord[]>;
+  /**
+   * Undo the leases of calls that could not start. They keep their due times, and the timeouts of their saga steps pause
+   * until they are claimed. Without this method, a saga's calls wait in the worker's memory, and their timeouts run.
+   */
+  deferCalls?(calls: readonly DeferredCall[]): Promise<void>;
   /**
    * Like `claimEffects`, but for the queues of one service, within its limits and atomically across workers. It takes
    * the oldest calls of any shard, round-robin across keys. A store without this method cannot run a project that sets

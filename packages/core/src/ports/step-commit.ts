@@ -300,8 +300,8 @@ export interface EffectCall {
 
 export interface TimerWrite {
   /**
-   * The ref of the call whose timeout this timer is, if any. Such a timer pauses while the call is queued, and restarts
-   * with each attempt.
+   * The ref of the call whose timeout this timer is, if any. Such a timer pauses while the call waits to start. If the
+   * call is in a queue, it restarts with each attempt.
    */
   readonly callRef?: string;
   readonly revision: number;

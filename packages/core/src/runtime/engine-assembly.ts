@@ -4,6 +4,7 @@ import type { EffectRunnerDependencies } from "../effects/runner-dependencies.ts
 import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Work } from "../planner/work/work.ts";
+import { LARGE_QUEUE } from "../ports/call-limits.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import { divideLimit, findIndivisible } from "../projects/divide-limits.ts";
 import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";
@@ -87,20 +88,30 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
 
   const bytesMax = readBytesOf(calls.inFlightBytes);
   const claimStored = async (shards: readonly number[]): Promise<number> => {
+    await effects.backlog.written();
+    const noteClaim = effects.backlog.beginClaim();
     const admitted = await claimLimitedCalls(stores.effects, effects, limits, claimIn, bytesMax);
     const room = effects.room();
     if (room === 0) return admitted;
-    const claimed = await stores.effects.claimEffects(shards, room, limits, bytesMax);
-    effects.noteClaim(
-      claimed.length === room || estimateBytes(claimed.map(({ call }) => call)) >= bytesMax,
-    );
+    const largeRoom = effects.room(LARGE_QUEUE);
+    const claimed = await stores.effects.claimEffects(shards, room, limits, bytesMax, largeRoom);
+    noteClaim({
+      isFull: claimed.length === room || estimateBytes(claimed.map(({ call }) => call)) >= bytesMax,
+      isLargeFull: claimed.filter(({ queue }) => queue === LARGE_QUEUE).length >= largeRoom,
+    });
     effects.start(claimed);
     return admitted + claimed.length;
   };
 
+  // Until its lease is given up, a waiting call looks to the store like a running one, whose timeout may fire.
+  const dueTimers: typeof stores.lanes.dueTimers = async (...args) => {
+    await effects.backlog.written();
+    return stores.lanes.dueTimers(...args);
+  };
+
   return {
     parts,
-    stores,
+    stores: { ...stores, lanes: { ...stores.lanes, dueTimers } },
     effects,
     limits,
     async startLostCalls() {

@@ -20,7 +20,7 @@ export async function claimLimitedCalls(
   if (limits.length > 0) await effects.reportLimited();
   let started = 0;
   for (const limit of limits) {
-    const room = effects.room();
+    const room = effects.room(limit);
     const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room, onNext, bytesMax);
     effects.start(claimed);
     started += claimed.length;

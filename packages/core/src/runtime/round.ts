@@ -82,7 +82,7 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
     if (works.length > 0) {
       if (!(await perform(context, tally, works))) return;
     } else if (context.isAwaitingCalls()) {
-      await context.changes.wait();
+      await (context.effects.shouldClaim() ? context.claimCalls(shards) : context.changes.wait());
     } else if (
       !(await context.stock.refill()) &&
       !(await readWaitingTimers()) &&

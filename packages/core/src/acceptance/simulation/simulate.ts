@@ -27,8 +27,16 @@ export interface Run extends Reports {
   readonly healthyTicks: readonly number[];
 }
 
-/** Run a scenario tick by tick, then simulate the operator. */
-export async function simulate(scenario: Scenario, backend: Backend): Promise<Run> {
+/**
+ * Run a scenario tick by tick, then simulate the operator.
+ *
+ * @param callsMax - each worker's call slots; by default, no call waits for one
+ */
+export async function simulate(
+  scenario: Scenario,
+  backend: Backend,
+  callsMax?: number,
+): Promise<Run> {
   const base = createWorld(scenario, backend);
   const { orders, providers, remote, tickNow, tickOf } = base;
   const handOvers: HandedStart["kind"][] = [];
@@ -41,7 +49,7 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   const healthyTicks: number[] = [];
   const retryIds: string[] = [];
   let release: Release = { version: 0, listsPrevious: true };
-  let worker: Worker | undefined = await startWorker(world, scenario.sagas, release);
+  let worker: Worker | undefined = await startWorker(world, scenario.sagas, release, { callsMax });
   let restartTick = -TAKEOVER_TICKS;
 
   /**
@@ -57,7 +65,8 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
     if (tick % 2 === 0 && tick <= scenario.lastTick) await playOperator(world, watched);
     if (tick % 2 === 1 && tick <= scenario.lastTick)
       retryIds.push(...(await retryNow(world, watched)));
-    if (tick === restartTick) worker = await startWorker(world, scenario.sagas, release);
+    if (tick === restartTick)
+      worker = await startWorker(world, scenario.sagas, release, { callsMax });
     const outage = scenario.outages.find((one) => one.tick === tick);
     const wasBusy = (await worker?.run(outage)) ?? false;
     if (outage !== undefined) {

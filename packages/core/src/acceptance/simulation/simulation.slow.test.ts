@@ -1,13 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
+import { withForwardSagas } from "./forward-scenario.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 import { findViolations } from "./oracle.ts";
 import { buildScenario } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import { simulationContract } from "./simulation.contract.ts";
+import { findTimingViolations } from "./timing-rules.ts";
 
 describe("random sagas in memory", () => {
   simulationContract({ scenarios: sized(1, 8), orders: sized(150, 200) }, openMemoryBackend);
+
+  it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
+    "workers with three call slots delay orders, and keep every guarantee (seed %i)",
+    async (seed) => {
+      const scenario = withForwardSagas(buildScenario(seed, 30), 2);
+      const run = await simulate(scenario, await openMemoryBackend(), 3);
+      expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+    },
+  );
 
   it("releases a reservation that two attempts have each made again after its release", async () => {
     const scenario = buildScenario(1_500_009_210, 200);

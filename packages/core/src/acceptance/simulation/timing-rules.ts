@@ -36,7 +36,11 @@ export function findTimingViolations(run: Run): readonly string[] {
       .filter(({ level }) => level === "error")
       .map((line) => `log: ${JSON.stringify(line)}`),
     ...sharedLimitHolds(run),
-    ...applyRules([noFalseAlarm], casesOf(run.beforeOperator), "before the operator"),
+    ...applyRules(
+      [noFalseAlarm, onlySentCallsTimeOut(run)],
+      casesOf(run.beforeOperator),
+      "before the operator",
+    ),
     ...applyRules(AFTER_OPERATOR, casesOf(run.afterOperator), "after the operator"),
   ];
 }
@@ -66,6 +70,28 @@ function* retriesEndInTime({ order, requests }: TimedCase): Iterable<string> {
         yield `${name} was retried after tick ${tick}`;
     }
   }
+}
+
+/** Require that a step's call was sent before it timed out, unless a worker crashed during its saga. */
+function onlySentCallsTimeOut({ scenario }: Run): Rule<TimedCase> {
+  return function* onlySentCallsTimeOut(one) {
+    const {
+      order,
+      requests,
+      context: { error },
+    } = one;
+    const { stages } = order.saga;
+    const at = stages.findIndex(({ steps }) => steps.some(({ name }) => name === error?.step));
+    const step = stages[at]?.steps.find(({ name }) => name === error?.step);
+    if (error?.reason !== "timeout" || !step || step.isRequest || stages[at]?.kind === "wait")
+      return;
+    const endTick = Math.max(...one.published.map(({ tick }) => tick));
+    const metCrash = scenario.outages.some(
+      ({ kind, tick }) => kind === "crash" && tick >= order.startTick && tick <= endTick,
+    );
+    if (!metCrash && !requests.some((request) => request.step === step))
+      yield `${step.name} timed out without a request`;
+  };
 }
 
 function* noFalseAlarm(one: TimedCase): Iterable<string> {

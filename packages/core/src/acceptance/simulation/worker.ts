@@ -101,6 +101,7 @@ export interface Worker {
 }
 
 interface WorkerOptions extends Pick<Pace, "defaultTimeoutMs"> {
+  readonly callsMax?: number | undefined;
   /** Wraps the stores. `idle` does not count a call that waits in this wrapper as in flight. */
   readonly intercept?: (stores: EngineStores) => EngineStores;
 }
@@ -113,7 +114,7 @@ export async function startWorker(
   world: SimulatedWorld,
   sagas: readonly Saga[],
   release: Release,
-  { intercept = (stores) => stores, defaultTimeoutMs }: WorkerOptions = {},
+  { intercept = (stores) => stores, defaultTimeoutMs, callsMax = 1_000 }: WorkerOptions = {},
 ): Promise<Worker> {
   const { backend, providers, tickNow } = world;
   const { clock } = backend;
@@ -176,7 +177,7 @@ export async function startWorker(
       timers: clock,
       keys: KEYS,
       share: world.backend.share,
-      concurrency: 1_000,
+      concurrency: callsMax,
       // With this budget, some workers load all but the smallest events separately.
       limits: tickNow() % 3 === 1 ? { inFlightBytesMax: 32_000_000 } : {},
       newId: createIdMinter({ clock }),

@@ -74,7 +74,11 @@ function isFoundRefused(calls: readonly PastCall[]): boolean {
   return last?.status !== "pending" && last?.errors.at(-1)?.found === "refused";
 }
 
-function mayHaveTakenEffect({ status, deaths, errors }: PastCall): boolean {
+function mayHaveTakenEffect(call: PastCall): boolean {
+  const { status, attempts, deaths, errors, startedAtMs } = call;
+  const wasNeverSent = startedAtMs === undefined && attempts + deaths + errors.length === 0;
+  // The call of a restarted child saga also stands for that child's earlier runs.
+  if (status === "cancelled" && wasNeverSent && call.child === undefined) return false;
   // A call is also dead-lettered if it succeeded and the saga's next transition threw.
   const last = errors.at(-1);
   const hasFailed = status === "failed" || (status === "dead" && last && refusalOf(last));

@@ -7,6 +7,7 @@ import {
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
 import type { PermitReport } from "../call-limits.ts";
+import { CommitConflictError } from "../errors.ts";
 import type { EffectRecord } from "../records.ts";
 
 const MINUTE_MS = 60_000;
@@ -190,6 +191,81 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect([await dueAfter(MINUTE_MS / 2), await dueAfter(MINUTE_MS / 2 + 1_000)]).toEqual([
         0, 1,
       ]);
+    });
+  });
+
+  describe("a call that waits for a worker", () => {
+    const { bench, effects } = setUp();
+    const create = async (subject = "a-1") => {
+      const timers = [timerWrite("late", { delayMs: MINUTE_MS, callRef: "charge" })];
+      const commit = commitOf(subject, [], { effects: [effectWrite("charge")], timers });
+      return (await bench().stores.lanes.commit([commit])).effects[0] as EffectRecord;
+    };
+    const dueAfter = async (minutes: number) => {
+      await bench().under.passTime(minutes * MINUTE_MS);
+      return (await bench().stores.lanes.dueTimers(bench().shards, 9)).timers;
+    };
+    const claim = (largeLimit?: number) =>
+      effects().claimEffects(bench().shards, 9, [], undefined, largeLimit);
+    const defer = ({ id, token }: EffectRecord, isLarge = false) =>
+      effects().deferCalls?.([{ id, token, isLarge }]);
+    const expectWholeTimeout = async () => {
+      expect(await dueAfter(0.6)).toHaveLength(0);
+      expect(await dueAfter(0.5)).toHaveLength(1);
+    };
+
+    it.for([
+      ["deferred", 2],
+      ["deferred as large", 2],
+      ["released", 0.6],
+      ["released", 2],
+      ["rescheduled", 0.6],
+      ["rescheduled", 2],
+    ] as const)(
+      "keeps its timeout if it was %s, and waits %d times as long",
+      async ([how, minutes]) => {
+        const call = await create();
+        if (how === "released") await effects().releaseEffects([call.id]);
+        else if (how === "rescheduled") await effects().rescheduleEffect(call, 0, []);
+        else await defer(call, how !== "deferred");
+        expect(await dueAfter(minutes)).toEqual([]);
+        expect(await claim()).toMatchObject([
+          { attempts: how === "rescheduled" ? 2 : 1, deaths: 0 },
+        ]);
+        await expectWholeTimeout();
+      },
+    );
+
+    it("keeps its timeout if the response to its commit was lost", async () => {
+      await create();
+      await dueAfter(0.6);
+      await effects().reclaimEffects({ lanes: { kind: "except", names: [] }, exceptIds: [] });
+      await expectWholeTimeout();
+    });
+
+    it("times out after an interrupted attempt, or if its retry is due too late", async () => {
+      const stopping = { name: "Stopping", message: "", at: "", attempt: 1, source: "charge" };
+      await effects().releaseEffects([(await create()).id], 0, stopping);
+      await effects().rescheduleEffect(await create("a-2"), 1.5 * MINUTE_MS, []);
+      expect(await dueAfter(2)).toHaveLength(2);
+    });
+
+    it("is not timed out by a timer that was read before the call was deferred", async () => {
+      const call = await create();
+      const fired = (await dueAfter(2)).map(
+        ({ ref, revision }) => ({ kind: "timer-fired", ref, revision }) as const,
+      );
+      await defer(call);
+      await expect(bench().stores.lanes.commit([commitOf("a-1", fired)])).rejects.toThrow(
+        CommitConflictError,
+      );
+    });
+
+    it("is claimed ahead of large calls for which there is no room", async () => {
+      for (const subject of ["a-1", "a-2", "a-3"])
+        await defer(await create(subject), subject !== "a-3");
+      expect(await claim(0)).toMatchObject([{ subject: "a-3" }]);
+      expect(await claim(1)).toMatchObject([{ subject: "a-1" }]);
     });
   });
 

@@ -13,7 +13,7 @@ import { createStoreClient } from "../../client/store-client.ts";
 import { START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
-import { isWithdrawn, WITHDRAWN_QUEUE } from "../../ports/call-limits.ts";
+import { isLimitQueue, isWithdrawn } from "../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/names.ts";
@@ -168,7 +168,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
               errors,
               items,
               progress = "null",
-              queue = WITHDRAWN_QUEUE,
+              queue,
               dueAtMs,
               leasedUntilMs = 0,
               accepted,
@@ -179,8 +179,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
               child: awaitedChildOf(JSON.parse(progress)),
               isDead: status === "dead",
               isAccepted: accepted !== undefined,
-              waitsForLimit:
-                queue !== WITHDRAWN_QUEUE && Math.max(dueAtMs, leasedUntilMs) <= db.nowMs(),
+              waitsForLimit: isLimitQueue(queue) && Math.max(dueAtMs, leasedUntilMs) <= db.nowMs(),
             }),
           ),
         timers: db.timers

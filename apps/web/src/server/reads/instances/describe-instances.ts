@@ -1,4 +1,9 @@
-import { descendantsOf, PAUSED_DUE_AT, withDisplayStatus } from "@sagascope/core/internal";
+import {
+  descendantsOf,
+  isLimitQueue,
+  PAUSED_DUE_AT,
+  withDisplayStatus,
+} from "@sagascope/core/internal";
 import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
@@ -109,7 +114,7 @@ export async function describeInstances(
       other.machineId === row.machineId && other.subject === row.subject;
     const ownEffects = effects
       .filter(isOwn)
-      .map((call) => ({ ...call, isLimited: call.queue !== "" }));
+      .map((call) => ({ ...call, isLimited: isLimitQueue(call.queue) }));
     const ownTimers = timers.filter(isOwn);
     const ownLetters = letters.filter(isOwn);
     const ofChildren = childLetters.find(isOwn);

@@ -1,5 +1,5 @@
 import type { Redactor } from "@sagascope/core";
-import { awaitedChildOf } from "@sagascope/core/internal";
+import { awaitedChildOf, isLimitQueue } from "@sagascope/core/internal";
 import { LOOKUP_PREFIX } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
@@ -131,7 +131,7 @@ export async function listCalls(
       items: itemCountsOf(row.items),
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
-      isLimited: row.queue !== "",
+      isLimited: isLimitQueue(row.queue),
       child: related(awaitedChildOf(row.progress)),
       progress:
         row.progress === null || awaitedChildOf(row.progress)

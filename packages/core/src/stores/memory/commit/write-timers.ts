@@ -12,7 +12,9 @@ export function endFiredTimer(
   fired: Extract<Settlement, { readonly kind: "timer-fired" }>,
 ): boolean {
   const key = keyOf(machineId, subject, fired.ref);
-  return db.timers.get(key)?.revision === fired.revision && db.timers.remove(key);
+  const timer = db.timers.get(key);
+  if (timer?.callRef !== undefined && timer.dueAtMs > db.nowMs()) return false; // paused or restarted since it was read
+  return timer?.revision === fired.revision && db.timers.remove(key);
 }
 
 /** Cancel the timers of exited states, then set those of entered states. */

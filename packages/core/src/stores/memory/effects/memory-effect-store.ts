@@ -1,5 +1,5 @@
 import type { JsonObject } from "../../../kernel/json.ts";
-import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import { isWithdrawn, LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
 import type { KeyNote } from "../../../ports/key-notes.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
@@ -13,6 +13,7 @@ import { workerDied } from "../worker-died.ts";
 import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
 import { memoryItemStore } from "./memory-item-store.ts";
 import { putEffect } from "./put-effect.ts";
+import { pauseTimeouts, restartTimeout, startTimeout, timeoutsOf } from "./step-timeouts.ts";
 import { toEffectRecord } from "./to-effect-record.ts";
 
 const LATE: ReadonlySet<string> = new Set(["cancelled", "failed", "dead"]);
@@ -29,6 +30,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   };
 
   const lease = (row: EffectRow): EffectRecord => {
+    startTimeout(db, row);
     const claimed = {
       ...withNewAttempt(db, row),
       startedAtMs: row.startedAtMs ?? db.nowMs(),
@@ -45,13 +47,29 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   return {
     ...memoryItemStore(db),
 
-    claimEffects: async (shards, limit, except = []) =>
+    claimEffects: async (shards, limit, except = [], _bytesMax = 0, largeLimit = limit) =>
       db.transaction(() => {
         const isQueued = inQueuesOf(except);
+        let largeCount = 0;
         return claimable(db, worker.project)
           .filter((row) => shards.includes(row.shard) && !isQueued(row))
+          .filter(({ queue }) => queue !== LARGE_QUEUE || ++largeCount <= largeLimit)
+          .sort((first, second) => Number(isWithdrawn(second)) - Number(isWithdrawn(first)))
           .slice(0, limit)
           .map(lease);
+      }),
+
+    deferCalls: async (calls) =>
+      db.transaction(() => {
+        for (const { id, token, isLarge } of calls) {
+          const row = findOwnCall(id);
+          if (row === undefined || String(row.token) !== token) continue;
+          putEffect(db, {
+            ...withLeaseUndone(row),
+            ...(isLarge && { queue: row.queue ?? LARGE_QUEUE }),
+          });
+          pauseTimeouts(db, timeoutsOf(db, row));
+        }
       }),
 
     claimLimited: async (service, limit, onNext = () => undefined) =>
@@ -72,7 +90,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
           const key = keyOf(row.machineId, row.subject, timerRef);
           const timer = db.timers.get(key);
           if (timer !== undefined) db.timers.put(key, { ...timer, callRef: row.ref });
-          putEffect(db, { ...withoutLease(row), queue, attempts: Math.max(0, row.attempts - 1) });
+          putEffect(db, { ...withLeaseUndone(row), queue });
         }
       }),
 
@@ -111,6 +129,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
             const leasedUntilMs = db.nowMs() + worker.effectLeaseMs;
             const claimed = { ...row, token: row.token + 1, leasedUntilMs };
             putEffect(db, claimed);
+            restartTimeout(db, row);
             const permitId = findPermitId(db, row);
             return { ...toEffectRecord(db, claimed), ...(permitId && { permitId }) };
           }),
@@ -270,6 +289,13 @@ function withNote(row: EffectRow, note: KeyNote): EffectRow {
   );
   const isKnown = notes.some((one) => fields.every(([name, value]) => Object(one)[name] === value));
   return isKnown ? row : { ...row, notes: [...notes, note] };
+}
+
+/** A call that was never sent has no `startedAtMs` afterwards. */
+function withLeaseUndone(row: EffectRow): EffectRow {
+  const attempts = Math.max(0, row.attempts - 1);
+  const wasSent = attempts + row.deaths + row.errors.length > 0 || (row.accepted ?? row.progress);
+  return { ...withoutLease(row), attempts, startedAtMs: wasSent ? row.startedAtMs : undefined };
 }
 
 function withoutLease(row: EffectRow): EffectRow {

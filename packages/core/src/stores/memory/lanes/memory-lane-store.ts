@@ -1,6 +1,7 @@
 import type { LaneStore, TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../../ports/records.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
+import { pauseTimeouts } from "../effects/step-timeouts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { toLetterRecord } from "../operations/to-letter-record.ts";
@@ -64,9 +65,10 @@ function dueTimers(
   after: TimerPlace | undefined,
 ): TimerPage {
   const nowMs = db.nowMs();
-  const due = db.timers
-    .rows()
-    .filter((row) => row.project === project && row.dueAtMs <= nowMs && shards.has(row.shard));
+  const isDue = (row: TimerRow) =>
+    row.project === project && row.dueAtMs <= nowMs && shards.has(row.shard);
+  pauseTimeouts(db, db.timers.rows().filter(isDue));
+  const due = db.timers.rows().filter(isDue);
   const isUnread = (row: TimerRow) => after === undefined || compareDue(placeOf(row), after) > 0;
   const instanceKey = ({ machineId, subject }: TimerRow) => keyOf(machineId, subject);
   // Instances with a timer that an earlier page skipped, and that must fire first.

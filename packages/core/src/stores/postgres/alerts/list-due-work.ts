@@ -1,5 +1,5 @@
 import type { DueWork } from "../../../alerts/due-work.ts";
-import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
 import { OLDEST_UNDELIVERED_AT } from "../feeds/list-feeds.ts";
 import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
 import { runIsActive } from "../schedules/schedule-rows.ts";
@@ -7,7 +7,6 @@ import type { Sql } from "../sql.ts";
 
 const NOW = "statement_timestamp()";
 const DUE_CALL = `${IN_A_PROJECT} AND status = 'pending' AND due_at <= ${NOW}`;
-const IS_LIMITED = `queue NOT IN ('', '${WITHDRAWN_QUEUE}')`;
 
 /**
  * The first occurrence that was skipped behind a run that is still active. Skipping advances `next_at`, so that column
@@ -28,10 +27,10 @@ const PENDING: Readonly<Record<DueWork["kind"], string>> = {
     "SELECT project, sink, least(created_at, due_at) FROM sagascope.delivery WHERE kind = 'relay'",
   timer: `SELECT project, machine_id, due_at FROM sagascope.timer WHERE ${IN_A_PROJECT}`,
   call: `
-    SELECT project, machine_id, greatest(due_at, leased_until) FROM sagascope.effect WHERE ${DUE_CALL} AND NOT ${IS_LIMITED}`,
+    SELECT project, machine_id, greatest(due_at, leased_until) FROM sagascope.effect WHERE ${DUE_CALL} AND NOT ${CALL_IS_LIMITED}`,
   "limited-call": `
     SELECT project, machine_id || '/' || src, greatest(due_at, leased_until) FROM sagascope.effect
-    WHERE ${DUE_CALL} AND ${IS_LIMITED}`,
+    WHERE ${DUE_CALL} AND ${CALL_IS_LIMITED}`,
   "scheduled-event": `
     SELECT coalesce(t.project, ''), e.topic, greatest(e.due_at, e.set_at)
     FROM sagascope.scheduled_event e LEFT JOIN sagascope.topic t ON t.name = e.topic WHERE e.due_at <= ${NOW}`,

@@ -11,10 +11,10 @@ import { START_EVENT } from "../../../envelope/event-names.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { readShare, type Share, shareText } from "../../../kernel/share.ts";
-import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/names.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
+import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { readLedger } from "../instances/read-ledger.ts";
@@ -73,7 +73,7 @@ const FIND_PENDING = `
   SELECT (SELECT count(*)::int FROM sagascope.delivery WHERE hashtext(subject) = hashtext($2) AND sink = $1 AND subject = $2) AS events,
          (SELECT coalesce(json_agg(c), '[]') FROM (
             SELECT src, errors -> -1 ->> 'message' AS error, CASE WHEN items ? 'total' THEN items END AS items,
-                   queue NOT IN ('', '${WITHDRAWN_QUEUE}') AND greatest(due_at, leased_until) <= clock_timestamp() AS "waitsForLimit",
+                   ${CALL_IS_LIMITED} AND greatest(due_at, leased_until) <= clock_timestamp() AS "waitsForLimit",
                    status = 'dead' AS "isDead", accepted_at IS NOT NULL AS "isAccepted", min(${childOfCall("effect")}::text)::json AS child
             FROM sagascope.effect WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND status IN ('pending', 'dead')
             GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY min(id) LIMIT 5) c) AS calls,

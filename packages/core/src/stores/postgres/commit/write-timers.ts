@@ -34,13 +34,15 @@ const DELETE_TIMERS = `
 
 /**
  * Deletes timers that fired. The revision must match, so that a timer that was set again under the same name is kept.
+ * So is a step's timeout that has been paused or restarted since it was read.
  */
 const END_FIRED_TIMERS = checked(
   "timer",
   `
   DELETE FROM sagascope.timer t
   USING unnest($1::text[], $2::text[], $3::text[], $4::int[]) AS d (machine_id, subject, ref, revision)
-  WHERE t.machine_id = d.machine_id AND t.subject = d.subject AND t.ref = d.ref AND t.revision = d.revision`,
+  WHERE t.machine_id = d.machine_id AND t.subject = d.subject AND t.ref = d.ref AND t.revision = d.revision
+    AND (t.call_ref IS NULL OR t.due_at <= clock_timestamp())`,
   5,
 );
 

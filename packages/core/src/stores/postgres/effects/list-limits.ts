@@ -1,13 +1,16 @@
 import { describeLimits } from "../../../operations/diagnosis/call-waits.ts";
-import { type DeclaredLimits, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import { type DeclaredLimits, LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 
 /** SQL that is true for a pending call that a worker is running. */
 export const CALL_IS_IN_FLIGHT = `leased_until > ${NOW}`;
 
+/** SQL for `isLimitQueue`. */
+export const CALL_IS_LIMITED = `queue NOT IN ('', '${WITHDRAWN_QUEUE}', '${LARGE_QUEUE}')`;
+
 /** SQL that is true for a pending call that is due, and that its service's limits have not admitted yet. */
-export const CALL_AWAITS_LIMIT = `queue NOT IN ('', '${WITHDRAWN_QUEUE}') AND greatest(due_at, leased_until) <= ${NOW}`;
+export const CALL_AWAITS_LIMIT = `${CALL_IS_LIMITED} AND greatest(due_at, leased_until) <= ${NOW}`;
 
 /** SQL that is true if the call `e` counts towards the named limit `shared`. */
 export const IN_SHARED_LIMIT = "starts_with(e.queue, shared.declared #>> '{shared,queue}')";

@@ -1,38 +1,64 @@
-import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import { LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import { queueRangeOf } from "../../../projects/service-limits.ts";
 import { createDueFloor } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
+import {
+  CALL_COLUMNS,
+  pauseTimeouts,
+  restartTimeouts,
+  startTimeouts,
+} from "../timers/step-timeouts.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
-import { CLAIMABLE, callsWithin, type EffectOwner, LEASE } from "./lease-effects.ts";
+import { CLAIMABLE, callsWithin, type EffectOwner, LEASE, UNDO_LEASE } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
+const IN_ORDER = `
+  SELECT id FROM (TABLE unlimited UNION ALL TABLE large UNION ALL TABLE stranded) due
+  ORDER BY queue <> '${WITHDRAWN_QUEUE}', due_at LIMIT $5`;
+
 /**
- * Claims calls without a limit, then those in the queue ranges $6 to $7: withdrawn calls, and calls whose limit was
- * removed or changed. $8 is the `DueFloor`.
+ * Claims calls without a limit, up to $10 large ones, and those in the queue ranges $6 to $7: withdrawn calls, and calls
+ * whose limit was removed or changed. $8 is the `DueFloor`.
  */
 const CLAIM_EFFECTS = `
   WITH unlimited AS MATERIALIZED (
-    SELECT id FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND due_at >= $8::timestamptz
+    SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND due_at >= $8::timestamptz
       AND shard = ANY ($4::smallint[])
     ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED
+  ), large AS MATERIALIZED (
+    SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '${LARGE_QUEUE}' AND shard = ANY ($4::smallint[])
+    ORDER BY due_at LIMIT $10 FOR UPDATE SKIP LOCKED
   ), stranded AS MATERIALIZED (
-    SELECT c.id FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
-      SELECT id FROM sagascope.effect
+    SELECT c.* FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
+      SELECT id, queue, due_at FROM sagascope.effect
       WHERE ${CLAIMABLE} AND queue > gap.after AND queue < gap.before AND shard = ANY ($4::smallint[])
       ORDER BY queue, due_at LIMIT $5 FOR UPDATE SKIP LOCKED) c
+  ), chosen AS MATERIALIZED (
+    SELECT e.id, ${CALL_COLUMNS} FROM sagascope.effect e WHERE e.id = ANY (${callsWithin(IN_ORDER, "$9")})
+  ), started AS (${startTimeouts("chosen")}
   ) ${LEASE}
-  WHERE e.id = ANY (${callsWithin("SELECT id FROM unlimited UNION ALL SELECT id FROM stranded LIMIT $5", "$9")})
+  WHERE e.id = ANY (ARRAY(SELECT id FROM chosen))
   RETURNING ${CLAIMED_COLUMNS}`;
+
+const DEFER_CALLS = `
+  WITH deferred AS (
+    UPDATE sagascope.effect e
+    SET queue = CASE WHEN c.is_large AND e.queue = '' THEN '${LARGE_QUEUE}' ELSE e.queue END, ${UNDO_LEASE}
+    FROM unnest($1::bigint[], $2::bigint[], $3::boolean[]) AS c (id, token, is_large)
+    WHERE e.id = ANY ($1) AND e.id = c.id AND e.token = c.token AND e.leased_by = $4 AND e.finished_at IS NULL
+    RETURNING ${CALL_COLUMNS}
+  ) ${pauseTimeouts("deferred")}`;
 
 const FIND_OUTSIDE =
   "SELECT id FROM sagascope.effect WHERE id = ANY ($1::bigint[]) AND shard <> ALL ($2::smallint[])";
 
 const RECLAIM_EFFECTS = `
+  WITH reclaimed AS (
   UPDATE sagascope.effect e
   SET token = e.token + 1, started_at = clock_timestamp(),
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'
@@ -41,7 +67,9 @@ const RECLAIM_EFFECTS = `
   RETURNING ${CLAIMED_COLUMNS}, (
     SELECT max(p.id) FROM sagascope.call_permit p
     WHERE p.machine_id = e.machine_id AND p.src = e.src AND p.effect_id = e.id AND p.worker_id = $1
-      AND p.held_until > ${NOW}) AS permit_id`;
+      AND p.held_until > ${NOW}) AS permit_id
+  ), restarted AS (${restartTimeouts("reclaimed")})
+  SELECT * FROM reclaimed`;
 
 const MARK_ALONE = `
   UPDATE sagascope.effect SET alone = $1, started_at = CASE WHEN $1 THEN clock_timestamp() ELSE started_at END
@@ -108,8 +136,14 @@ export function postgresEffectStore(
     ...postgresCallProgress(sql, owner),
     ...postgresCallLookups(sql, owner),
 
-    claimEffects: async (shards, limit, except = [], bytesMax = Number.MAX_SAFE_INTEGER) => {
-      const ranges = except.map(queueRangeOf);
+    claimEffects: async (
+      shards,
+      limit,
+      except = [],
+      bytesMax = Number.MAX_SAFE_INTEGER,
+      largeLimit = limit,
+    ) => {
+      const ranges = [...except.map(queueRangeOf), { first: LARGE_QUEUE, end: LARGE_QUEUE }];
       const rows = await sql.query<EffectRow>("claim service calls", CLAIM_EFFECTS, [
         owner.workerId,
         owner.effectLeaseMs,
@@ -120,8 +154,18 @@ export function postgresEffectStore(
         [...ranges.map(({ first }) => first).sort(), "~"],
         floor.current(),
         bytesMax,
+        largeLimit,
       ]);
       return rows.map(toEffect);
+    },
+
+    deferCalls: async (calls) => {
+      await sql.query("defer service calls", DEFER_CALLS, [
+        calls.map(({ id }) => id),
+        calls.map(({ token }) => token),
+        calls.map(({ isLarge }) => isLarge),
+        owner.workerId,
+      ]);
     },
 
     findOutside: async (ids, shards) => {

@@ -1,5 +1,6 @@
 import { LATE_MS } from "../../../alerts/raised-within.ts";
 import type { DisplayStatus, FilterStatus } from "../../../kernel/display-status.ts";
+import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { heldBecause, MISSING_CHARTS } from "../workers/missing-versions.ts";
@@ -65,7 +66,7 @@ const IS_OVERDUE = `
   EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND t.due_at < ${LATE})
   OR EXISTS (
     SELECT FROM sagascope.effect e
-    WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue = '' AND e.due_at < ${LATE}
+    WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue IN ('', '${LARGE_QUEUE}') AND e.due_at < ${LATE}
       AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))
   OR (i.phase = 'running' AND coalesce(i.resumed_at, i.started_at) < ${LATE} - (
     SELECT v.time_budget_ms FROM sagascope.machine_version v WHERE v.id = i.chart_id) * interval '1 ms')`;
@@ -83,7 +84,7 @@ export function lateWorkSql(now: string, scope = "true"): string {
       SELECT machine_id, subject, due_at FROM sagascope.timer WHERE ${scope}
       UNION ALL
       SELECT machine_id, subject, due_at FROM sagascope.effect
-      WHERE ${scope} AND status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < ${now})
+      WHERE ${scope} AND status = 'pending' AND queue IN ('', '${LARGE_QUEUE}') AND (leased_until IS NULL OR leased_until < ${now})
       UNION ALL
       SELECT i.machine_id, i.subject, coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'
       FROM sagascope.machine_version v

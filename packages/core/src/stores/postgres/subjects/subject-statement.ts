@@ -1,5 +1,5 @@
 import { PENDING_STATE } from "../effects/effect-row.ts";
-import { IN_SHARED_LIMIT } from "../effects/list-limits.ts";
+import { CALL_IS_LIMITED, IN_SHARED_LIMIT } from "../effects/list-limits.ts";
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { childOfCall } from "../instances/family-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
@@ -40,7 +40,7 @@ const CALLS = `
   SELECT e.id::text, e.ref, e.src, e.status = 'dead' AS "isDead", e.attempts, e.deaths, e.errors, e.items, ${childOfCall("e")} AS child,
          ${PENDING_STATE} AS pending,
          CASE WHEN e.errors::text <> '[]' THEN sagascope.whole(e.call) END AS call,
-         CASE WHEN e.queue <> '' AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
+         CASE WHEN ${CALL_IS_LIMITED} AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
            THEN (${LIMITS}) END AS waiting
   FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.kind = 'invoke' AND e.status IN ('pending', 'dead')

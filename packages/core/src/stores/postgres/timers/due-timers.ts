@@ -3,6 +3,13 @@ import type { TimerRecord } from "../../../ports/records.ts";
 import { NO_FLOOR } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
+import {
+  AWAITS_LAUNCH,
+  CALL_COLUMNS,
+  IS_TIMEOUT,
+  MAY_BE_TIMEOUT,
+  pauseTimeouts,
+} from "./step-timeouts.ts";
 import { UNPUBLISHED, waitsForEvent } from "./timer-order.ts";
 
 export const TIMER_COLUMNS =
@@ -20,7 +27,7 @@ const FOLLOWS_SKIPPED = `$5::timestamptz IS NOT NULL AND EXISTS (
 
 /**
  * Takes a page of due timers. A timer that waits for earlier work of its instance is left out, and not counted as
- * dispatched.
+ * dispatched. The timeout of a call that still waits to start is paused instead, whichever worker released that call.
  *
  * Each timer that this worker takes is counted as dispatched once; a restarted worker has a new id and counts it again.
  * A timer that is locked by a commit that is ending it is skipped, so that this read and that commit do not wait for
@@ -28,13 +35,19 @@ const FOLLOWS_SKIPPED = `$5::timestamptz IS NOT NULL AND EXISTS (
  */
 const DUE_TIMERS = `
   WITH ${UNPUBLISHED}, page AS MATERIALIZED (
-    SELECT ${TIMER_COLUMNS}, due_at, taken_by FROM sagascope.timer
+    SELECT ${TIMER_COLUMNS}, due_at, taken_by, CASE WHEN ${MAY_BE_TIMEOUT} THEN (
+      SELECT e.id FROM sagascope.effect e WHERE ${IS_TIMEOUT} AND ${AWAITS_LAUNCH} LIMIT 1) END AS waiting_call
+    FROM sagascope.timer t
     WHERE project = $1 AND due_at <= ${NOW} AND shard = ANY ($2::smallint[])
       AND due_at >= coalesce($5::timestamptz, '-infinity')
       AND (${IN_ORDER}) > ${CURSOR}
     ORDER BY ${IN_ORDER} LIMIT $3
+  ), waiting_calls AS MATERIALIZED (
+    SELECT ${CALL_COLUMNS} FROM sagascope.effect e
+    WHERE e.id = ANY (ARRAY(SELECT waiting_call FROM page WHERE waiting_call IS NOT NULL)) FOR UPDATE SKIP LOCKED
+  ), paused AS (${pauseTimeouts("waiting_calls")}
   ), free AS MATERIALIZED (
-    SELECT * FROM page p WHERE (${waitsForEvent("p")} OR ${FOLLOWS_SKIPPED}) IS NOT TRUE
+    SELECT * FROM page p WHERE waiting_call IS NULL AND (${waitsForEvent("p")} OR ${FOLLOWS_SKIPPED}) IS NOT TRUE
   ), fresh AS (
     SELECT t.machine_id, t.subject, t.ref FROM free p
     JOIN sagascope.timer t

@@ -1,3 +1,4 @@
+import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import type { Sql } from "../sql.ts";
 import { waitsForDelivery } from "../timers/timer-order.ts";
 import { heldBecause } from "./missing-versions.ts";
@@ -39,13 +40,13 @@ const LIST = `
      WHERE NOT ${waitsForDelivery("t")})
     UNION ALL
     (SELECT machine_id, subject, greatest(due_at, leased_until) FROM sagascope.effect e
-     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND queue = '' AND due_at < ${CUTOFF} AND NOT EXISTS (
+     WHERE project = i.project AND shard = ANY (i.shards) AND status = 'pending' AND queue IN ('', '${LARGE_QUEUE}') AND due_at < ${CUTOFF} AND NOT EXISTS (
        SELECT 1 FROM sagascope.service_limit l JOIN sagascope.effect running ON running.id = ANY (l.effect_ids)
        WHERE l.machine_id = e.machine_id AND l.src = e.src AND running.leased_until > statement_timestamp())
      LIMIT $2)
     UNION ALL
     (SELECT machine_id, subject, greatest(due_at, leased_until) FROM sagascope.effect
-     WHERE project = i.project AND status = 'pending' AND queue > '' AND due_at < ${CUTOFF} AND NOT EXISTS (
+     WHERE project = i.project AND status = 'pending' AND queue > '' AND queue <> '${LARGE_QUEUE}' AND due_at < ${CUTOFF} AND NOT EXISTS (
        SELECT FROM sagascope.lane_shard l WHERE l.project = i.project AND l.leased_until > statement_timestamp())
      LIMIT $2)
   ) due
