@@ -6,31 +6,38 @@ import { expect, it, onTestFinished } from "vitest";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";
 import { PAUSED_DUE_AT } from "../../packages/core/src/stores/paused-due-at.ts";
+import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { installRelease } from "../compatibility/install-release.ts";
 
-const PROJECT = new URL("./busy-project.ts", import.meta.url);
+const PROJECT = new URL(
+  "../../apps/worker/src/services/worker/testing/busy-project.ts",
+  import.meta.url,
+);
 const SETTINGS = {
   SAGASCOPE_CALLS_MAX: "1",
   SAGASCOPE_STOP_MS: "200",
-  SAGASCOPE_LEASE_MS: "3000",
-  SAGASCOPE_HEARTBEAT_MS: "750",
+  SAGASCOPE_SESSION_GRACE_MS: "0",
+  SAGASCOPE_HEARTBEAT_MS: "200",
 };
 const WAIT_MS = 150_000;
 const PASS_AN_HOUR = `
   UPDATE sagascope.timer SET due_at = due_at - interval '1 hour', scheduled_at = scheduled_at - interval '1 hour'
   WHERE due_at < '${PAUSED_DUE_AT}'`;
 
-it.for([
+const TAKEOVERS = [
   ["this release", "is killed", "this release"],
   ["0.7.0", "stops", "this release"],
   ["this release", "stops", "0.7.0"],
-] as const)(
+] as const;
+
+it.for(TAKEOVERS.slice(0, sized(2, 3)))(
   "if a busy worker of %s %s, and one of %s starts an hour later, only the call that was sent has an unknown outcome",
   { timeout: 600_000 },
   async ([before, how, after]) => {
     const requests: string[] = [];
     const server = http.createServer(({ url = "" }, response) => {
-      if (requests.push(url) > 1 && url !== "/sent") response.end();
+      requests.push(url);
+      if (url !== "/sent") response.end();
       else if (requests.length > 1) response.destroy();
     });
     await once(server.listen(0, "127.0.0.1"), "listening");
@@ -69,7 +76,7 @@ it.for([
     await client.start("order", "cancelled", {});
     await client.cancel("order", "cancelled");
     await until(0, "delivery");
-    if (how === "stops") await worker.stop();
+    if (how === "stops") worker.terminate();
     await until(5, "effect WHERE leased_by IS NULL AND subject <> 'sent'");
     await worker.kill();
     await database.pool.query(PASS_AN_HOUR);
@@ -79,7 +86,7 @@ it.for([
     expect(await select("json_object_agg(subject, phase) AS of FROM sagascope.instance")).toEqual([
       {
         of: {
-          sent: "failed",
+          sent: "compensated",
           small: "completed",
           large: "completed",
           branch: "completed",

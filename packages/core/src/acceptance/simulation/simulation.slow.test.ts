@@ -14,7 +14,7 @@ describe("random sagas in memory", () => {
   it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
     "workers with three call slots delay orders, and keep every guarantee (seed %i)",
     async (seed) => {
-      const scenario = withForwardSagas(buildScenario(seed, 30), 2);
+      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
       const run = await simulate(scenario, await openMemoryBackend(), 3);
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
     },

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { queueOf, type ServiceLimit } from "../../projects/service-limits.ts";
 import { commitOf, effectWrite, timerWrite } from "../../testing/fixtures/commit-makers.ts";
 import {
@@ -196,6 +196,9 @@ export function callLimitsContract(options: EngineContractOptions): void {
 
   describe("a call that waits for a worker", () => {
     const { bench, effects } = setUp();
+    beforeEach(({ skip }) => {
+      if (effects().deferCalls === undefined) skip();
+    });
     const create = async (subject = "a-1") => {
       const timers = [timerWrite("late", { delayMs: MINUTE_MS, callRef: "charge" })];
       const commit = commitOf(subject, [], { effects: [effectWrite("charge")], timers });

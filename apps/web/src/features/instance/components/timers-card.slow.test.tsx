@@ -32,7 +32,9 @@ describe("TimersCard", () => {
     );
 
     const words = screen.getByRole("region", { name: "Timers" }).textContent;
-    expect(words).toContain("reserve, paused while its call waits for a limit");
+    expect(words).toContain(
+      "reserve, paused while its call waits for a worker, a limit or a retry",
+    );
     expect(words).not.toContain("No timers");
   });
 

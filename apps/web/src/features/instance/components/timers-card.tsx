@@ -30,7 +30,7 @@ export function TimersCard({ moment }: { readonly moment: Moment }) {
           <div key={ref} className="border-line px-3.5 py-2.5 not-last:border-b">
             <b className="block truncate font-strong">{eventWords(label)}</b>
             <div className="text-12 text-ink-3">
-              {state}, paused while its call waits for a limit or a retry
+              {state}, paused while its call waits for a worker, a limit or a retry
             </div>
           </div>
         ))}

@@ -1,6 +1,6 @@
 // Orders with one call each, whose timeout is a timer in the chart.
 import { env } from "node:process";
-import { defineProject, sagaBuilder } from "sagascope";
+import { defineProject, sagaBuilder } from "@sagascope/core";
 
 const charge = {
   timeoutMs: 600_000,
