@@ -4,6 +4,7 @@ import { createDispatcher, type Dispatcher } from "../dispatcher/dispatcher.ts";
 import { DEFAULT_LIMITS } from "../dispatcher/dispatcher-limits.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
+import { every, type PeriodicTask } from "../kernel/every.ts";
 import { silentLogger as logger } from "../kernel/logger.ts";
 import { sleep } from "../kernel/wait.ts";
 import { defineProject } from "../projects/define-project.ts";
@@ -72,7 +73,7 @@ async function setUp(seed: number, { suspectShare = 0.15, relayMs = 0 } = {}) {
       return { ...written, effects: suspecting(written.effects, { deaths: 2 }) };
     },
   };
-  const { parts, stores, effects } = assembleEngine(
+  const { parts, stores, effects, claimCalls } = assembleEngine(
     { project, charts, stores: { ...memory, lanes }, keys: undefined, logger },
     {
       followsStoreClock: false,
@@ -80,6 +81,7 @@ async function setUp(seed: number, { suspectShare = 0.15, relayMs = 0 } = {}) {
       add: (work) => dispatcher.add(work),
       heldEffectIds: () => dispatcher.heldEffectIds(),
       claimIn: () => undefined,
+      onBacklog: () => claims.runIn(0),
       onSuspect: () => dispatcher.wake(),
     },
   );
@@ -96,6 +98,10 @@ async function setUp(seed: number, { suspectShare = 0.15, relayMs = 0 } = {}) {
   });
   await stores.workers.register({ host: "h", pid: 1, version: "1", machines: [] });
   const { shards } = await stores.workers.balance({ release: [] });
+  // Without polling, so that a call stays in the store unless the runner asks for it.
+  const claim = async () => void (await claimCalls(shards.map(({ shard }) => shard)));
+  const claims: PeriodicTask = every(FOREVER_MS, claim, logger, "calls could not be claimed");
+  claims.start();
   dispatcher.start(effects);
   dispatcher.setShards(shards);
   const actions = {
