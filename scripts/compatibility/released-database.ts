@@ -36,6 +36,9 @@ export async function expectLosslessMigration({ pool, url }: TestDatabase): Prom
   await migrate(url); // also fails if a released migration was edited
   expect(await checkSchema(pool)).toEqual([]);
   expect(await readAll()).toEqual(before);
+  const disowned = await pool.query(`
+    SELECT subject, h.revision FROM sagascope.history h JOIN sagascope.instance i USING (machine_id, subject) WHERE h.at < i.started_at`);
+  expect(disowned.rows, "transitions that would look like an earlier life's").toEqual([]);
 }
 
 /** Run a command that must succeed, and parse its result. */

@@ -332,6 +332,12 @@ export {
   hasKey,
   parentOfRow,
 } from "./stores/postgres/instances/family-sql.ts";
+export {
+  isInLife,
+  isOfEarlierLife,
+  lifeStart,
+  lifeStartOf,
+} from "./stores/postgres/instances/life-sql.ts";
 export { listAncestors } from "./stores/postgres/instances/list-ancestors.ts";
 export {
   type InstanceSummary,

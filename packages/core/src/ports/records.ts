@@ -169,6 +169,8 @@ export interface LetterRecord {
   readonly resolution?: string;
   /** The key shared by the imported dead letters of one message; empty if the message has no identity. */
   readonly messageKey?: string;
+  /** Set if its instance was deleted, and a new instance has the same subject. */
+  readonly isOfEarlierLife?: true;
 }
 
 /** An operator command that this worker has claimed. */

@@ -22,7 +22,8 @@ const LEASES = { leaseMs: 86_400_000, effectLeaseMs: 86_400_000 };
 const RECORDS = `
   SELECT subject, revision, status, states, ARRAY(
     SELECT json_build_object('id', id, 'reason', reason, 'resolution', resolution, 'error', errors -> -1 ->> 'name')
-    FROM sagascope.dead_letter l WHERE l.subject = i.subject ORDER BY resolution IS NOT NULL, work_key) AS letters
+    FROM sagascope.dead_letter l WHERE l.subject = i.subject AND l.last_seen_at >= i.started_at
+    ORDER BY resolution IS NOT NULL, work_key) AS letters
   FROM sagascope.instance i WHERE subject = ANY ($1)`;
 const CLEAR =
   "DELETE FROM sagascope.timer; DELETE FROM sagascope.delivery; DELETE FROM sagascope.effect";
@@ -66,11 +67,15 @@ type Leases = Awaited<ReturnType<EngineStores["workers"]["balance"]>>;
 const NO_LEASES: Leases = { shards: [], surplus: [] };
 let serial = 0;
 
-/** @param session - see `asSession` */
+/**
+ * @param session - see `asSession`
+ * @param subjectAt - names the families of each start, so that several stages can use the same subjects
+ */
 export async function openStage(
   backend: PostgresBackend,
   session: pg.Pool,
   { saga, script }: Trouble,
+  subjectAt: (at: number) => string = () => `o-${++serial}`,
 ): Promise<Stage> {
   const { pool } = backend;
   const plain = createWorld({ seed: 1, orders: [] }, backend);
@@ -118,7 +123,7 @@ export async function openStage(
     async start(count) {
       const families: Family[] = [];
       while (families.length < count) {
-        const subject = `o-${++serial}`;
+        const subject = subjectAt(families.length);
         const root = { ...buildOrder(createDice(), subject, saga), script: {}, isSlow: false };
         orders.push(root);
         families.push({ stage, root, account: bank.accountOf(root) });

@@ -48,10 +48,12 @@ function warningsOf({ unfinished, target, instances, remaining }: ErasurePlan): 
   ].filter((line) => line !== false);
 }
 
-function remainsOf({ remaining }: ErasurePlan): string[] {
+function remainsOf({ remaining, reused }: ErasurePlan): string[] {
   const { mentions, related, auditEntries, unsearchedMessages = 0 } = remaining;
   const subjects = mentions.filter((subject) => subject !== "");
   return [
+    reused !== undefined &&
+      `The current instances of these subjects, which started after the customer's data was stored: ${named(reused)}.`,
     subjects.length > 0 && `Other subjects that mention the customer: ${named(subjects)}.`,
     mentions.includes("") && "Messages without a subject that mention the customer.",
     unsearchedMessages > 0 &&

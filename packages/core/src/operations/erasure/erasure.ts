@@ -60,6 +60,8 @@ export interface UnfinishedWork {
 export interface ErasurePlan {
   readonly target: ErasureTarget;
   readonly subjects: readonly string[];
+  /** Those of `subjects` that are in use again, and their children. Their current instances remain. Absent if there are none. */
+  readonly reused?: readonly string[];
   /** The first few instances to be erased, with running instances listed first. */
   readonly instances: readonly {
     readonly machineId: string;

@@ -85,7 +85,17 @@ function checkReceipt({ receipt }: ReplayCheckInput): Finding {
     : finding("Inbox", "warning", "this envelope was processed before: a replay changes nothing");
 }
 
+/** Only an event can be forced on the new instance. Any other dead letter names a call, timer or state that no longer exists. */
+export function earlierLifeFinding(
+  { subject }: LetterRecord,
+  weight: "forcible" | "refusal",
+): Finding {
+  const why = `the dead letter was resolved before the current instance of '${subject}' started, and does not belong to it`;
+  return finding("Instance", weight, why);
+}
+
 function checkInstance({ instance, letter }: ReplayCheckInput): Finding {
+  if (letter.isOfEarlierLife) return earlierLifeFinding(letter, "forcible");
   if (instance === undefined && letter.reason === "no_instance") {
     return finding("Instance", "warning", `'${letter.subject}' has not been started`);
   }

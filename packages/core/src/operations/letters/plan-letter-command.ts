@@ -10,7 +10,7 @@ import type { CheckedTarget } from "../instances/action-context.ts";
 import type { CommandPlan } from "../instances/instance-report.ts";
 import { planInstanceCommand } from "../instances/plan-instance-command.ts";
 import type { Planning } from "../operation-dependencies.ts";
-import type { ReplayOriginal } from "./check-replay.ts";
+import { earlierLifeFinding, type ReplayOriginal } from "./check-replay.ts";
 import { conclude, type Proposal } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
 import { findLetterCause } from "./letter-cause.ts";
@@ -47,6 +47,11 @@ export async function planLetterCommand(
     return conclude(deps.env, command, named, refuse(`no dead letter with id '${letterId}'`));
   if (isOvertaken(deps, command, letter))
     return conclude(deps.env, command, letter, ALREADY_RESOLVED);
+  const isOutdated = letter.isOfEarlierLife && !hasDestination(letter);
+  if (isOutdated && (letter.source !== "envelope" || command.kind !== "replay"))
+    return conclude(deps.env, command, letter, {
+      findings: [earlierLifeFinding(letter, "refusal")],
+    });
   const target =
     letter.source === "effect" || letter.source === "state"
       ? await checkTarget(deps, command, keyOfOwner(letter), letter.id)

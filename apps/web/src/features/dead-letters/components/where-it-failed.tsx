@@ -92,7 +92,9 @@ function Marked({ letter, chart, renderChart }: WhereProps & { readonly chart: C
       before: (letter.revision ?? 0) + 1, // exclude steps after the failure
     }),
   );
-  const past = history.data;
+  // A later instance with the same subject has these revisions too.
+  const first = history.data?.steps[0];
+  const past = first && first.at > letter.lastSeenAt ? undefined : history.data;
   const drawn = useMemo(
     () => letterChartOf(letter, chart, past?.steps ?? [], past?.earlier),
     [letter, chart, past],

@@ -57,7 +57,13 @@ export async function getSkeleton(
   };
 }
 
-const CAUSE_SEQ = causeSeqOf("e.causation_id", "e.machine_id", "e.subject", "e.revision");
+const CAUSE_SEQ = causeSeqOf(
+  "e.causation_id",
+  "e.machine_id",
+  "e.subject",
+  "e.revision",
+  "e.recorded_at",
+);
 const OUTSIDE_CAUSES_MAX = 500;
 
 /** $1 correlation id, $2 the positions of the effects. A cause's own cause is kept only if it is in the conversation. */

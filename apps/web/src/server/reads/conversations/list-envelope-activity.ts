@@ -63,10 +63,13 @@ export async function listEnvelopeActivity(
   prisma: PrismaClient,
   input: { readonly correlationId: string; readonly seqs: readonly string[] },
 ): Promise<EnvelopeActivity[]> {
+  // Each life of a subject has the same revisions. An event was published by the transition that is nearest in time.
   const events = await prisma.$queryRaw<EventRow[]>`
     SELECT e.seq::text, e.id, h.revision, h.event, h.cause_kind AS kind, h.chart_id AS "chartId"
     FROM sagascope.event e
-    LEFT JOIN sagascope.history h ON h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision = e.revision
+    LEFT JOIN LATERAL (
+      SELECT * FROM sagascope.history WHERE machine_id = e.machine_id AND subject = e.subject AND revision = e.revision
+      ORDER BY greatest(at - e.recorded_at, e.recorded_at - at) LIMIT 1) h ON true
     WHERE e.seq = ANY(${input.seqs.map(BigInt)}::bigint[]) AND (e.correlation_id = ${input.correlationId} OR EXISTS (
       SELECT FROM sagascope.event caused WHERE caused.causation_id = e.id AND caused.correlation_id = ${input.correlationId}))
     ORDER BY e.seq`;

@@ -67,7 +67,7 @@ const LIST_LETTERS = `
  * conversation or be the only event with that id.
  */
 const IS_CAUSE = `effect.causation_id = cause.id AND coalesce(
-  ${causeSeqOf("cause.id", "effect.machine_id", "effect.subject", "effect.revision")} = cause.seq,
+  ${causeSeqOf("cause.id", "effect.machine_id", "effect.subject", "effect.revision", "effect.recorded_at")} = cause.seq,
   effect.correlation_id = cause.correlation_id OR ${isOnlyCandidate("cause", "effect.subject", "clock_timestamp()")})`;
 
 const LIST_EFFECTS = `
@@ -81,7 +81,7 @@ const FIND_CAUSE = `
 
 /** The event with the id $1 that made an instance publish in the conversation $2. */
 const FIND_OUTSIDE_CAUSE = `
-  SELECT ${causeSeqOf("$1", "e.machine_id", "e.subject", "e.revision")} AS seq FROM sagascope.event e
+  SELECT ${causeSeqOf("$1", "e.machine_id", "e.subject", "e.revision", "e.recorded_at")} AS seq FROM sagascope.event e
   WHERE e.causation_id = $1 AND e.correlation_id = $2 AND e.revision IS NOT NULL ORDER BY e.seq LIMIT 1`;
 
 /** Narrows the choice among events that share an id. */

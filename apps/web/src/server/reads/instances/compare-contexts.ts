@@ -4,6 +4,7 @@ import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { InstanceNotFoundError, StepNotFoundError } from "../errors.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
+import { getOwnSteps } from "./own-steps.ts";
 
 /** Identifies an instance's current state or, with `revision`, its state right after that step. */
 export interface InstanceMoment {
@@ -56,7 +57,7 @@ async function findSnapshot(
     return row.snapshot;
   }
   const stored = await prisma.history.findMany({
-    where: { machineId, subject, revision },
+    where: { ...(await getOwnSteps(prisma, { machineId, subject })), revision },
     select: { revision: true, snapshot: true },
     take: 1,
   });

@@ -40,6 +40,7 @@ beforeAll(async () => {
   await seedInstance(prisma, {
     ...KEY,
     chartId,
+    startedAt: at(0),
     revision: 2,
     states: ["charge"],
     correlationId: "c-1",
@@ -244,7 +245,13 @@ describe("pagination of an instance's history, calls and dead letters", () => {
 
   beforeAll(async () => {
     const { prisma } = database;
-    await seedInstance(prisma, { ...LONG, chartId, revision: STEPS, correlationId: "c-long" });
+    await seedInstance(prisma, {
+      ...LONG,
+      chartId,
+      startedAt: at(0),
+      revision: STEPS,
+      correlationId: "c-long",
+    });
     for (let revision = 1; revision <= STEPS; revision += 1) {
       const snapshot = { context: { count: revision } };
       const [from, to] = revision % 2 === 0 ? ["idle", "charge"] : ["charge", "idle"];

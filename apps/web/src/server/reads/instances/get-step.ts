@@ -3,6 +3,7 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { StepNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";
+import { getOwnSteps } from "./own-steps.ts";
 
 /** An instance as it was right after one of its steps. */
 export interface StepSnapshot {
@@ -17,9 +18,10 @@ export async function getStep(
   prisma: PrismaClient,
   of: { readonly machineId: string; readonly subject: string; readonly revision: number },
 ): Promise<StepSnapshot> {
+  const where = { ...(await getOwnSteps(prisma, of)), revision: of.revision };
   const [redaction, stored] = await Promise.all([
     readRedaction(prisma),
-    prisma.history.findMany({ where: of, take: 1 }),
+    prisma.history.findMany({ where, take: 1 }),
   ]);
   const [row] = await restoreSnapshots(fromPrisma(prisma), of, stored);
   if (!row) throw new StepNotFoundError(of.revision);

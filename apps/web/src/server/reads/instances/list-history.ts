@@ -3,6 +3,7 @@ import {
   deferredEventsOf,
   diffContext,
   isCauseOfStep,
+  lifeStart,
   restoreSnapshots,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
@@ -10,6 +11,7 @@ import type { Prisma, PrismaClient } from "@sagascope/database";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
 import { listPublished, type PublishedView } from "./list-published.ts";
+import { getOwnSteps } from "./own-steps.ts";
 import { type Tally, tallySteps } from "./tally-steps.ts";
 
 /** One committed step. */
@@ -61,8 +63,9 @@ export async function listHistory(
   subject: string,
   before?: number,
 ): Promise<HistoryView> {
+  const own = await getOwnSteps(prisma, { machineId, subject });
   const newestFirst = await prisma.history.findMany({
-    where: { machineId, subject, ...(before === undefined ? {} : { revision: { lt: before } }) },
+    where: { ...own, ...(before === undefined ? {} : { revision: { lt: before } }) },
     orderBy: { revision: "desc" },
     take: STEPS_MAX + 1,
   });
@@ -72,13 +75,9 @@ export async function listHistory(
   const more = rows.length > STEPS_MAX;
   const [redaction, published, causes, earlier] = await Promise.all([
     readRedaction(prisma),
-    listPublished(
-      prisma,
-      { machineId, subject },
-      { from: shown[0]?.revision ?? 0, to: shown.at(-1)?.revision ?? 0 },
-    ),
+    listPublished(prisma, own, { from: shown[0]?.revision ?? 0, to: shown.at(-1)?.revision ?? 0 }),
     findCauses(prisma, shown),
-    more ? tallySteps(prisma, { machineId, subject }, shown[0]?.revision ?? 0) : undefined,
+    more ? tallySteps(prisma, own, shown[0]?.revision ?? 0) : undefined,
   ]);
   const redactor = redaction.of(machineId);
   const contexts = new Map(
@@ -148,7 +147,7 @@ const FIND_CAUSES = `
     WHERE e.seq = h.cause_seq
     UNION ALL
     (SELECT e.seq, e.id, e.type FROM sagascope.event e WHERE h.cause_seq IS NULL AND ${isCauseOfStep("e", "h")} LIMIT 1)) e
-  WHERE h.machine_id = $1 AND h.subject = $2 AND h.revision = ANY($3::int[])`;
+  WHERE h.machine_id = $1 AND h.subject = $2 AND h.revision = ANY($3::int[]) AND h.at >= ${lifeStart("$1", "$2")}`;
 
 /** The events that caused these steps of one instance, by revision. */
 async function findCauses(

@@ -1,4 +1,5 @@
-import type { PrismaClient } from "@sagascope/database";
+import { isOfEarlierLife } from "@sagascope/core/internal";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
 
@@ -28,9 +29,16 @@ export async function listLetters(
   skip = 0,
 ): Promise<{ readonly rows: readonly LetterView[]; readonly more: boolean }> {
   const { machineId, subject, correlationId } = of;
-  const redaction = await readRedaction(prisma);
+  const [redaction, earlier] = await Promise.all([
+    readRedaction(prisma),
+    prisma.$queryRaw<{ id: string }[]>`
+      SELECT id FROM sagascope.dead_letter l WHERE subject = ${subject} AND ${Prisma.raw(isOfEarlierLife("l"))}`,
+  ]);
   const letters = await prisma.deadLetter.findMany({
-    where: { OR: [{ machineId, subject }, { correlationId }] },
+    where: {
+      OR: [{ machineId, subject }, { correlationId }],
+      id: { notIn: earlier.map(({ id }) => id) },
+    },
     select: {
       id: true,
       causeTitle: true,

@@ -1,4 +1,5 @@
 import type { PrismaClient } from "@sagascope/database";
+import type { OwnSteps } from "./own-steps.ts";
 
 export interface PublishedView {
   readonly id: string;
@@ -16,11 +17,12 @@ export interface PublishedOfStep {
 /** An instance's published events by revision. Only the newest `PUBLISHED_MAX` are listed. */
 export async function listPublished(
   prisma: PrismaClient,
-  of: { readonly machineId: string; readonly subject: string },
+  { at, ...key }: OwnSteps,
   revisions: { readonly from: number; readonly to: number },
 ): Promise<ReadonlyMap<number, PublishedOfStep>> {
   const where = {
-    ...of,
+    ...key,
+    recordedAt: at,
     direction: "published",
     revision: { gte: revisions.from, lte: revisions.to },
   };

@@ -164,7 +164,7 @@ it("no purge changes a ledger, status, result, diagnosis or restart verdict", as
   await database.pool.query(`
     UPDATE sagascope.event SET recorded_at = recorded_at - interval '100 days';
     UPDATE sagascope.history SET at = at - interval '100 days';
-    UPDATE sagascope.instance SET finished_at = finished_at - interval '100 days'`);
+    UPDATE sagascope.instance SET started_at = started_at - interval '100 days', finished_at = finished_at - interval '100 days'`);
   const purge = () => purgeLetters(sql(), { ...BY, olderThanMs: 0, unresolved: true });
   expect(await purge()).toEqual({ letters: 0, kept: 4 });
   await purgeByHand(sql(), { ...BY, policy: { events: DAY_MS, history: DAY_MS } });

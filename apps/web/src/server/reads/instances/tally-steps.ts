@@ -1,5 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
+import type { OwnSteps } from "./own-steps.ts";
 
 /**
  * A summary of the steps that are too old to be listed: how often each state was visited, and when it was last visited.
@@ -29,7 +30,7 @@ const COUNTED_MAX = 10_000;
 /** Summarize an instance's steps before a revision: at most the newest 10,000, and none before its last restart. */
 export async function tallySteps(
   prisma: PrismaClient,
-  of: { readonly machineId: string; readonly subject: string },
+  of: OwnSteps,
   before: number,
 ): Promise<Tally> {
   const [row] = await prisma.$queryRaw<
@@ -38,7 +39,7 @@ export async function tallySteps(
     WITH recent AS MATERIALIZED (
       SELECT revision, at, event, entered, transitions
       FROM sagascope.history
-      WHERE machine_id = ${of.machineId} AND subject = ${of.subject} AND revision < ${before}
+      WHERE machine_id = ${of.machineId} AND subject = ${of.subject} AND revision < ${before} AND at >= ${of.at.gte}
       ORDER BY revision DESC
       LIMIT ${COUNTED_MAX}
     ), step AS (

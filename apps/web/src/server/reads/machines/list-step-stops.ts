@@ -1,6 +1,6 @@
-import { ownerOfCall, progressOf, stepRefOfLetter } from "@sagascope/core/internal";
+import { isInLife, ownerOfCall, progressOf, stepRefOfLetter } from "@sagascope/core/internal";
 import { SAGA_STATES } from "@sagascope/core/internal/sagas";
-import type { PrismaClient } from "@sagascope/database";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import { getSagaModels } from "../sagas/read-saga.ts";
 
 const ROWS_MAX = 10_000;
@@ -62,11 +62,11 @@ function groupFailedCompensations(
     FROM (
       SELECT i.chart_id, min(i.subject) AS sample, count(*)::int AS ended, sum(l.count)::int AS letters
       FROM (
-        SELECT chart_id, subject, revision FROM sagascope.instance
+        SELECT machine_id, chart_id, subject, revision, started_at FROM sagascope.instance
         WHERE chart_id = ANY (${[...chartIds]}::int[]) AND status = 'done' AND phase = 'failed' LIMIT ${ROWS_MAX}) i
       CROSS JOIN LATERAL (
         SELECT event FROM sagascope.history
-        WHERE machine_id = ${machineId} AND subject = i.subject AND revision = i.revision LIMIT 1) h
+        WHERE machine_id = ${machineId} AND subject = i.subject AND revision = i.revision AND ${Prisma.raw(isInLife("at", "i"))} LIMIT 1) h
       CROSS JOIN LATERAL (
         SELECT count(*) AS count FROM sagascope.dead_letter
         WHERE machine_id = ${machineId} AND subject = i.subject AND resolved_at IS NULL AND reason = 'dead_letter_state') l

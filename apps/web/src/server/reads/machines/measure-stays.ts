@@ -1,4 +1,5 @@
-import type { PrismaClient } from "@sagascope/database";
+import { lifeStartOf } from "@sagascope/core/internal";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import { PHASES } from "../instances/instance-filter.ts";
 import { type SampledStep, type StateDuration, summariseStays } from "./summarise-stays.ts";
 
@@ -27,15 +28,15 @@ export async function measureStays(
     SELECT sampled.subject, h.revision, h.chart_id AS "chartId", h.at, h.states, h.entered
     FROM unnest(ARRAY['active', 'done']) AS s (status)
     CROSS JOIN LATERAL (
-      SELECT i.subject, i.started_at
+      SELECT i.machine_id, i.subject, i.started_at
       FROM unnest(${chartIds}::int[]) AS c (id) CROSS JOIN unnest(${[...PHASES]}::text[]) AS p (phase)
       CROSS JOIN LATERAL (
-        SELECT subject, started_at FROM sagascope.instance
+        SELECT machine_id, subject, started_at FROM sagascope.instance
         WHERE chart_id = c.id AND status = s.status AND phase = p.phase ORDER BY started_at DESC LIMIT ${SAMPLED_EACH}) i
       ORDER BY i.started_at DESC LIMIT ${SAMPLED_EACH}) sampled
     CROSS JOIN LATERAL (
       SELECT revision, chart_id, at, states, entered FROM sagascope.history
-      WHERE machine_id = ${machineId} AND subject = sampled.subject AND at >= sampled.started_at - interval '1 minute'
+      WHERE machine_id = ${machineId} AND subject = sampled.subject AND at >= ${Prisma.raw(lifeStartOf("sampled"))}
       ORDER BY revision DESC LIMIT ${STEPS_MAX}) h
     ORDER BY sampled.subject, h.revision`;
   const instances = new Set(steps.map(({ subject }) => subject)).size;

@@ -11,6 +11,7 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { itemCountsOf, pendingOf } from "../instances/list-calls.ts";
+import { getOwnSteps } from "../instances/own-steps.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
 import { readChildren } from "./read-family.ts";
@@ -27,7 +28,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
   const { saga, instance, redactor } = stored;
   const [newestFirst, rows, timers, [status]] = await Promise.all([
     prisma.history.findMany({
-      where: key,
+      where: await getOwnSteps(prisma, key),
       select: { revision: true, at: true, event: true, states: true },
       orderBy: { revision: "desc" },
       take: HISTORY_MAX,

@@ -1,4 +1,9 @@
-import { descendantsOf, describeLetters } from "@sagascope/core/internal";
+import {
+  descendantsOf,
+  describeLetters,
+  isOfEarlierLife,
+  lifeStart,
+} from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { readRedaction } from "../redacted.ts";
@@ -20,13 +25,15 @@ export async function listAttempts(
             CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d WHERE i.subject = ${subject}
     ), letters AS MATERIALIZED (
       SELECT l.* FROM (SELECT subject FROM family UNION SELECT ${subject}::text) AS f
-      CROSS JOIN LATERAL (SELECT id, subject, event_type FROM sagascope.dead_letter WHERE subject = f.subject OFFSET 0) AS l
+      CROSS JOIN LATERAL (
+        SELECT id, subject, event_type FROM sagascope.dead_letter d WHERE subject = f.subject AND NOT ${Prisma.raw(isOfEarlierLife("d"))} OFFSET 0) AS l
     ), found AS MATERIALIZED (
       SELECT c.id FROM letters l CROSS JOIN LATERAL (
         SELECT id FROM sagascope.operator_command WHERE target ->> 'letterId' = l.id AND NOT dry_run OFFSET 0) AS c
       UNION SELECT h.cause_id FROM family f CROSS JOIN LATERAL (
         SELECT cause_id FROM sagascope.history
-        WHERE machine_id = f.machine_id AND subject = f.subject AND cause_kind = 'command' OFFSET 0) AS h
+        WHERE machine_id = f.machine_id AND subject = f.subject AND cause_kind = 'command'
+          AND at >= ${Prisma.raw(lifeStart("f.machine_id", "f.subject"))} OFFSET 0) AS h
       UNION SELECT id FROM (
         SELECT id, target, dry_run FROM sagascope.operator_command
         WHERE requested_at >= (SELECT min(started_at) FROM sagascope.instance WHERE subject = ${subject})

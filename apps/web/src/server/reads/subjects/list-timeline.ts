@@ -8,6 +8,7 @@ import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { contextsOf, numberAttempts } from "../instances/list-calls.ts";
 import { type Key, keysQuery } from "../instances/matching-instances.ts";
+import { listOwnSteps } from "../instances/own-steps.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 import { getSagaModels } from "../sagas/read-saga.ts";
 import { listAttempts } from "./list-attempts.ts";
@@ -49,9 +50,10 @@ export async function listTimeline(
   ]);
   const own = instances.map(({ machineId }) => ({ machineId, subject }));
   const family = [...own, ...children];
+  const steps = await listOwnSteps(prisma, family);
   const parts = await Promise.all([
     listSteps(prisma, {
-      OR: [...own, ...children.map((key) => ({ ...key, causeKind: "command" }))],
+      OR: steps.map((of) => (of.subject === subject ? of : { ...of, causeKind: "command" })),
     }),
     listEvents(prisma, subject),
     listActions(prisma, subject),

@@ -4,6 +4,7 @@ import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import { MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
+import { isOfEarlierLife } from "../instances/life-sql.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
 /**
@@ -74,6 +75,17 @@ const WRITE_LETTER = `
   INSERT INTO sagascope.dead_letter_occurrence (letter_id, number, reason, attempts, errors)
   SELECT id, occurrences, $6, $19::int, errors FROM letter`;
 
+/**
+ * A new instance repeats the work keys of an earlier life, and would reopen that life's dead letter, with its envelope and answers.
+ * That dead letter therefore gets its id into its key, where `abandonedCallOf` and `requestOfLetter` still parse it.
+ */
+const FREE_WORK_KEYS = `
+  UPDATE sagascope.dead_letter SET work_key = regexp_replace(work_key, ':', ':' || id || '/')
+  WHERE id = ANY (ARRAY(
+    SELECT l.id FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS k (work_key, machine_id, subject, id)
+    CROSS JOIN LATERAL (SELECT * FROM sagascope.dead_letter WHERE work_key = k.work_key OFFSET 0) l
+    WHERE l.consumer = k.machine_id AND l.subject = k.subject AND l.id <> k.id AND ${isOfEarlierLife("l")}))`;
+
 const CLOSES = "l.resolved_at IS NULL AND s.occurrences IN (0, l.occurrences)";
 const MANUAL = `('${MANUAL_RESOLUTIONS.join("', '")}')`;
 /** An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation. */
@@ -110,7 +122,7 @@ const MARK_SENT = "UPDATE sagascope.dead_letter SET sent_occurrence = $2 WHERE i
 
 /** The statements that write dead letters, one each, because dead letters are rare compared with steps. */
 export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly Statement[] {
-  return letters.flatMap((letter) => {
+  const writes = letters.flatMap((letter) => {
     const { workKey, resolution, project } = letter;
     const written = {
       operation: "write dead letter",
@@ -121,6 +133,19 @@ export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly St
     const values = [[workKey], [resolution], project];
     return [written, { operation: "resolve dead letters", text: RESOLVE_BY_WORK_KEY, values }];
   });
+  return [...freeWorkKeys(letters), ...writes];
+}
+
+function freeWorkKeys(letters: readonly NewDeadLetter[]): readonly Statement[] {
+  const keys = letters.flatMap(({ id, machineId, subject, source, workKey }) => {
+    if (machineId === undefined) return [];
+    const forms = source === "envelope" ? [workKey, subjectWorkKey(workKey, subject)] : [workKey];
+    return forms.map((key) => ({ key, machineId, subject, id }));
+  });
+  if (keys.length === 0) return [];
+  const fields = ["key", "machineId", "subject", "id"] as const;
+  const values = fields.map((field) => keys.map((one) => one[field]));
+  return [{ operation: "free work keys", text: FREE_WORK_KEYS, values }];
 }
 
 function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {

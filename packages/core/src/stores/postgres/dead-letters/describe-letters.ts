@@ -10,6 +10,7 @@ import { workLabel } from "../../../sagas/call-labels.ts";
 import { findStep, type SagaModel, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { serviceOfGroup, stepOfCompensation } from "../../../sagas/saga-names.ts";
 import { readCallErrors } from "../effects/read-call-errors.ts";
+import { isOfEarlierLife } from "../instances/life-sql.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
@@ -43,7 +44,7 @@ export interface DescribedLetter extends LetterWork {
 const READ_LETTERS = `
   SELECT l.id, l.consumer, l.source, l.reason, l.machine_id AS "machineId", l.subject, l.work_key AS "workKey",
          l.event_type AS "eventType", l.cause_title AS title, l.errors, l.states, l.chart_id AS "chartId",
-         CASE WHEN l.source = 'state' THEN l.snapshot END AS snapshot,
+         CASE WHEN l.source = 'state' THEN l.snapshot END AS snapshot, ${isOfEarlierLife("l")} AS "isEarlier",
          (SELECT e.ref FROM sagascope.effect e WHERE e.id = l.effect_id) AS ref,
          (SELECT m.keys -> 'current' FROM sagascope.machine m WHERE m.machine_id = l.machine_id) AS keys,
          (SELECT v.content_hash FROM sagascope.machine_version v WHERE v.id = l.chart_id) AS hash
@@ -63,6 +64,7 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
   readonly chartId: number | null;
   readonly hash: string | null;
   readonly snapshot: unknown;
+  readonly isEarlier: boolean;
   readonly ref: string | null;
   readonly keys: DeclaredKeys["current"] | null;
 }
@@ -82,7 +84,8 @@ export async function describeLetters(
   const refOf = (row: Row): string =>
     stepRefOfLetter(row.workKey) ?? row.ref ?? row.eventType.replace("error.platform.", "");
   // These hold the engine's report or a lookup's error. The call has the error that was thrown.
-  const indirect = rows.filter(({ errors }) => {
+  const indirect = rows.filter(({ errors, isEarlier }) => {
+    if (isEarlier) return false;
     const { name, code } = errors.at(-1) ?? {};
     return name === "UnknownOutcome" || name === "LateSuccess" || code === "LOOKUP_FAILED";
   });

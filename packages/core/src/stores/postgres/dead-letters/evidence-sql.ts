@@ -1,4 +1,5 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../../dead-letters/saga-errors.ts";
+import { isOfEarlierLife } from "../instances/life-sql.ts";
 
 const fromEnd = (n: number): string =>
   `reverse(split_part(reverse(dead_letter.work_key), '/', ${n}))`;
@@ -14,6 +15,7 @@ const FINDING = `
               WHEN e.found = 'nothing' AND jsonb_path_exists(e.notes, '$[*] ? (@.found == "nothing" && exists(@.commandId) && @.after >= $n)',
                 jsonb_build_object('n', json_array_length(e.errors))) THEN 'not_found' END
   ${CALLS} AND e.idempotency_key = (SELECT e.idempotency_key ${CALLS} AND e.revision::text = ${fromEnd(1)})
+    AND NOT ${isOfEarlierLife("dead_letter")}
   ORDER BY e.revision DESC LIMIT 1`;
 
 /** The `LetterEvidence` of a row of `sagascope.dead_letter` that has no alias; null unless it is an unknown outcome. */

@@ -1,5 +1,6 @@
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { LetterRecord } from "../../../ports/records.ts";
+import { isOfEarlierLife } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** {@link LETTER_COLUMNS} without `sealed`. */
@@ -11,7 +12,8 @@ export const LETTER_COLUMNS = `${UNSEALED_COLUMNS}, sealed`;
 
 const FIND_LETTERS = `
   SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
-    LATERAL (SELECT ${LETTER_COLUMNS}, project FROM sagascope.dead_letter WHERE id = k.letter_id OFFSET 0) l
+    LATERAL (SELECT ${LETTER_COLUMNS}, project, ${isOfEarlierLife("d")} AS is_of_earlier_life
+             FROM sagascope.dead_letter d WHERE id = k.letter_id OFFSET 0) l
   WHERE l.project = $2`;
 
 /** The input of {@link toLetter}. */
@@ -37,6 +39,7 @@ export interface LetterRow {
   readonly resolved_at: Date | null;
   readonly resolution: string | null;
   readonly message_key: string | null;
+  readonly is_of_earlier_life?: boolean;
   readonly named_errors: readonly { readonly name: string }[] | null;
 }
 
@@ -75,5 +78,6 @@ export function toLetter(row: LetterRow): LetterRecord {
     resolvedAt: row.resolved_at ?? undefined,
     resolution: row.resolution ?? undefined,
     messageKey: row.message_key ?? undefined,
+    ...(row.is_of_earlier_life && { isOfEarlierLife: true }),
   };
 }

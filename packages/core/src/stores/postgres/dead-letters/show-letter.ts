@@ -3,6 +3,7 @@ import type { PauseInDoubt } from "../../../dead-letters/reasons.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import { stringifyTagged } from "../../../kernel/json-text.ts";
 import { doubtOf, type StoredPause } from "../../../operations/diagnosis/letter-step.ts";
+import { isOwnLetter } from "../instances/life-sql.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { countOpenLetters } from "./count-letters.ts";
@@ -22,7 +23,8 @@ const FIND_DETAILS = `
          (SELECT count(*)::int FROM (
             SELECT FROM sagascope.delivery w WHERE w.sink = d.consumer AND w.subject = d.subject LIMIT ${WAITING_MAX}) pending) AS waiting,
          (SELECT json_build_object('phase', i.phase, 'status', i.status, 'states', i.states)
-          FROM sagascope.instance i WHERE i.machine_id = coalesce(d.machine_id, d.consumer) AND i.subject = d.subject) AS instance
+          FROM sagascope.instance i
+          WHERE i.machine_id = coalesce(d.machine_id, d.consumer) AND i.subject = d.subject AND ${isOwnLetter("d", "i")}) AS instance
   FROM sagascope.dead_letter d WHERE d.id = $1`;
 
 /** How a dead letter is stored, and the current state of the work that it belongs to. */

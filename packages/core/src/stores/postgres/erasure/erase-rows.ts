@@ -106,10 +106,12 @@ function statementOf({ table, where, set }: ErasedRows): string {
       ? `DELETE FROM sagascope.${table} x`
       : `UPDATE sagascope.${table} x SET ${set}`;
   const digests = DIGESTS[table];
+  // A reused subject keeps its receipts, and a digest could drop an event of its current instance.
+  const isWhole = table === "inbox" ? "true" : "(g.subject = ANY (:reused)) IS NOT TRUE";
   const remembered = `, remembered AS (
     INSERT INTO sagascope.erased_message AS m (digest, expires_at)
     SELECT sagascope.erased_digest(VARIADIC d.parts), max(d.until)
-    FROM changed g, LATERAL (VALUES ${digests}) d (parts, until) WHERE d.parts IS NOT NULL GROUP BY 1
+    FROM changed g, LATERAL (VALUES ${digests}) d (parts, until) WHERE d.parts IS NOT NULL AND ${isWhole} GROUP BY 1
     ON CONFLICT (digest) DO UPDATE SET expires_at = greatest(m.expires_at, excluded.expires_at))`;
   // Delete an erased event's deliveries in the same statement. If the event has just arrived, its deliveries for other
   // consumers can be found only through it.

@@ -1,5 +1,6 @@
 import type { ErasedKind } from "../../../operations/erasure/erasure.ts";
 import { ERASED } from "../../../operations/erasure/mentions.ts";
+import { hadStarted, isInLife, isOwnEvent, isOwnLetter } from "../instances/life-sql.ts";
 import { mentions } from "./named-query.ts";
 
 /** The rows `x` of one table that an erasure changes. */
@@ -26,6 +27,30 @@ export const TEXT_OF = {
 
 const OF_SUBJECT = "x.subject = ANY (:subjects)";
 export const OF_INSTANCE = `x.machine_id = ANY (:machines) AND ${OF_SUBJECT}`;
+
+/** Whether row `x` is older than its machine's instance or, without one, than every instance `i` of its subject. */
+const precedesInstances = (isOwn: string): string => `coalesce((
+  SELECT NOT coalesce(bool_or(${isOwn}) FILTER (WHERE i.machine_id = x.machine_id), bool_or(${isOwn}))
+  FROM sagascope.instance i WHERE i.subject = x.subject), true)`;
+
+/** For each table, whether row `x` is left from an earlier life of its subject. Unfinished work never is. */
+export const IS_EARLIER = {
+  history: precedesInstances(isInLife("x.at", "i")),
+  history_result: precedesInstances(isInLife("x.last_step_at", "i")),
+  dead_letter: `x.resolved_at IS NOT NULL AND ${precedesInstances(isOwnLetter("x", "i"))}`,
+  event: `${precedesInstances(isOwnEvent("x", "i"))} AND NOT EXISTS (SELECT FROM sagascope.delivery d WHERE d.event_seq = x.seq)
+    AND NOT EXISTS (SELECT FROM sagascope.dead_letter l WHERE l.envelope_id = x.id AND l.resolved_at IS NULL)`,
+} as const;
+
+export const ofEarlierLife = (table: keyof typeof IS_EARLIER): string =>
+  `(x.subject = ANY (:reused) AND ${IS_EARLIER[table]})`;
+
+/** Whether an operator acted on a reused subject before any of its current instances started. */
+const isEarlierAction = (subject: string, at: string): string => `(${subject} = ANY (:reused)
+  AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = ${subject} AND ${hadStarted("i", at)}))`;
+
+export const IS_STEP = `x.machine_id = ANY (:machines) AND (${OF_SUBJECT} OR ${ofEarlierLife("history")})`;
+export const IS_RESULT = `(${OF_SUBJECT} OR ${ofEarlierLife("history_result")})`;
 export const IS_EVENT = `(${OF_SUBJECT} OR x.seq = ANY (:eventSeqs))`;
 export const IS_LETTER = `(${OF_SUBJECT} OR x.id = ANY (:letterIds))`;
 export const IS_RECEIPT = "split_part(x.scope, '/', 3) = ANY (:scopeSubjects)";
@@ -61,16 +86,20 @@ const OWN_CAUSES = `
   SELECT fingerprint FROM sagascope.dead_letter x WHERE ${IS_LETTER} AND ${mentions("cause_title")}
     AND NOT EXISTS (SELECT FROM sagascope.dead_letter o
                     WHERE o.fingerprint = x.fingerprint AND o.subject <> ALL (:subjects) AND o.id <> ALL (:letterIds))`;
-const IS_OWN_COMMAND = `(x.target ->> 'subject' = ANY (:subjects) OR x.target ->> 'letterId' IN (${LETTERS}))`;
+const IS_OWN_COMMAND = `(x.target ->> 'subject' = ANY (:subjects) OR x.target ->> 'letterId' IN (${LETTERS})
+  OR ${isEarlierAction("x.target ->> 'subject'", "x.requested_at")})`;
 const HAS_SUBJECT_HASH = `x.subject_hash = ANY (ARRAY(SELECT hashtextextended(unnest(:subjects), 0)))`;
 /** Anonymizes a job item. No instance has revision 0, so the job skips the item. The job's counts are unchanged. */
 const ANONYMOUS_ITEM = `subject = '${ERASED}', revision = 0`;
+
+const AUDITED_SUBJECT = "substring(x.target FROM '^instance [^/]*/(.*)$')";
 
 /**
  * Matches the audit entries about the customer. `detail` is read as text, because JSON operators fail on some escapes.
  */
 export const IS_AUDIT_ENTRY = `(
-  substring(x.target FROM '^instance [^/]*/(.*)$') = ANY (:subjects)
+  ${AUDITED_SUBJECT} = ANY (:subjects)
+  OR ${isEarlierAction(AUDITED_SUBJECT, "(SELECT a.at FROM sagascope.audit a WHERE a.seq = x.seq)")}
   OR substring(x.detail::text FROM '"subject":("(?:[^"\\\\]|\\\\.)*")') = ANY (:jsonSubjects)
   OR x.target IN (SELECT 'dead letter ' || unnest(:letterIds))
   OR substring(x.detail::text FROM '"selectionId":"([^"]*)"') IN (SELECT id FROM sagascope.letter_selection WHERE no = ANY (:selections))
@@ -154,8 +183,8 @@ export const RECORDS: readonly ErasedRows[] = [
   { table: "instance_field", kind: "searchFields", where: OF_INSTANCE },
   { table: "instance", kind: "instances", where: OF_SUBJECT },
   { table: "instance_field_change", where: OF_INSTANCE },
-  { table: "history", kind: "history", where: OF_INSTANCE },
-  { table: "history_result", where: OF_INSTANCE },
+  { table: "history", kind: "history", where: IS_STEP },
+  { table: "history_result", where: IS_RESULT },
   { table: "dead_letter", kind: "deadLetters", where: IS_LETTER },
   { table: "event", kind: "events", where: IS_EVENT },
   { table: "inbox", kind: "receipts", where: IS_RECEIPT },

@@ -3,22 +3,27 @@ import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import {
   ERASED_SUBJECTS_MAX,
   type ErasureTarget,
+  erasureHash,
   erasureRefused,
 } from "../../../operations/erasure/erasure.ts";
 import { fieldPattern, mentionPatterns } from "../../../operations/erasure/mentions.ts";
 import { fieldEntriesOf, fieldKeyOf } from "../../../projects/searchable-fields.ts";
 import type { Sql } from "../sql.ts";
 import {
+  IS_EARLIER,
   IS_EVENT,
   IS_LETTER,
   IS_OUTBOX_MESSAGE,
+  IS_RESULT,
   IS_SCHEDULED,
+  IS_STEP,
   isKeyedBySubject,
   OF_INSTANCE,
+  ofEarlierLife,
   TEXT_OF,
 } from "./erased-tables.ts";
 import { findDescendants } from "./find-descendants.ts";
-import { type ErasureValues, mentions, namedList } from "./named-query.ts";
+import { type ErasureValues, mentions, namedList, namedQuery } from "./named-query.ts";
 import { type SealedSearch, searchSealed } from "./search-sealed.ts";
 
 /** One more than the maximum, to detect that there are too many. */
@@ -45,18 +50,22 @@ const LIST_CANDIDATES = `
 /** A row of `history_result` as it reads in a context, so that a field's path matches it. */
 const RESULT_IN_CONTEXT = `'"results":{' || to_json(step)::text || ':' || output::text || '}'`;
 
+const matching = (table: keyof typeof IS_EARLIER, columns: string): string =>
+  `SELECT subject, ${IS_EARLIER[table]} AS is_earlier FROM sagascope.${table} x WHERE ${mentions(columns)}`;
+
 /**
  * Subjects without an instance: a failed or pending start, an instance deleted by retention, or another service's
- * message.
+ * message. Also those whose instance is a later one than the customer's.
  */
 const LIST_WITHOUT_INSTANCE = `
-  SELECT DISTINCT subject AS found FROM (
-    SELECT subject FROM sagascope.event WHERE ${mentions("envelope")}
-    UNION ALL SELECT subject FROM sagascope.scheduled_event WHERE ${mentions("envelope")}
-    UNION ALL SELECT subject FROM sagascope.history WHERE ${mentions("snapshot")}
-    UNION ALL SELECT subject FROM sagascope.history_result WHERE ${mentions(RESULT_IN_CONTEXT)}
-    UNION ALL SELECT subject FROM sagascope.dead_letter WHERE ${mentions("envelope, snapshot")}) x
-  WHERE subject <> '' AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = x.subject) ${LIMIT}`;
+  SELECT DISTINCT subject, "isReused" FROM (
+    ${matching("event", "envelope")}
+    UNION ALL SELECT subject, false FROM sagascope.scheduled_event WHERE ${mentions("envelope")}
+    UNION ALL ${matching("history", "snapshot")}
+    UNION ALL ${matching("history_result", RESULT_IN_CONTEXT)}
+    UNION ALL ${matching("dead_letter", "envelope, snapshot")}) x,
+    LATERAL (SELECT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = x.subject) AS "isReused") used
+  WHERE subject <> '' AND (is_earlier OR NOT "isReused") ${LIMIT}`;
 
 const LIST_MACHINES = "SELECT DISTINCT machine_id AS found FROM sagascope.machine_version";
 
@@ -71,11 +80,13 @@ const LIST_EVENTS = `
   SELECT seq::text AS found FROM sagascope.event x
   WHERE subject <> ALL (:subjects) AND (${isKeyedBySubject("x")} OR (subject = '' AND ${mentions(TEXT_OF.event, ":ownPatterns")}))
   UNION SELECT event_seq::text FROM sagascope.delivery WHERE subject = ANY (:subjects)
-  UNION SELECT cause_seq::text FROM sagascope.history x WHERE ${OF_INSTANCE} AND cause_seq IS NOT NULL`;
+  UNION SELECT seq::text FROM sagascope.event x WHERE ${ofEarlierLife("event")}
+  UNION SELECT cause_seq::text FROM sagascope.history x WHERE ${IS_STEP} AND cause_seq IS NOT NULL`;
 
 const LIST_LETTERS = `
   SELECT id AS found FROM sagascope.dead_letter WHERE subject = ANY (:subjects)
   UNION SELECT id FROM sagascope.dead_letter WHERE subject = '' AND ${mentions(TEXT_OF.dead_letter, ":ownPatterns")}
+  UNION SELECT id FROM sagascope.dead_letter x WHERE ${ofEarlierLife("dead_letter")}
   UNION SELECT l.id FROM sagascope.event e
     JOIN sagascope.dead_letter l ON l.envelope_id = e.id AND l.subject = e.subject AND l.machine_id IS NULL
     WHERE e.seq = ANY (:eventSeqs)`;
@@ -95,8 +106,8 @@ const mentioningOutbox = (table: string) => `
 const LIST_MENTIONS = `
   SELECT DISTINCT subject AS found FROM (
     ${mentioning("instance", OF_INSTANCE)}
-    UNION ALL ${mentioning("history", OF_INSTANCE)}
-    UNION ALL ${mentioning("history_result", OF_INSTANCE)}
+    UNION ALL ${mentioning("history", IS_STEP)}
+    UNION ALL ${mentioning("history_result", IS_RESULT)}
     UNION ALL ${mentioning("effect", OF_INSTANCE)}
     UNION ALL ${mentioning("event", IS_EVENT)}
     UNION ALL ${mentioning("scheduled_event", IS_SCHEDULED)}
@@ -127,7 +138,7 @@ export async function findScope(
   const { field, value } = target;
   const byField =
     field === undefined || value === undefined
-      ? { subjects: [], matched: new Set<string>() }
+      ? { subjects: [], reused: [], matched: new Set<string>() }
       : await findByField(sql, field, value);
   const machines = await namedList(sql, "list machines", LIST_MACHINES, {});
   const own = bounded([...(target.subjects ?? []), ...byField.subjects]);
@@ -136,13 +147,15 @@ export async function findScope(
     subjects: own,
   });
   const named = value === undefined ? [] : [value];
+  const earlier = [...byField.reused, ...(await findDescendants(sql, byField.reused))].sort();
 
   const scopeOf = async (parents: readonly string[]): Promise<ErasureScope> => {
     // Children count towards no limit on subjects and need no pattern: a readable child subject contains its parent's.
     const subjects = [...parents, ...(await findDescendants(sql, parents))].sort();
     const patterns = mentionPatterns([...named, ...parents, ...values]);
     const ownPatterns = target.includeMentions ? patterns : mentionPatterns([...named, ...parents]);
-    const known = { subjects, machines, patterns, ownPatterns };
+    const reused = earlier.filter((subject) => !subjects.includes(subject));
+    const known = { subjects, reused, machines, patterns, ownPatterns };
     const eventSeqs = await namedList(sql, "list events to erase", LIST_EVENTS, known);
     const readableIds = await namedList(sql, "list dead letters to erase", LIST_LETTERS, {
       ...known,
@@ -171,6 +184,20 @@ export async function findScope(
   return others.length === 0 ? scope : scopeOf(bounded([...own, ...others]));
 }
 
+/** Every subject that loses data. */
+export function subjectsOf({ subjects, reused }: ErasureScope): string[] {
+  return [...subjects, ...reused];
+}
+
+/** See `Erasure.hash`. An empty subject separates those that are erased whole from the reused ones. */
+export function hashOf(
+  salt: string,
+  target: ErasureTarget,
+  { subjects, reused }: ErasureScope,
+): string {
+  return erasureHash(salt, target, reused.length === 0 ? subjects : [...subjects, "", ...reused]);
+}
+
 /** The subjects outside a scope whose data mentions the customer. */
 export async function listMentions(sql: Sql, scope: ErasureScope): Promise<string[]> {
   const readable = await namedList(sql, "list mentions", LIST_MENTIONS, scope);
@@ -192,7 +219,7 @@ async function findByField(
   sql: Sql,
   field: string,
   value: string,
-): Promise<Pick<ErasureScope, "subjects" | "matched">> {
+): Promise<Pick<ErasureScope, "subjects" | "reused" | "matched">> {
   const fields = await sql.query<{ id: number; machineId: string }>(
     "list searchable fields",
     LIST_FIELDS,
@@ -225,11 +252,20 @@ async function findByField(
       (entry) => entry.whole && entry.key === key,
     );
   });
-  const others = await namedList(sql, "list subjects to erase", LIST_WITHOUT_INSTANCE, {
-    patterns: [pattern],
-  });
+  const others = await namedQuery<{ subject: string; isReused: boolean }>(
+    sql,
+    "list subjects to erase",
+    LIST_WITHOUT_INSTANCE,
+    {
+      patterns: [pattern],
+    },
+  );
+  const unused = others.filter(({ isReused }) => !isReused);
+  const subjects = [...instances, ...unused].map(({ subject }) => subject);
+  const all = bounded([...subjects, ...others.map(({ subject }) => subject)]);
   return {
-    subjects: [...instances.map(({ subject }) => subject), ...others],
+    subjects,
+    reused: all.filter((subject) => !subjects.includes(subject)),
     matched: new Set(instances.map(({ machineId, subject }) => `${machineId}/${subject}`)),
   };
 }

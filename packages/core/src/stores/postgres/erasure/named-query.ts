@@ -3,6 +3,8 @@ import type { Sql } from "../sql.ts";
 /** The values that an erasure's statements refer to by name, as in `:subjects`. */
 export interface ErasureValues {
   readonly subjects: readonly string[];
+  /** Subjects that are in use again. Only what their earlier lives have left is erased. */
+  readonly reused: readonly string[];
   /** Every machine that ever had an instance, so that indexes with the machine as leading column can be used. */
   readonly machines: readonly string[];
   /** Regular expressions that find a mention of the customer. */
@@ -24,7 +26,7 @@ export interface ErasureValues {
 }
 
 const NAMED =
-  /(?<![:\w]):(subjects|machines|patterns|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
+  /(?<![:\w]):(subjects|reused|machines|patterns|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
 const TYPES: Partial<Record<string, string>> = {
   eventSeqs: "bigint[]",
   selections: "int[]",

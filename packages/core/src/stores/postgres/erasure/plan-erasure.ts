@@ -11,7 +11,6 @@ import {
   type ErasureCounts,
   type ErasurePlan,
   type ErasureTarget,
-  erasureHash,
   erasureRefused,
   type UnfinishedWork,
 } from "../../../operations/erasure/erasure.ts";
@@ -29,7 +28,14 @@ import {
   WORK,
 } from "./erased-tables.ts";
 import { expireErasures, findErasure } from "./find-erasure.ts";
-import { type ErasureScope, findScope, listMentions, listUnsearched } from "./find-scope.ts";
+import {
+  type ErasureScope,
+  findScope,
+  hashOf,
+  listMentions,
+  listUnsearched,
+  subjectsOf,
+} from "./find-scope.ts";
 import { mentions, namedList, namedQuery } from "./named-query.ts";
 import { countRemainingParents } from "./remaining-parents.ts";
 
@@ -85,7 +91,7 @@ export async function planErasure(
     const scope = await findScope(sql, target, keys);
     const counts = await countErased(sql, scope);
     const rows = Object.values(counts).reduce((sum, each) => sum + each, 0);
-    if (rows > ERASED_ROWS_MAX && scope.subjects.length > 1) {
+    if (rows > ERASED_ROWS_MAX && subjectsOf(scope).length > 1) {
       throw erasureRefused(
         `${rows} rows match, and one erasure takes at most ${ERASED_ROWS_MAX}; erase by subject, in parts`,
       );
@@ -95,7 +101,7 @@ export async function planErasure(
     const salt = randomBytes(16).toString("hex");
     await sql.query("write erasure plan", INSERT, [
       id,
-      erasureHash(salt, target, scope.subjects),
+      hashOf(salt, target, scope),
       JSON.stringify({ salt, found, sealedIds: scope.sealed.ownIds }),
       JSON.stringify(counts),
       request.actor,
@@ -161,7 +167,8 @@ async function describe(
   const matchedSubjects = new Set([...scope.matched].map((key) => key.slice(key.indexOf("/") + 1)));
   return {
     target,
-    subjects: scope.subjects,
+    subjects: subjectsOf(scope),
+    ...(scope.reused.length > 0 && { reused: scope.reused }),
     instances: instances.map((row) => ({
       ...row,
       isBySubjectOnly:

@@ -6,7 +6,6 @@ import {
 import {
   type Erasure,
   type ErasurePlan,
-  erasureHash,
   erasureRefused,
 } from "../../../operations/erasure/erasure.ts";
 import { withoutMentions } from "../../../operations/erasure/mentions.ts";
@@ -20,7 +19,7 @@ import { CHANGE_CHANNEL } from "../workers/channels.ts";
 import { eraseRows } from "./erase-rows.ts";
 import { IS_AUDIT_ENTRY } from "./erased-tables.ts";
 import { findErasure } from "./find-erasure.ts";
-import { type ErasureScope, findScope, listUnsearched } from "./find-scope.ts";
+import { type ErasureScope, findScope, hashOf, listUnsearched, subjectsOf } from "./find-scope.ts";
 import { mentions, namedList, namedQuery } from "./named-query.ts";
 import { countUnfinished } from "./plan-erasure.ts";
 
@@ -132,7 +131,7 @@ async function erase(
   await sql.query("finish erasure", FINISH, [id, JSON.stringify(counts), actor]);
   const detail = {
     field: plan.target.field ?? null,
-    subjects: scope.subjects.length,
+    subjects: subjectsOf(scope).length,
     counts,
     abandoned: { ...unfinished, runningInstances: running },
     auditEntries: entries.map(Number),
@@ -168,7 +167,7 @@ async function findUnchangedScope(
   const unsearched = new Set(listUnsearched(scope));
   if (row?.sealed?.some((letterId) => unsearched.has(letterId)))
     throw erasureRefused("the dry run found sealed messages; set the same SAGASCOPE_SEAL_KEYS");
-  if (erasureHash(row?.salt ?? "", target, scope.subjects) === hash) return scope;
+  if (hashOf(row?.salt ?? "", target, scope) === hash) return scope;
   throw erasureRefused("the subjects have changed since the dry run; run it again");
 }
 

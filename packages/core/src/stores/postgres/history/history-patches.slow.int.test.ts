@@ -13,6 +13,7 @@ import { listHistory } from "../instances/list-history.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import { purgeBefore } from "../retention/purge.ts";
 import { fromPgPool } from "../sql.ts";
+import { restoreSnapshots } from "./restore-snapshots.ts";
 import { PATCH_DEPTH_MAX } from "./write-large-steps.ts";
 
 let database: TestDatabase;
@@ -197,7 +198,12 @@ describe("the history table, which stores large snapshots as patches,", () => {
     await write(1, 3, counted);
     await write(1, 3, later);
     const expected = [1, 2, 3].flatMap((n) => [counted(n), later(n)]);
-    expect(await snapshots()).toEqual(expected);
+    const stored = await run(
+      "SELECT revision, snapshot FROM sagascope.history ORDER BY revision, at",
+    );
+    const restored = await restoreSnapshots(sql(), { machineId: "order", subject: "o-1" }, stored);
+    expect(restored.map(({ snapshot }) => snapshot)).toEqual(expected);
+    expect(await snapshots()).toEqual([1, 2, 3].map(later));
   });
 
   it("throws HistoryCorruptError instead of returning a wrong snapshot if a row was edited", async () => {

@@ -2,11 +2,12 @@ import type { TakenTransition } from "../../../charts/markers.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { restoreSnapshots } from "../history/restore-snapshots.ts";
 import type { Sql } from "../sql.ts";
+import { lifeStart } from "./life-sql.ts";
 
 const LIST_HISTORY = `
   SELECT revision, at, chart_id AS "chartId", cause_kind AS "causeKind", cause_id AS "causeId", event, transitions,
          entered, states, phase, snapshot, worker_id AS "workerId"
-  FROM sagascope.history WHERE machine_id = $1 AND subject = $2 AND revision > $3
+  FROM sagascope.history WHERE machine_id = $1 AND subject = $2 AND revision > $3 AND at >= ${lifeStart("$1", "$2")}
   ORDER BY revision LIMIT $4`;
 
 /** One committed step. `snapshot` is as stored: redact it before it is shown. */

@@ -5,7 +5,7 @@ import type { ChildLedger } from "../../../ports/ledger-entry.ts";
 import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import {
-  IS_CANCELLATION,
+  IS_CANCEL_REQUESTED,
   SAGA_RECORDS,
   type SagaRecordsRow,
   toSagaRecords,
@@ -26,8 +26,7 @@ const READ_MANY = `
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i`;
 
 const FIND_PAST = `
-  SELECT ${SAGA_RECORDS} AS records,
-         EXISTS (SELECT FROM sagascope.event e WHERE e.subject = $2 AND ${IS_CANCELLATION}) AS "isCancelRequested"
+  SELECT ${SAGA_RECORDS} AS records, ${IS_CANCEL_REQUESTED} AS "isCancelRequested"
   FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
 type Row = SagaReading["instance"] &

@@ -5,7 +5,7 @@ import { isReferringSql } from "../results/referring-text.ts";
 import type { Sql } from "../sql.ts";
 import {
   ACTIONS,
-  IS_CANCELLATION,
+  IS_CANCEL_REQUESTED,
   type PastCallRow,
   SAGA_RECORDS,
   type SagaRecordsRow,
@@ -36,7 +36,7 @@ const FIND_MEMBERS = `
          CASE WHEN ${isReferringSql("i.snapshot")} THEN i.snapshot::text END AS stored,
          ${WORK} AS work, ${MEMBER_VERSION} AS version, CASE WHEN k.call_key IS NULL THEN ${SAGA_RECORDS} END AS records,
          CASE WHEN k.call_key IS NULL THEN (SELECT json_agg(r) FROM (${ACTIONS}) r) END AS actions,
-         k.call_key IS NULL AND EXISTS (SELECT FROM sagascope.event e WHERE e.subject = k.subject AND ${IS_CANCELLATION} OFFSET 0) AS is_cancel_requested
+         k.call_key IS NULL AND ${IS_CANCEL_REQUESTED} AS is_cancel_requested
   FROM ${MEMBER_KEYS} LEFT JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
   ORDER BY k.at`;

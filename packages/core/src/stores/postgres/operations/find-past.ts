@@ -9,6 +9,7 @@ import type { EffectCall } from "../../../ports/step-commit.ts";
 import { COMPENSATION_PREFIX, LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
 import { AGE_MS, PENDING_STATE, STARTED_AT_MS } from "../effects/effect-row.ts";
 import { childOfCall } from "../instances/family-sql.ts";
+import { isOwnEvent, isOwnLetter } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
 
 type Optional = "startedAtMs" | "ageMs" | "found" | "notes" | "pending";
@@ -62,14 +63,13 @@ const FIND_KEY_CALLS = `
 
 type KeyCallRow = PastCallRow & { readonly output: string | null };
 
-/** A dead letter that was resolved before the instance started belongs to an expired instance with the same subject. */
 const LETTERS = `
   SELECT l.id, l.work_key AS "workKey", l.source, l.revision, l.effect_id::text AS "effectId",
          CASE WHEN l.source = 'state' OR l.reason = 'unknown_outcome' THEN l.errors -> -1 ->> 'name' END AS "errorName",
          (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent", l.sent_occurrence AS "sentOccurrence", l.earlier_answers AS "earlierAnswers",
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
-  WHERE l.subject = i.subject AND l.consumer = i.machine_id AND (l.resolved_at IS NULL OR l.resolved_at >= i.started_at)
+  WHERE l.subject = i.subject AND l.consumer = i.machine_id AND ${isOwnLetter("l", "i")}
     AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND l.revision = i.revision)
          OR (l.source = 'effect' AND l.resolved_at IS NULL))
   ORDER BY l.last_seen_at, l.id`;
@@ -82,11 +82,18 @@ export const SAGA_RECORDS = `json_build_object(
   'calls', (SELECT coalesce(json_agg(r), '[]') FROM (${CALLS}) r),
   'letters', (SELECT coalesce(json_agg(r), '[]') FROM (${LETTERS}) r))`;
 
+/** In two parts, because the console takes any name after `sagascope.` for a table when it restricts a statement to a role. */
+const CANCEL_TYPE = `('${CANCEL_EVENT.replace(".", "' || '.")}')`;
+
 /**
  * Whether event `e` is a cancellation. A compensating or failed saga ignores a cancellation, so the event is the only
  * record of it.
  */
-export const IS_CANCELLATION = `(e.type = '${CANCEL_EVENT}' OR e.type LIKE 'xsm.%.${CANCEL_EVENT}')`;
+export const IS_CANCELLATION = `(e.type = ${CANCEL_TYPE} OR e.type LIKE 'xsm.%.' || ${CANCEL_TYPE})`;
+
+/** Whether a row `i` of `sagascope.instance` was asked to cancel. */
+export const IS_CANCEL_REQUESTED = `EXISTS (
+  SELECT FROM sagascope.event e WHERE e.subject = i.subject AND ${IS_CANCELLATION} AND ${isOwnEvent("e", "i")} OFFSET 0)`;
 
 /** The records without the children, which `readSagaRecords` adds. */
 export function toSagaRecords({ calls, letters }: SagaRecordsRow): SagaRecords {

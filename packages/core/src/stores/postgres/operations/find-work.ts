@@ -5,6 +5,7 @@ import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { type LetterRow, toLetter, UNSEALED_COLUMNS } from "../dead-letters/find-letter.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
+import { lifeStart } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
 import { TIMER_COLUMNS, type TimerRow, toTimer } from "../timers/due-timers.ts";
 
@@ -29,7 +30,8 @@ export const WORK = `json_build_object(
     ORDER BY captured_at, id`)},
   'cause', (
     SELECT cause_id FROM sagascope.history
-    WHERE ${IS_OWN} AND k.call_key IS NULL AND cause_kind = 'event' ORDER BY revision DESC LIMIT 1))`;
+    WHERE ${IS_OWN} AND k.call_key IS NULL AND cause_kind = 'event' AND at >= ${lifeStart("k.machine_id", "k.subject")}
+    ORDER BY revision DESC LIMIT 1))`;
 
 const FIND_WORK = `SELECT ${WORK} AS work FROM (VALUES ($1::text, $2::text, $3::text)) AS k (machine_id, subject, call_key)`;
 
@@ -49,7 +51,7 @@ const EARLIER_CALLS = `
   SELECT e.*, EXISTS (
     SELECT 1 FROM sagascope.history h
     WHERE h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision > e.revision AND h.revision <= $4
-      AND h.event IN ('done.invoke.' || e.ref, 'error.platform.' || e.ref)) AS was_over,
+      AND h.at >= ${lifeStart("$1", "$2")} AND h.event IN ('done.invoke.' || e.ref, 'error.platform.' || e.ref)) AS was_over,
     (SELECT coalesce(json_agg(same.late ORDER BY same.revision), '[]') FROM sagascope.effect same
      WHERE same.machine_id = e.machine_id AND same.subject = e.subject AND same.ref = e.ref
        AND same.idempotency_key = e.idempotency_key AND same.late IS NOT NULL) AS late

@@ -1,5 +1,6 @@
 // SQL conditions that relate a row to an event. Senders choose ids, so an id alone identifies nothing: two sources may use the
 // same one, and clients reuse theirs across machines and instances. Each function takes table aliases or SQL expressions.
+import { lifeStart } from "../instances/life-sql.ts";
 
 /** Whether two rows with the same id are one event that its sender sent twice. */
 function isRepeat(one: string, other: string): string {
@@ -50,15 +51,19 @@ export function isEventOfLetter(event: string, letter: string): string {
 /**
  * SQL for the `cause_seq` of an instance's latest step, up to `revision`, that was caused by an event with this id;
  * null if none is recorded.
+ *
+ * @param at - a time in that instance's life, if a later instance may have its subject
  */
 export function causeSeqOf(
   id: string,
   machineId: string,
   subject: string,
   revision: string,
+  at = "timestamptz 'infinity'",
 ): string {
+  const start = lifeStart(machineId, subject);
   return `(SELECT step.cause_seq FROM sagascope.history step
     WHERE step.machine_id = ${machineId} AND step.subject = ${subject} AND step.revision <= ${revision}
-      AND step.cause_kind = 'event' AND step.cause_id = ${id}
+      AND step.cause_kind = 'event' AND step.cause_id = ${id} AND (step.at >= ${start}) = (${at} >= ${start})
     ORDER BY step.revision DESC LIMIT 1)`;
 }

@@ -1,6 +1,7 @@
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { SampledInstance } from "../../../operations/deploy/check-context.ts";
 import type { VersionInUse } from "../../../operations/deploy/check-deploy.ts";
+import { isOwnStep } from "../instances/life-sql.ts";
 import { isOnlyCandidate } from "../outbox/event-identity.ts";
 import { parseWhole } from "../results/referring-text.ts";
 import type { Sql } from "../sql.ts";
@@ -25,7 +26,7 @@ const LIST = `
       SELECT topic, envelope FROM sagascope.event e
       WHERE h.cause_seq IS NULL AND e.id = h.cause_id AND ${isOnlyCandidate("e", "h.subject", "h.at")}
       LIMIT 1) e
-    WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.revision = 1 AND h.at >= i.started_at
+    WHERE ${isOwnStep("h", "i")} AND h.revision = 1
     LIMIT 1) AS start
   FROM ((${endOf("ASC")}) UNION (${endOf("DESC")})) s
   JOIN sagascope.instance i ON i.machine_id = $2 AND i.subject = s.subject

@@ -1,6 +1,7 @@
 // SQL for what has become of an item's dead letter or instance. It reads only rows that every release writes.
 import { isBulkAction, type JobKind } from "../../../ports/replay-jobs.ts";
 import { descendantsOf } from "../instances/family-sql.ts";
+import { hadStarted, isOwnStep } from "../instances/life-sql.ts";
 
 /**
  * A FROM list with the items `i` of job `$1` that match a condition, in order, and each one's selection `s`, command `c`,
@@ -13,7 +14,8 @@ export const itemsWhere = (condition: string): string => `
   LEFT JOIN LATERAL (SELECT * FROM sagascope.operator_command WHERE id = i.command_id OFFSET 0) c ON true
   LEFT JOIN LATERAL (SELECT * FROM sagascope.dead_letter WHERE id = i.letter_id OFFSET 0) l ON true
   LEFT JOIN LATERAL (
-    SELECT machine_id, subject, revision FROM sagascope.instance WHERE machine_id = s.machine_id AND subject = i.subject OFFSET 0) n ON true`;
+    SELECT machine_id, subject, revision, started_at FROM sagascope.instance selected
+    WHERE machine_id = s.machine_id AND subject = i.subject AND ${hadStarted("selected", "s.created_at")} OFFSET 0) n ON true`;
 
 /** Whether the item's instance, or a descendant, has such a row `r`. A repair may be passed on to a child saga. */
 const inFamily = (table: "effect" | "dead_letter", condition: string): string => `EXISTS (
@@ -31,7 +33,7 @@ const onLetter = (condition: string): string => `EXISTS (
 const movedBy = (condition: string): string => `EXISTS (
   SELECT FROM sagascope.history h
   LEFT JOIN LATERAL (SELECT * FROM sagascope.operator_command WHERE id = h.cause_id OFFSET 0) o ON true
-  WHERE h.machine_id = n.machine_id AND h.subject = n.subject AND h.revision > i.revision AND h.cause_kind = 'command'
+  WHERE ${isOwnStep("h", "n")} AND h.revision > i.revision AND h.cause_kind = 'command'
     AND h.cause_id IS DISTINCT FROM i.command_id AND o.parameters ->> 'afterChild' IS NULL AND ${condition})`;
 
 /** The outcomes of a call after which its instance has moved on, for example to compensate. */

@@ -2,6 +2,7 @@ import {
   type RestartedRun,
   restartOutcomeOf,
 } from "../../../operations/failures/restart-outcome.ts";
+import { isOwnStep } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -18,7 +19,7 @@ const LIST_RUNS = `
          c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent",
          coalesce((
            SELECT h.phase FROM sagascope.history h
-           WHERE h.machine_id = n.machine_id AND h.subject = n.subject AND h.revision > i.revision AND h.phase <> 'running'
+           WHERE ${isOwnStep("h", "n")} AND h.revision > i.revision AND h.phase <> 'running'
            ORDER BY h.revision LIMIT 1), n.phase) AS phase
   FROM sagascope.operator_command c CROSS JOIN LATERAL (
     SELECT c.target ->> 'subject' AS subject, (c.result #>> '{before,revision}')::int AS revision) i

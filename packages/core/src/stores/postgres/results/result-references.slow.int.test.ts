@@ -11,6 +11,7 @@ import { eventually, startTestEngine } from "../../../testing/fixtures/test-engi
 import { createClient } from "../../create-client.ts";
 import { planErasure } from "../erasure/plan-erasure.ts";
 import { runErasure } from "../erasure/run-erasure.ts";
+import { restoreSnapshots } from "../history/restore-snapshots.ts";
 import { findInstance } from "../instances/find-instance.ts";
 import { listHistory } from "../instances/list-history.ts";
 import { loadWork } from "../lanes/load-work.ts";
@@ -228,9 +229,14 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
 
     await shop.start("o-1");
     const again = await shop.result("o-1");
-    const both = await shop.history("o-1");
-    expect(both).toHaveLength(2 * history.length);
-    expect(both).toEqual(expect.arrayContaining([...history, shop.upTo("o-1", 3), again]));
+    const own = await shop.history("o-1");
+    expect(own).toHaveLength(history.length);
+    expect(own).toEqual(expect.arrayContaining([shop.upTo("o-1", 3), again]));
+    const stored = await shop.rows(
+      "SELECT revision, snapshot FROM sagascope.history ORDER BY at, revision",
+    );
+    const both = await restoreSnapshots(shop.sql, { machineId: "order", subject: "o-1" }, stored);
+    expect(both.map(({ snapshot }) => snapshot.context.results)).toEqual([...history, ...own]);
 
     const kept = async () => {
       await purgeBefore(shop.sql, { instances: inDays(1), history: inDays(15) });

@@ -8,6 +8,7 @@ import {
 import { parentOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { RESTART_EVENT, SAGA_STATES } from "../../../sagas/saga-names.ts";
+import { lifeStart } from "../instances/life-sql.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import {
@@ -53,10 +54,10 @@ const DELETE_DESCENDANTS = `
 const FIRST_ENDED_AT = `
   SELECT min(h.at) FROM sagascope.history h
   WHERE h.machine_id = f.machine_id AND h.subject = f.subject AND h.revision < f.revision
-    AND h.states IN ('{failed}', '{compensationFailed}')
+    AND h.at >= ${lifeStart("f.machine_id", "f.subject")} AND h.states IN ('{failed}', '{compensationFailed}')
     AND h.revision >= (
       SELECT max(ran.revision) FROM sagascope.history ran
-      WHERE ran.machine_id = f.machine_id AND ran.subject = f.subject
+      WHERE ran.machine_id = f.machine_id AND ran.subject = f.subject AND ran.at >= ${lifeStart("f.machine_id", "f.subject")}
         AND (ran.event = '${RESTART_EVENT}' OR ran.states[1] LIKE '${SAGA_STATES.steps}.%'))`;
 
 /**

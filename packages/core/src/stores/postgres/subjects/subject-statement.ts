@@ -2,7 +2,9 @@ import { PENDING_STATE } from "../effects/effect-row.ts";
 import { CALL_IS_LIMITED, IN_SHARED_LIMIT } from "../effects/list-limits.ts";
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { childOfCall } from "../instances/family-sql.ts";
+import { isInLife, isOwnEvent, isOwnStep } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
+import { IS_CANCELLATION } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
@@ -50,8 +52,7 @@ const FAILED_CALLS = `
   SELECT e.ref, e.errors FROM sagascope.effect e
   WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.errors::text <> '[]' ORDER BY e.revision, e.id`;
 
-const STEPS = `
-  FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
+const STEPS = `FROM sagascope.history h WHERE ${isOwnStep("h", "i")}`;
 
 /**
  * Reads the subject's instances. A snapshot is returned only if it may hold a cancellation, the end of a sleep or the
@@ -91,10 +92,21 @@ const DELIVERIES = `
     FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(s.subject) AND d.subject = s.subject AND d.kind = 'queue'
     ORDER BY -d.id DESC LIMIT ${ROWS_MAX}) d`;
 
+/**
+ * Whether event `e` belongs to an earlier life. An event from before the start may also have come too early, which the diagnosis
+ * reports, so it needs a transition of that life at or after its time. A cancellation is judged as a restart judges it.
+ */
+const IS_EARLIER_EVENT = `(
+  SELECT CASE WHEN ${IS_CANCELLATION} THEN NOT bool_or(is_own) ELSE bool_or(NOT is_own AND EXISTS (
+    SELECT FROM sagascope.history h
+    WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.at >= e.recorded_at AND NOT ${isInLife("h.at", "i")})) END
+  FROM (SELECT i.*, ${isOwnEvent("e", "i")} AS is_own FROM involved i WHERE i.subject = e.subject OFFSET 0) i)`;
+
 const EVENTS = `
   SELECT e.* FROM subjects s CROSS JOIN LATERAL (
-    SELECT seq::text, id, subject, topic, type FROM sagascope.event
-    WHERE subject = s.subject ORDER BY event.seq DESC LIMIT ${EVENTS_MAX}) e`;
+    SELECT seq::text, id, subject, topic, type FROM (
+      SELECT * FROM sagascope.event WHERE subject = s.subject ORDER BY seq DESC LIMIT ${EVENTS_MAX}) e
+    WHERE ${IS_EARLIER_EVENT} IS NOT TRUE) e`;
 
 const MACHINES = `
   SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic, m.keys,
