@@ -41,7 +41,7 @@ function Change({ step, before }: { readonly step: EditStep; readonly before: un
         <li className="flex gap-2 bg-red-tint px-2.5 py-0.5">
           <span aria-hidden>−</span>
           <span className="sr-only">removed</span>
-          <span className="min-w-0 wrap-anywhere">
+          <span className="min-w-0 wrap-anywhere [&>span]:whitespace-pre-wrap">
             {name} <JsonInline value={(valueAt(before, path) ?? null) as never} />
           </span>
         </li>
@@ -50,7 +50,7 @@ function Change({ step, before }: { readonly step: EditStep; readonly before: un
         <li className="flex gap-2 bg-green-tint px-2.5 py-0.5">
           <span aria-hidden>+</span>
           <span className="sr-only">added</span>
-          <span className="min-w-0 wrap-anywhere">
+          <span className="min-w-0 wrap-anywhere [&>span]:whitespace-pre-wrap">
             {name} <JsonInline value={(value ?? null) as never} />
           </span>
         </li>
