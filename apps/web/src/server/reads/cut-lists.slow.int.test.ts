@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { callerAs } from "../trpc/testing/caller-as.ts";
 import { listPublished } from "./instances/list-published.ts";
+import { getOwnSteps } from "./instances/own-steps.ts";
 
 let database: WebTestDatabase;
 beforeAll(async () => {
@@ -61,7 +62,12 @@ describe("a truncated list", () => {
            FROM generate_series(1, ${envelopes}) n`);
     const of = { machineId: "fulfil", subject: "order-1" };
     const counts = async () =>
-      [...(await listPublished(database.prisma, of, { from: 1, to: 3 }))]
+      [
+        ...(await listPublished(database.prisma, await getOwnSteps(database.prisma, of), {
+          from: 1,
+          to: 3,
+        })),
+      ]
         .map(([revision, { published, more }]) => [revision, published.length, more])
         .sort(([first = 0], [second = 0]) => first - second);
     await put(1, 40);

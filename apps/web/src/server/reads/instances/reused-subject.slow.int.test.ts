@@ -18,7 +18,9 @@ import { awaitCommand, fromPgPool, listHistory, requestCommand } from "@sagascop
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
-import { callerAs } from "../../trpc/testing/caller-as.ts";
+import { createCallerFactory } from "../../trpc/init.ts";
+import { appRouter } from "../../trpc/router.ts";
+import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
 
 const BY = { project: "shop", actor: "mara", reason: "checked with the bank", dryRun: false };
 const [EARLIER, CURRENT] = ["Ada Quorn", "Ben Zwick"];
@@ -33,7 +35,7 @@ const TIMES = {
 };
 
 type Input = { readonly customer: string };
-const refunds: string[] = [];
+const refunds: (string | undefined)[] = [];
 let isBankClosed = true;
 const stock = sagaBuilder<Input>("stock")
   .step("reserve", { invoke: async ({ context }) => context.input, compensate: async () => {} })
@@ -47,7 +49,7 @@ const order = sagaBuilder<Input>("order")
     async compensate({ subject, result }) {
       if (subject !== "unrefunded") return;
       if (isBankClosed) throw new NonRetryableError("the bank is closed");
-      refunds.push(result.payer);
+      refunds.push(result?.payer);
     },
   })
   .step("hold", { invoke: stock, input: ({ context }) => context.input })
@@ -130,7 +132,9 @@ afterAll(async () => {
 
 it.each(SUBJECTS)("an instance shows only its own past: %s", async (subject) => {
   const key = keyOf(subject);
-  const { instances, subjects } = api();
+  const actor = { ...actorAs("responder"), machines: ["order", "stock"] };
+  const limited = createCallerFactory(appRouter)({ ...contextAs(undefined, database), actor });
+  const { instances, subjects } = subject === "lost" ? limited : api();
   const instance = await instances.get(key);
   const history = await instances.history(key);
   const stored = await listHistory(sql(), "order", subject);
