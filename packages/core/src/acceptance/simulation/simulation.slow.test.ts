@@ -12,10 +12,16 @@ describe("random sagas in memory", () => {
   simulationContract({ scenarios: sized(1, 8), orders: sized(150, 200) }, openMemoryBackend);
 
   it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
-    "workers with three call slots delay orders, and keep every guarantee (seed %i)",
+    "workers with few call slots delay orders, and keep every guarantee (seed %i)",
     async (seed) => {
       const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
-      const run = await simulate(scenario, await openMemoryBackend(), 3);
+      // A crash excuses a timeout without a request, so the first seed has none.
+      const outages = scenario.outages.filter(({ kind }) => seed > 1 || kind !== "crash");
+      const run = await simulate(
+        { ...scenario, outages },
+        await openMemoryBackend(),
+        seed > 1 ? 3 : 1,
+      );
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
     },
   );
