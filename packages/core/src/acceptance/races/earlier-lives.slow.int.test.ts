@@ -18,6 +18,7 @@ const SAMPLE: Readonly<Record<string, readonly string[]>> = {
 const EXPIRE = `
   UPDATE sagascope.dead_letter SET resolved_at = now(), resolution = 'resolved' WHERE resolved_at IS NULL;
   UPDATE sagascope.operator_command SET status = 'done', finished_at = now() WHERE finished_at IS NULL;
+  DELETE FROM sagascope.inbox;
   DELETE FROM sagascope.instance`;
 
 let backend: PostgresBackend;
