@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { connect } from "node:net";
+import { connect, isIP } from "node:net";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
 import { withinTime } from "../../kernel/within-time.ts";
@@ -36,7 +36,8 @@ export async function sendEmail(
     secure: security === "tls",
     requireTLS: security === "starttls",
     ignoreTLS: security === "none",
-    tls: { servername: channel.host },
+    // TLS forbids an IP address as the server name. Without a name, the certificate is checked against `host`.
+    tls: isIP(channel.host.replace(/^\[|\]$/g, "")) === 0 ? { servername: channel.host } : {},
     ...(user === undefined ? {} : { auth: { user, pass: password ?? "" } }),
     connectionTimeout: TIMEOUT_MS,
     greetingTimeout: TIMEOUT_MS,
