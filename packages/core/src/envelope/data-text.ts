@@ -1,5 +1,6 @@
 import { type JsonValue, MAX_JSON_DEPTH, someJson } from "../kernel/json.ts";
 import { hasLongNumber, textDepth } from "../kernel/json-text.ts";
+import { readJson } from "../kernel/read-json.ts";
 import { stringifyDoubles } from "../kernel/scan-json.ts";
 import { buildEnvelope, originOf } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
@@ -21,7 +22,7 @@ export function roundedDataOf(envelope: Envelope): JsonValue | undefined {
     (part) => typeof part === "string" && hasLongNumber(part),
   );
   const text = mayDiffer ? dataTextOf(envelope) : undefined;
-  return text === undefined ? envelope.data : JSON.parse(text);
+  return text === undefined ? envelope.data : readJson(text);
 }
 
 /**

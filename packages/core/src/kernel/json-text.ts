@@ -4,6 +4,7 @@
  * browsers.
  */
 import type { JsonValue } from "./json.ts";
+import { readJson } from "./read-json.ts";
 import { rewrite, scan } from "./scan-json.ts";
 
 const NUMBER_TAG = "$sagascope.number";
@@ -35,7 +36,7 @@ export function hasLongNumber(text: string): boolean {
  * @throws {SyntaxError} if the text is not JSON
  * @internal
  */
-export function parseExact(text: string, parsed: JsonValue = JSON.parse(text)): JsonValue {
+export function parseExact(text: string, parsed: JsonValue = readJson(text)): JsonValue {
   if (!hasLongNumber(text)) return parsed;
   return reparse(text, parsed, (number) => (isUnsafe(number) ? `"${number}"` : undefined));
 }
@@ -48,7 +49,7 @@ export function parseExact(text: string, parsed: JsonValue = JSON.parse(text)): 
  * @internal
  */
 export function parseTagged(text: string): JsonValue {
-  const parsed: JsonValue = JSON.parse(text);
+  const parsed: JsonValue = readJson(text);
   if (!hasLongNumber(text)) return parsed;
   return reparse(text, parsed, (number) => (losesDigits(number) ? tagOf(number) : undefined));
 }
@@ -59,7 +60,7 @@ export function parseTagged(text: string): JsonValue {
  * @internal
  */
 export function parseVerbatim(text: string): JsonValue {
-  return reparse(text, JSON.parse(text), (number) =>
+  return reparse(text, readJson(text), (number) =>
     String(Number(number)) === number ? undefined : tagOf(number),
   );
 }
@@ -159,5 +160,5 @@ function reparse(
   replace: (number: string) => string | undefined,
 ): JsonValue {
   const rewritten = rewrite(text, replace);
-  return rewritten === text ? parsed : JSON.parse(rewritten);
+  return rewritten === text ? parsed : readJson(rewritten);
 }

@@ -63,13 +63,13 @@ describe("parseJson", () => {
     expect(reasonOf(() => parseJson(deep, limits))).toBe("depth");
   });
 
-  it("rejects nesting that JSON.parse accepts but that overflows JSON.stringify and recursive checks", () => {
+  it("rejects nesting that JSON.parse accepts but that overflows JSON.stringify with a replacer and recursive checks", () => {
     const levels = 100_000;
     const parsed = JSON.parse("[".repeat(levels) + "]".repeat(levels)) as JsonValue;
     const depthOf = (value: JsonValue): number =>
       Array.isArray(value) ? 1 + Math.max(0, ...value.map(depthOf)) : 0;
 
-    expect(() => JSON.stringify(parsed)).toThrow(RangeError);
+    expect(() => JSON.stringify(parsed, (_name, value) => value)).toThrow(RangeError);
     expect(() => depthOf(parsed)).toThrow(RangeError);
     expect(jsonDepthExceeds(parsed, 64)).toBe(true);
     for (const act of [() => toJsonValue(parsed), () => canonicalJson(parsed)]) {

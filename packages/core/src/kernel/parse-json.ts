@@ -1,6 +1,7 @@
 import { InvalidConfigError, InvalidJsonError } from "./errors.ts";
 import type { JsonValue } from "./json.ts";
 import { jsonDepthExceeds, MAX_JSON_DEPTH, someJson } from "./json.ts";
+import { readJson } from "./read-json.ts";
 
 /** Limits for {@link parseJson}. */
 export interface ParseJsonOptions {
@@ -76,7 +77,7 @@ function exceedsBytes(input: string | Uint8Array, maxBytes: number): boolean {
 
 function parseText(text: string): JsonValue {
   try {
-    return JSON.parse(text) as JsonValue;
+    return readJson(text);
   } catch (error) {
     throw syntaxError(text, error);
   }
