@@ -1,8 +1,9 @@
-// Loads our own TypeScript sources without tsx, in Node's module loader thread. tsx enables `keepNames`, which sets a
+// Loads our own TypeScript sources without tsx. tsx enables `keepNames`, which sets a
 // function's name every time the function is created. That takes about 14% of the engine's CPU time, and our code never
 // reads function names.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
 /** The esbuild options, which match tsconfig.base.json. */
@@ -26,12 +27,12 @@ export function resolve(specifier, context, nextResolve) {
   return nextResolve(specifier, context);
 }
 
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!isOwn(url)) return nextLoad(url, context);
-  return { format: "module", source: await compile(fileURLToPath(url)), shortCircuit: true };
+  return { format: "module", source: compile(fileURLToPath(url)), shortCircuit: true };
 }
 
-async function compile(sourcefile) {
+function compile(sourcefile) {
   const source = readFileSync(sourcefile, "utf8");
   const options = { ...OPTIONS, sourcefile, sourcesContent: false };
   const hash = createHash("sha256").update(JSON.stringify(options)).update(source).digest("hex");
@@ -39,7 +40,7 @@ async function compile(sourcefile) {
   try {
     return readFileSync(cached, "utf8");
   } catch {
-    const { code } = await (await import("esbuild")).transform(source, options);
+    const { code } = createRequire(import.meta.url)("esbuild").transformSync(source, options);
     store(cached, code);
     return code;
   }

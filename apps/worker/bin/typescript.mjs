@@ -1,7 +1,10 @@
 // Lets Node load TypeScript without a build: a project's code through tsx, and our own sources through
 // `own-sources.mjs`.
-import { register as registerHooks } from "node:module";
 import { register } from "tsx/esm/api";
+import { addHooks } from "./add-hooks.mjs";
+import * as engine from "./engine-aliases.mjs";
+import * as own from "./own-sources.mjs";
+import * as project from "./project-sources.mjs";
 
 /** The sources of this program and of the engine. */
 const folders = [
@@ -10,10 +13,10 @@ const folders = [
 ];
 
 register();
-registerHooks("./project-sources.mjs", import.meta.url);
-registerHooks("./engine-aliases.mjs", import.meta.url);
-// Register our own loader after tsx, because hooks registered later run first.
-registerHooks("./own-sources.mjs", {
-  parentURL: import.meta.url,
-  data: folders.map(({ href }) => href),
-});
+addHooks("./project-sources.mjs", project);
+addHooks("./engine-aliases.mjs", engine);
+addHooks(
+  "./own-sources.mjs",
+  own,
+  folders.map(({ href }) => href),
+);
