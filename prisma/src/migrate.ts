@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { REFERENCES_RELEASE, sqlStateOf } from "@sagascope/core/internal";
-import { openPool } from "@sagascope/core/postgres";
+import { openPool, REFERENCES_RELEASE, sqlStateOf } from "@sagascope/core/internal/migrations";
 import type pg from "pg";
 import { MigrationError } from "./errors.ts";
 import {

@@ -1,4 +1,4 @@
-import { sqlStateOf } from "@sagascope/core/internal";
+import { sqlStateOf } from "@sagascope/core/internal/migrations";
 import type pg from "pg";
 import description from "../schema-description.json" with { type: "json" };
 

@@ -1,6 +1,10 @@
 import { InvalidConfigError, SagascopeError } from "@sagascope/core/errors";
-import { isReleaseBefore, listWorkerReleases, RELEASE } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import {
+  fromPg,
+  isReleaseBefore,
+  listWorkerReleases,
+  RELEASE,
+} from "@sagascope/core/internal/migrations";
 import type pg from "pg";
 
 /** The first release that the database can tell from its predecessors. */

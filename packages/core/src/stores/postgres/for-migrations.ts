@@ -1,0 +1,7 @@
+/** What the migrations need of the engine. Every run of the integration tests loads them, and the whole engine loads slowly. */
+export { isReleaseBefore, RELEASE } from "../../kernel/release.ts";
+export { openPool } from "./connections/open-pool.ts";
+export { sqlStateOf } from "./pg-errors.ts";
+export { REFERENCES_RELEASE } from "./results/reference-switch.ts";
+export { fromPg } from "./sql.ts";
+export { listWorkerReleases } from "./workers/list-worker-releases.ts";
