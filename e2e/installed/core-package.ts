@@ -85,7 +85,7 @@ export async function checkApplications(
     );
     return `shop/main-${index}.${format}js`;
   });
-  const tsc = path.join(ROOT, "node_modules/typescript/bin/tsc");
+  const tsc = path.join(ROOT, "node_modules/typescript-7/bin/tsc");
   await folder.run(
     `node "${tsc}" --ignoreConfig --strict --skipLibCheck --module node16 --types node shop/main-*ts`,
   );

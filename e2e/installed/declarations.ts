@@ -53,6 +53,7 @@ const SOURCE = `
 /** Compile a module that exports every kind of saga and machine. Rejects with the compiler's errors. */
 export async function checkDeclarations(folder: Folder): Promise<void> {
   folder.write("library/sagas.mts", SOURCE);
+  // The other checks of the installed package use TypeScript 7, which is faster.
   const tsc = path.join(ROOT, "node_modules/typescript/bin/tsc");
   await folder.run(
     `node "${tsc}" --ignoreConfig --strict --skipLibCheck --declaration --module node16 --types node library/sagas.mts`,

@@ -22,7 +22,7 @@ export async function checkEntryPoints(folder: Folder, names: readonly string[])
     'new RetryPolicy({ maxAttempts: "3" });',
   ].join("\n");
   for (const file of ["build/types.mts", "build/types.cts"]) folder.write(file, source);
-  const tsc = path.join(ROOT, "node_modules/typescript/bin/tsc");
+  const tsc = path.join(ROOT, "node_modules/typescript-7/bin/tsc");
   expect(
     await folder.run(`node "${tsc}" --strict --noEmit --module node16 --skipDefaultLibCheck`),
   ).toBe("");
@@ -30,7 +30,7 @@ export async function checkEntryPoints(folder: Folder, names: readonly string[])
 
 /** Our declarations pass `exactOptionalPropertyTypes`. XState's do not, so its errors are ignored. Run after {@link checkEntryPoints}. */
 export async function checkExactOptionals(folder: Folder): Promise<void> {
-  const tsc = path.join(ROOT, "node_modules/typescript/bin/tsc");
+  const tsc = path.join(ROOT, "node_modules/typescript-7/bin/tsc");
   const errors = await folder.run(
     `node "${tsc}" --strict --exactOptionalPropertyTypes --noEmit --module node16 --skipDefaultLibCheck || true`,
   );

@@ -6,6 +6,7 @@ import ts from "typescript";
 import { sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
 import { fromRoot, ROOT } from "../steps/paths.mjs";
 import { makeBundleable, REQUIRE_SHIM } from "./bundleable.mjs";
+import { cachedOutput } from "./cached-output.mjs";
 import { deferRequires } from "./deferred-requires.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 
@@ -42,9 +43,12 @@ export function compile(dist, targets, programs = [], vendoredNames = VENDORED) 
     if (!file.endsWith(".ts")) cpSync(file, output);
     else {
       const source = relink(file, readFileSync(file, "utf8"));
-      const code = shared.has(file)
-        ? makeBundleable(deferRequires(toCommonjs(source)), relativeSpecifier(output, shim))
-        : transformSync(source, { loader: "ts", format: "esm" }).code;
+      const shimPath = relativeSpecifier(output, shim);
+      const code = cachedOutput([source, shared.has(file), shimPath], () =>
+        shared.has(file)
+          ? makeBundleable(deferRequires(toCommonjs(source)), shimPath)
+          : transformSync(source, { loader: "ts", format: "esm" }).code,
+      );
       writeFileSync(output, code);
     }
   }
