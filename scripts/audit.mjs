@@ -7,17 +7,19 @@
 
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { npmCommand } from "./steps/install.mjs";
 import { judgeAudit } from "./steps/judge-audit.mjs";
 import { fromRoot } from "./steps/paths.mjs";
 
 const UNANSWERED = 3;
 
-const npm = process.platform === "win32" ? "npm.cmd" : "npm";
-const { stdout } = spawnSync(npm, ["audit", "--json"], {
-  cwd: fromRoot("."),
-  encoding: "utf8",
-  maxBuffer: 64 * 1_048_576, // a truncated report would be mistaken for no response
-});
+const { stdout } = spawnSync(
+  ...npmCommand(["audit", "--json"], {
+    cwd: fromRoot("."),
+    encoding: "utf8",
+    maxBuffer: 64 * 1_048_576, // a truncated report would be mistaken for no response
+  }),
+);
 const exceptions = JSON.parse(readFileSync(fromRoot("scripts/audit-exceptions.json"), "utf8"));
 const verdict = judgeAudit(parse(stdout), exceptions, new Date().toISOString().slice(0, 10));
 

@@ -16,6 +16,7 @@ import {
 } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { npmCommand } from "./steps/install.mjs";
 import { fromRoot } from "./steps/paths.mjs";
 
 /** The same as `KAFKA_VERSION` in the fixture `kafka-installation.ts`. */
@@ -91,7 +92,9 @@ function link(target, place) {
 
 function run(command, args, cwd, environment = {}) {
   const env = { ...process.env, ...environment };
-  const { status, error } = spawnSync(command, args, { cwd, env, stdio: "inherit" });
+  const options = { cwd, env, stdio: "inherit" };
+  const call = command === "npm" ? npmCommand(args, options) : [command, args, options];
+  const { status, error } = spawnSync(...call);
   if (status !== 0) fail(`${command} failed: ${error?.message ?? `exit code ${status}`}`);
 }
 

@@ -27,14 +27,21 @@ function readPackages(file) {
 }
 
 /**
- * Run npm: the one that started this script (`npm_execpath`), or else the one on the PATH. Resolves to its exit code.
+ * The arguments with which `spawn` or `execFile` runs npm: the one that started this script (`npm_execpath`), or else
+ * the one on the PATH. On Windows that is a batch file, which needs a shell.
+ *
+ * @type {(args: string[], options: object) => [string, string[], object]}
  */
-export function npm(args, stdio = "inherit") {
+export function npmCommand(args, options) {
   const self = process.env.npm_execpath;
-  const [command, before] = self?.endsWith(".js") ? [process.execPath, [self]] : ["npm", []];
+  if (self?.endsWith(".js")) return [process.execPath, [self, ...args], options];
+  return ["npm", args, { ...options, shell: process.platform === "win32" }];
+}
+
+/** Run npm in the repository. Resolves to its exit code. */
+export function npm(args, stdio = "inherit") {
   return new Promise((resolve) => {
-    const shell = command === "npm" && process.platform === "win32";
-    const child = spawn(command, [...before, ...args], { cwd: ROOT, stdio, shell });
+    const child = spawn(...npmCommand(args, { cwd: ROOT, stdio }));
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => child.kill(signal));
     child.once("error", () => resolve(127));
     child.once("exit", (code) => resolve(code ?? 1));

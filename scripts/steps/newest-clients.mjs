@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { npmCommand } from "./install.mjs";
 import { fromRoot } from "./paths.mjs";
 
 const KAFKA = "@confluentinc/kafka-javascript";
@@ -33,7 +34,8 @@ export function installNewestClients() {
     CKJS_LINKING: "dynamic",
     ...(existsSync(path.join(prefix, "include/node")) && { npm_config_nodedir: prefix }),
   };
-  const npm = (...args) => execFileSync("npm", args, { cwd: folder, env, encoding: "utf8" }).trim();
+  const npm = (...args) =>
+    execFileSync(...npmCommand(args, { cwd: folder, env, encoding: "utf8" })).trim();
   const newest = CLIENTS.map((name) => [name, npm("view", name, "version")]);
   console.log(`newest clients: ${newest.map((client) => client.join("@")).join(", ")}`);
   const built = JSON.parse(readFileSync(fromRoot("scripts/kafka/package.json"), "utf8"));

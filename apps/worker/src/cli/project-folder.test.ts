@@ -50,7 +50,8 @@ describe(".env", () => {
     );
   });
 
-  it("is ignored with a warning if it cannot be read", () => {
+  // Windows lets only administrators create symbolic links.
+  it.skipIf(process.platform === "win32")("is ignored with a warning if it cannot be read", () => {
     symlinkSync(".env", path.join(cwd, ".env"));
     expect(readEnvFile(cwd, {}, warn)).toEqual({});
     expect(warn).toHaveBeenCalledWith(expect.stringContaining("cannot be read (ELOOP)"));

@@ -5,6 +5,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openDataFolder, readOrCreateSecret } from "./data-folder.ts";
 import { CannotStartError } from "./errors.ts";
 
+/** Windows has other error codes, and no file modes. */
+const IS_POSIX = process.platform !== "win32";
+
 let dir: string;
 beforeEach(() => {
   dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-data-"));
@@ -24,7 +27,9 @@ describe("openDataFolder", () => {
     writeFileSync(file, "");
 
     expect(() => openDataFolder(path.join(file, "data"))).toThrow(
-      new CannotStartError(`data folder '${file}/data' cannot be written: ENOTDIR`),
+      IS_POSIX
+        ? new CannotStartError(`data folder '${file}/data' cannot be written: ENOTDIR`)
+        : CannotStartError,
     );
   });
 });
@@ -36,10 +41,10 @@ describe("readOrCreateSecret", () => {
 
     expect(secret).toMatch(/^[\w-]{43}$/);
     expect(readOrCreateSecret(file)).toBe(secret);
-    expect(statSync(file).mode & 0o777).toBe(0o600);
+    if (IS_POSIX) expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 
-  it("refuses a secret that others can read [SEC-06]", () => {
+  it.runIf(IS_POSIX)("refuses a secret that others can read [SEC-06]", () => {
     const file = path.join(dir, "auth.secret");
     readOrCreateSecret(file);
     chmodSync(file, 0o644);

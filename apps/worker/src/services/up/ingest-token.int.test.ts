@@ -27,7 +27,7 @@ describe("ensureIngestToken", () => {
     const sql = fromPg(database.pool);
     expect(await verifyApiToken(sql, token, "ingest")).toMatchObject({ name: "local traffic" });
     expect(await verifyApiToken(sql, token, "operate")).toBeUndefined();
-    expect(statSync(file).mode & 0o777).toBe(0o600);
+    if (process.platform !== "win32") expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 
   it("returns the same token until it is revoked", async () => {
