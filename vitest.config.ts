@@ -4,7 +4,6 @@ import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config
 import { sized } from "./packages/core/src/testing/fixtures/soak.ts";
 import { FileOrder } from "./scripts/vitest/file-order.ts";
 import { otherClients } from "./scripts/vitest/other-clients.ts";
-import { selectTier, TIER } from "./scripts/vitest/test-tier.ts";
 
 const NEVER = ["**/node_modules/**", "**/dist/**", "**/.next/**", "e2e/**"];
 const INT = "**/*.int.test.ts";
@@ -16,12 +15,7 @@ type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
  * Test files share a process and its loaded modules, because reloading them for each file takes longer than the tests.
  * Timeouts are only there to catch hanging tests, so they are long enough for a busy machine.
  */
-function project({
-  include = [],
-  exclude = [INT],
-  ...test
-}: ProjectOptions): TestProjectInlineConfiguration {
-  const files = selectTier(include, TIER);
+function project({ exclude = [INT], ...test }: ProjectOptions): TestProjectInlineConfiguration {
   return {
     plugins: otherClients(),
     resolve: {
@@ -35,8 +29,7 @@ function project({
       isolate: false,
       maxConcurrency: 12, // concurrent tests mostly wait for a broker
       setupFiles: [SETUP],
-      include: files.include,
-      exclude: [...exclude, ...files.exclude, ...NEVER],
+      exclude: [...exclude, ...NEVER],
       testTimeout: sized(180_000, 1_800_000), // at full size, a test does up to 100 times the work
       hookTimeout: 180_000,
       ...test,
@@ -63,6 +56,7 @@ export default defineConfig({
         name: "int",
         include: [INT],
         exclude: [],
+        env: { SAGASCOPE_TEST_LEASE_MS: "15000" }, // a busy machine must not cost a test engine its leases
         globalSetup: [
           "scripts/vitest/postgres-setup.ts",
           "scripts/vitest/rabbitmq-setup.ts",
@@ -72,6 +66,8 @@ export default defineConfig({
       project({
         name: "web",
         environment: "jsdom",
+        // Node's own `localStorage` would hide jsdom's.
+        execArgv: "localStorage" in globalThis ? ["--no-experimental-webstorage"] : [],
         include: ["apps/web/src/**/*.test.{ts,tsx}"],
         setupFiles: [SETUP, "apps/web/src/ui/testing/dom-setup.ts"],
       }),

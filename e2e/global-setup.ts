@@ -3,14 +3,20 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
+import { pathToFileURL } from "node:url";
 import { request } from "@playwright/test";
-import { TIER } from "../scripts/vitest/test-tier.ts";
 import { ADMIN } from "./fixtures/people.ts";
-import { adminSession, ROOT, TEST_STACK_VARIABLES, type TestStack } from "./fixtures/test-stack.ts";
+import {
+  adminSession,
+  ROOT,
+  SKIPS_FIRST_START,
+  TEST_STACK_VARIABLES,
+  type TestStack,
+} from "./fixtures/test-stack.ts";
 
 const START = path.join(ROOT, "scripts/start.mjs");
-/** The variable that npm sets for `npm start`. It makes the local stack stop whenever its parent process exits. */
-const UNDER_NPM = { npm_lifecycle_event: "start" };
+/** Makes the local stack stop when this process exits, and lets it shut down in order on Windows, which has no signals. */
+const FOLLOW_PARENT = pathToFileURL(path.join(ROOT, "apps/worker/bin/follow-parent.mjs")).href;
 
 /**
  * Start a dedicated local stack with an empty database, a free port and the example's external services, but no
@@ -20,10 +26,9 @@ export default async function setUp(): Promise<() => Promise<void>> {
   const dataDir = mkdtempSync(path.join(os.tmpdir(), "sagascope-e2e-"));
   chmodSync(dataDir, 0o711); // under root, Postgres runs as another user, who must be able to traverse this folder
   const args = [START, "--json", "--port", "0", "--no-traffic", "--data", dataDir];
-  const child = spawn(process.execPath, args, {
+  const child = spawn(process.execPath, ["--import", FOLLOW_PARENT, ...args], {
     cwd: ROOT,
-    env: { ...process.env, ...UNDER_NPM },
-    stdio: ["ignore", "pipe", "inherit"],
+    stdio: ["ignore", "pipe", "inherit", "ipc"],
   });
   const tearDown = async () => {
     await stop(child);
@@ -33,7 +38,7 @@ export default async function setUp(): Promise<() => Promise<void>> {
     const ready = await untilReady(child);
     const testStack = { ...ready, dataDir, ingestToken: readToken(dataDir) };
     exportToEnv(testStack);
-    if (TIER === "slow" || TIER === "soak") await createAdmin(testStack);
+    if (SKIPS_FIRST_START) await createAdmin(testStack);
   } catch (error) {
     await tearDown();
     throw error;
@@ -83,6 +88,7 @@ function stop(child: ChildProcess): Promise<void> {
   return new Promise((resolve) => {
     if (child.exitCode !== null || child.signalCode !== null) return resolve();
     child.once("exit", () => resolve());
-    child.kill("SIGTERM");
+    if (process.platform === "win32") child.send({ raise: "SIGTERM" });
+    else child.kill("SIGTERM");
   });
 }

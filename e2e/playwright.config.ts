@@ -1,6 +1,5 @@
 import { defineConfig, type Project } from "@playwright/test";
-import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
-import { adminSession } from "./fixtures/test-stack.ts";
+import { adminSession, SKIPS_FIRST_START } from "./fixtures/test-stack.ts";
 
 /** Runs Chromium as root on a small machine, without background network requests. */
 const CHROMIUM_ARGS = [
@@ -19,19 +18,17 @@ const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
 /** The specs that install the packed product, and start servers of their own. */
 const INSTALLED = "**/installed-*.spec.ts";
 /** The project that creates the admin and saves the session. In the slow tier, the global setup does that instead. */
-const firstStart =
-  TIER === "slow" || TIER === "soak"
-    ? []
-    : [{ name: "first start", testMatch: "first-start.spec.ts" }];
+const firstStart = SKIPS_FIRST_START
+  ? []
+  : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
 /** A project whose specs run one at a time. */
 function project(name: string, glob: string, ignored: readonly string[]): Project {
-  const { include, exclude } = selectTier([glob], TIER);
   return {
     name,
     workers: 1,
-    testMatch: include,
-    testIgnore: [...ignored, ...exclude],
+    testMatch: glob,
+    testIgnore: [...ignored],
     dependencies: firstStart.map((first) => first.name),
     use: { storageState: adminSession(SAGASCOPE_E2E_DATA) },
   };

@@ -13,39 +13,16 @@ permissions:
   contents: read
 
 jobs:
-  plan:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 5
-    outputs:
-      parts: ${{ steps.plan.outputs.parts }}
-      seed: ${{ steps.plan.outputs.seed }}
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - name: List the parts, and choose the seed
-        id: plan
-        env:
-          SEED: ${{ inputs.seed }}
-        run: |
-          echo "parts=$(node scripts/soak.mjs parts | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
-          echo "seed=${SEED:-$(date +%s)}" | tee -a "$GITHUB_OUTPUT" "$GITHUB_STEP_SUMMARY"
-
   soak:
-    needs: plan
-    strategy:
-      fail-fast: false
-      matrix:
-        part: ${{ fromJSON(needs.plan.outputs.parts) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 355
     # `.ci/run` installs its servers on Debian as root, and buildah needs to mount file systems.
     container:
       image: node:20-bookworm
       options: --privileged --init
     env:
       NEXT_TELEMETRY_DISABLED: "1"
-      SAGASCOPE_TEST_SEED: ${{ needs.plan.outputs.seed }}
+      SAGASCOPE_TEST_SEED: ${{ inputs.seed }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -56,10 +33,10 @@ jobs:
           init-shell: none
       - run: git config --global --add safe.directory '*'
       - run: npm ci
-      - run: .ci/run --soak ${{ matrix.part }}
+      - run: .ci/run --soak --minutes 300
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports-${{ matrix.part }}
+          name: reports
           path: .reports
           include-hidden-files: true

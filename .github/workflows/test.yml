@@ -15,34 +15,27 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 100
+    # `.ci/run` installs its servers on Debian as root.
+    container:
+      image: node:20-bookworm
+      options: --init
     env:
       NEXT_TELEMETRY_DISABLED: "1"
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+          fetch-depth: 0 # tests build older releases from the history
+      - uses: mamba-org/setup-micromamba@v3
         with:
-          node-version: 20
-          cache: npm
+          init-shell: none
+      - run: git config --global --add safe.directory '*'
       - run: npm ci
-      - run: npm run check
-      # This runner has no brokers, and with CI set a skipped test fails the run. `.ci/run` covers those tests.
-      - run: env -u CI npm test
-
-  kafka:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v5
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
         with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 20
-          cache: npm
-      - run: sudo apt-get update -q && sudo apt-get install -qy default-jre-headless maven libssl-dev libsasl2-dev zlib1g-dev libzstd-dev
-      - run: npm ci
-      - run: npm run kafka
-      - run: npx vitest run --project int --maxWorkers=2 brokers/kafka
+          name: reports
+          path: .reports
+          include-hidden-files: true

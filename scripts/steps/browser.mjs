@@ -19,22 +19,6 @@ export async function prepareChromium() {
   return installed === undefined ? missing() : { kind: "found", path: installed };
 }
 
-/** The titles of the browser tests that would run with these environment variables. */
-export async function listBrowserTests(playwright, env) {
-  const { stdout } = await runQuietly(
-    process.execPath,
-    [playwright, "test", "--config", "e2e", "--list", "--reporter=json"],
-    env,
-  );
-  return JSON.parse(stdout).suites.flatMap((suite) => titlesIn(suite, []));
-}
-
-function titlesIn(suite, above) {
-  const path = [...above, suite.title];
-  const own = (suite.specs ?? []).map((spec) => [...path, spec.title].join(" › "));
-  return [...own, ...(suite.suites ?? []).flatMap((inner) => titlesIn(inner, path))];
-}
-
 function missing(problem) {
   const advice = "install Chromium or Chrome, or set CHROMIUM_PATH to the program";
   return { kind: "missing", advice: problem ? `${problem}; ${advice}` : advice };
@@ -52,6 +36,7 @@ function find() {
 function describeSystem() {
   const release = "/etc/os-release";
   return {
+    env: process.env,
     uid: process.getuid?.(),
     osRelease: existsSync(release) ? readFileSync(release, "utf8") : "",
   };

@@ -35,10 +35,11 @@ function standardLocations(env, platform) {
   return NAMES.flatMap((name) => LINUX_FOLDERS.map((folder) => path.posix.join(folder, name)));
 }
 
-/** The commands that install a browser. Returns `undefined` unless running as root on Debian. */
-export function findInstallCommands({ uid, osRelease }) {
+/** The commands that install a browser. Returns `undefined` unless root on Debian has left the choice to us. */
+export function findInstallCommands({ uid, osRelease, env = {} }) {
   const isDebian = /^ID="?debian"?$/m.test(osRelease);
-  if (uid !== 0 || !isDebian) return undefined;
+  if (uid !== 0 || !isDebian || env.SAGASCOPE_TEST_NO_INSTALL || env.CHROMIUM_PATH)
+    return undefined;
   return [
     ["apt-get", "update", "-q"],
     ["apt-get", "install", "-qy", "--no-install-recommends", "chromium-headless-shell"],

@@ -29,6 +29,13 @@ describe("findChromium", () => {
 describe("findInstallCommands", () => {
   const debian = 'NAME="Debian GNU/Linux"\nID=debian\n';
 
+  it.each([{ SAGASCOPE_TEST_NO_INSTALL: "1" }, { CHROMIUM_PATH: "/opt/chromium" }])(
+    "installs nothing with %j",
+    (env) => {
+      expect(findInstallCommands({ uid: 0, osRelease: debian, env })).toBeUndefined();
+    },
+  );
+
   it("returns Chromium install commands only for the root user on Debian", () => {
     expect(findInstallCommands({ uid: 0, osRelease: debian })).toHaveLength(2);
     expect(findInstallCommands({ uid: 1000, osRelease: debian })).toBeUndefined();

@@ -1,4 +1,4 @@
-import { toOneLine } from "./count-results.mjs";
+import { toOneLine } from "./one-line.mjs";
 import { fromRoot } from "./paths.mjs";
 import { runQuietly } from "./run-node.mjs";
 

@@ -4,16 +4,27 @@ import { ROOT } from "./paths.mjs";
 /**
  * Run a Node program from the repository root and show its output; resolves to its exit code. It gets pipes instead of
  * the terminal, so that concurrent programs do not redraw each other's lines.
+ *
+ * @param {{ signal?: AbortSignal, node?: string }} [options] - `signal` interrupts it as Ctrl-C does; `node` is another executable
  */
-export function runNode(args, env = {}) {
+export function runNode(args, env = {}, { signal, node = process.execPath } = {}) {
   return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, {
+    const child = spawn(node, args, {
+      signal,
+      killSignal: "SIGINT",
       cwd: ROOT,
       stdio: ["ignore", "pipe", "pipe"],
       env: { ...process.env, ...env },
     });
     child.stdout.pipe(process.stdout);
     child.stderr.pipe(process.stderr);
+    child.on("error", (error) => {
+      if (child.pid !== undefined) return; // interrupted, so it exits when it has cleaned up
+      console.error(`sagascope: ${error.message}`);
+      resolve(127);
+    });
+    // A server that outlives the program may hold its pipes, which must not keep this process alive.
+    for (const pipe of [child.stdout, child.stderr]) pipe.unref();
     child.once("exit", (code) => resolve(code ?? 1));
   });
 }

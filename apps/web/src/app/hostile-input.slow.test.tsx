@@ -1,3 +1,4 @@
+// @soak: an imported file sets the size or the seed of these tests.
 // @vitest-environment node
 import { type Envelope, HttpEventRefusedError } from "@sagascope/core";
 import { isReservedEventName } from "@sagascope/core/internal";

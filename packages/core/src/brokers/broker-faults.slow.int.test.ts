@@ -1,3 +1,4 @@
+// @soak: an imported file sets the size or the seed of these tests.
 // Load the clients before the tests. Loading one blocks the process, which can time out another broker's first request.
 import "@aws-sdk/client-sqs";
 import "@nats-io/jetstream";

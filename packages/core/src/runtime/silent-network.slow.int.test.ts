@@ -33,6 +33,8 @@ it("a worker whose database packets are silently dropped resumes when the networ
   url.host = `127.0.0.1:${proxy.port}`;
   const warned: string[] = [];
   const engine = await startTestEngine({ pool: database.pool, url: url.href }, project, {
+    leaseMs: 3_000,
+    timings: { effectLeaseMs: 3_000 },
     patience: { quietMs: 200, probeMs: 500, connectMs: 2_000 },
     logger: {
       debug: () => undefined,

@@ -51,7 +51,8 @@ async function start(options: TestEngineOptions = {}, url = database.url) {
   const logger = jsonLogger((line) => lines.push(line));
   const engine = await startTestEngine({ ...database, url }, project, {
     logger,
-    timings: { balanceMs: 100 },
+    leaseMs: 3_000,
+    timings: { balanceMs: 100, effectLeaseMs: 3_000 },
     ...options,
   });
   cleanups.push(() => engine.stop(0));

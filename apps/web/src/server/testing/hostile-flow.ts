@@ -2,12 +2,12 @@ import type { Envelope } from "@sagascope/core";
 import { createMemoryEngine } from "@sagascope/core/memory";
 import type { Sql } from "@sagascope/core/postgres";
 import { type HostileRequest, hostileRequest } from "@sagascope/core/testing";
-import { sized } from "../../../../../packages/core/src/testing/fixtures/soak.ts";
+import { SLICE, sized } from "../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { ingestEvents } from "../ingest/ingest-events.ts";
 import { HOSTILE_NAMES, hostileProject } from "./hostile-project.ts";
 
 /** The number of hostile requests shared by the ingest, dispatcher and console tests. */
-export const HOSTILE_COUNT: number = sized(1_000, 100_000);
+export const HOSTILE_COUNT: number = sized(1_000, 100_000) / SLICE.count;
 const SEED = 20_261_130;
 const CHUNK = 500; // requests per chunk; small chunks are faster, because the in-memory store scans all of its data
 
@@ -20,7 +20,8 @@ export interface HostileAnswer {
 
 /** Send the hostile requests through `ingestEvents`, yielding the results in chunks. */
 export async function* ingestHostileRequests(): AsyncGenerator<readonly HostileAnswer[]> {
-  for (let from = 0; from < HOSTILE_COUNT; from += CHUNK) {
+  const first = SLICE.index * HOSTILE_COUNT;
+  for (let from = first; from < first + HOSTILE_COUNT; from += CHUNK) {
     const answers: HostileAnswer[] = [];
     for (let index = from; index < from + CHUNK; index += 1) {
       answers.push(await answerTo(hostileRequest(SEED, index, HOSTILE_NAMES)));

@@ -1,7 +1,7 @@
 import { env } from "node:process";
 import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { IS_SOAK } from "../../testing/fixtures/soak.ts";
+import { IS_SOAK, SLICE } from "../../testing/fixtures/soak.ts";
 import { openPostgresBackend, type PostgresBackend } from "../simulation/postgres-backend.ts";
 import { asSession } from "./gate.ts";
 import { type Cell, judgeCells, keepPossible, listCells, type Verdict } from "./matrix.ts";
@@ -66,7 +66,7 @@ describe("a repair that crosses another writer ends as if one had followed the o
   });
   afterAll(() => backend.close());
 
-  for (const trouble of TROUBLES) {
+  for (const trouble of TROUBLES.filter((_, at) => at % SLICE.count === SLICE.index)) {
     const wanted = listCells(trouble).filter(isWanted);
     if (wanted.length === 0) continue;
     it(trouble.name, async () => {
@@ -83,7 +83,7 @@ describe("a repair that crosses another writer ends as if one had followed the o
   it("has raced every state, command and writer, at the port and inside a transaction", () => {
     const raced = verdicts.filter(({ races }) => races.length > 0).map(({ cell }) => cell);
     expect(raced).not.toEqual([]);
-    if (chosen !== undefined) return;
+    if (chosen !== undefined || SLICE.count > 1) return;
     const found = raced.flatMap(({ name, moves, writer }) => [
       name,
       name.replace(/( in a child)? \/.*/, ""),

@@ -1,3 +1,4 @@
+// @soak: an imported file sets the size or the seed of these tests.
 import { describe } from "vitest";
 import { familyContract } from "./families/family.contract.ts";
 import { openMemoryBackend } from "./memory-backend.ts";

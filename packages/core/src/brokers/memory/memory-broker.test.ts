@@ -1,3 +1,4 @@
+// @soak: an imported file sets the size or the seed of these tests.
 import { describe } from "vitest";
 import { brokerContract } from "../broker.contract.ts";
 import { endedConsumerCase } from "../contract/run-through.contract.ts";

@@ -1,3 +1,4 @@
+// @soak: an imported file sets the size or the seed of these tests.
 import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { cleanup } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";

@@ -1,7 +1,7 @@
-import { env } from "node:process";
+import { env, stderr } from "node:process";
 import { expect, it } from "vitest";
 import type { Share } from "../../../kernel/share.ts";
-import { sized } from "../../../testing/fixtures/soak.ts";
+import { SLICE, sized } from "../../../testing/fixtures/soak.ts";
 import type { Backend } from "../worker.ts";
 import { buildFamilyScenario } from "./family-scenario.ts";
 import type { FamilyRun } from "./operate.ts";
@@ -36,7 +36,11 @@ export function familyContract(
   const open = async (seed: number) => ({ ...(await openBackend()), share: shareOfSeed(seed) });
   const chosen = env.SAGASCOPE_TEST_FAMILY_SEEDS?.split("-").map(Number);
   const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(sample?.seed ?? 1, Date.now()));
-  const [first = start, last = first] = chosen ?? [start, start + scenarios - 1];
+  const startOf = (slice: number): number => start + Math.floor((slice * scenarios) / SLICE.count);
+  const [first = start, last = first] = chosen ?? [
+    startOf(SLICE.index),
+    startOf(SLICE.index + 1) - 1,
+  ];
   // Fresh seeds can miss a required situation by chance, so the soak draws further scenarios until it occurs.
   const lastExtra = chosen ? last : last + sized(0, 2 * scenarios);
   const check =
@@ -46,14 +50,19 @@ export function familyContract(
       const listMissing = () => required.filter((situation) => !occurred.has(situation));
       for (let seed = first; seed <= (listMissing().length > 0 ? lastExtra : last); seed += 1) {
         const run = await simulate(seed);
-        violations.push(...run.violations.map((violation) => `seed ${seed}: ${violation}`));
+        for (const violation of run.violations) {
+          violations.push(`seed ${seed}: ${violation}`);
+          stderr.write(`${violations.at(-1)}\n`); // a long run may be stopped before it ends
+        }
         for (const situation of listSituations(run)) occurred.add(situation);
       }
       expect(violations).toEqual([]);
       expect(listMissing()).toEqual([]);
     };
   const isLarge = (last - first + 1) * families >= 30;
-  const rare = (last - first + 1) * families >= RARE_FAMILIES_MIN ? RARE : [];
+  // The last slice draws further scenarios until the rare situations have occurred too.
+  const drawn = SLICE.index === SLICE.count - 1 ? (last - first + 1) * SLICE.count : 0;
+  const rare = drawn * families >= RARE_FAMILIES_MIN ? RARE : [];
   const sampled = first === sample?.seed ? sample.situations : [];
   const timeoutMs = sized(600_000, 3_600_000) + (last - first) * families * 5_000;
 

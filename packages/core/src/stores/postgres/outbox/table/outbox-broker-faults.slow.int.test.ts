@@ -1,3 +1,4 @@
+// @soak: an imported file sets the size or the seed of these tests.
 import type pg from "pg";
 import { afterAll, beforeAll, describe } from "vitest";
 import { brokerFaultsContract } from "../../../../brokers/broker-faults.contract.ts";
