@@ -48,7 +48,7 @@ export default class Reporter {
     }
   }
 
-  /** @param {import("@playwright/test/reporter").TestCase} test */
+  /** @param {{ parent: object }} test - a test case of Playwright */
   onTestEnd(test) {
     let suite = test.parent;
     while (suite.type !== "file") suite = suite.parent;
