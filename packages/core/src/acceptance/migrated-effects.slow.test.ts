@@ -187,7 +187,9 @@ describe("a migration that renames a step", () => {
     const why = expect.stringMatching(/^step 'charge' is pending, .* under 'previous'$/);
     expect(await order.operate(RENAME)).toMatchObject({ outcome: "refused", refusals: [why] });
     expect(order.books.size).toBe(2);
-    expect((await order.operate({ ...RENAME, force: true })).warnings).toContainEqual(why);
+    expect((await order.operate({ ...RENAME, force: true })).warnings).toContainEqual(
+      expect.stringMatching(/^step 'charge' is pending, .* settle it at its provider/),
+    );
     expect(await order.states()).toEqual(["steps.charge2"]);
   });
 

@@ -27,6 +27,12 @@ const report = (more: Partial<Report> = {}): Report => ({
 });
 
 describe("verdictOf", () => {
+  it("is a warning for a migration that only force allows", () => {
+    const checks = [{ name: "Step", ok: false, detail: "is pending", forcible: true }] as const;
+    expect(verdictOf(report({ kind: "migrate", checks })).tone).toBe("amber");
+    expect(verdictOf(report({ kind: "migrate" })).tone).toBe("green");
+  });
+
   it("describes what would happen for a dry run, and what happened for a real run", () => {
     const move = {
       before: { revision: 1, states: ["a"] },

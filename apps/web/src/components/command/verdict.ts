@@ -54,6 +54,12 @@ export function verdictOf(report: Report): Verdict {
     const detail = "The step may still be in effect, so the dead letter stays open.";
     return { title, detail, ...STANDING_STYLES.warning };
   }
+  const isForced = report.outcome === "processed" && report.checks.some((one) => one.forcible);
+  if (kind === "migrate" && isForced) {
+    const title = `${dryRun ? "Would migrate" : "Migrated"} by force`;
+    const detail = "A step may run twice, or never be compensated.";
+    return { title, detail, ...STANDING_STYLES.warning };
+  }
   const action = actionOf(report);
   // The end of a backoff only starts an attempt.
   const isAttempt = kind === "retry" && action === "instance" && report.outcome === "processed";

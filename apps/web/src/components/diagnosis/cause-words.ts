@@ -131,6 +131,8 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
     case "call":
     case "items":
       if (problem.step === undefined || ("limits" in problem && problem.limits)) return undefined;
+      if (problem.kind === "call" && problem.isUnsent)
+        return `${name} is waiting for a free worker slot to run ${what}${progressText(problem)}`;
       return `${name} is ${problem.error ? "retrying" : "running"} ${what}${error}${progressText(problem)}`;
     case "pending":
       return `${name} is waiting for the provider to finish ${what}${progressText(problem)}`;

@@ -66,7 +66,7 @@ export const dlqReplay = defineCommand({
     ...SEEN_OPTIONS,
     force: flag("replay even if the chart changed or only the redacted payload is stored"),
     edit: parsed(
-      'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
+      'edit the data first, with the add, replace and remove operations of JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
       parseEdit,
     ),
     answer: NO_EFFECT,

@@ -168,8 +168,13 @@ export type Problem = ProblemBase &
     | { readonly kind: "unexplained" }
     /** The instance can no longer publish the event that the last link waits for. */
     | { readonly kind: "dead-end" }
-    /** A call is in flight, waits for `limits`, or is retried after `error`. */
-    | { readonly kind: "call"; readonly src: string; readonly limits?: LimitFacts | undefined }
+    /** A call is in flight, waits for `limits` or for a worker (`isUnsent`), or is retried after `error`. */
+    | {
+        readonly kind: "call";
+        readonly src: string;
+        readonly limits?: LimitFacts | undefined;
+        readonly isUnsent?: true;
+      }
     /** The provider has accepted a call, and will finish it later. */
     | ({ readonly kind: "pending"; readonly src: string } & PendingTimes)
     /** A `forEach` has no open item. */

@@ -248,7 +248,8 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
   }
   if (!isDead) {
     const idle = limits === undefined ? "running" : "waiting";
-    const problem = { kind: "call", ...place, src, error, limits } as const;
+    const unsent = call.isUnsent && limits === undefined && ({ isUnsent: true } as const);
+    const problem = { kind: "call", ...place, src, error, limits, ...unsent } as const;
     return { status: error === undefined ? idle : "retrying", problem, root: `call ${id}` };
   }
   const letter = letters.find(({ effectId }) => effectId === id);

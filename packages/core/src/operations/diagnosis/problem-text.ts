@@ -134,7 +134,9 @@ function replyNote(problem: Extract<Problem, { readonly service: string }>): str
 function callClause(problem: ProblemOf<"call">): string {
   const { error, limits, isCompensation } = problem;
   const name = callName(problem.src, problem);
-  const waits = limits && `is waiting for ${awaitedLimits(limits)}`;
+  const waits = problem.isUnsent
+    ? "is waiting for a worker with a free slot"
+    : limits && `is waiting for ${awaitedLimits(limits)}`;
   if (error === undefined)
     return `${isCompensation ? name : `the call to ${name}`} ${waits ?? "is in flight"}`;
   return `${name} failed (${error})${waits ? `, and its next attempt ${waits}` : " and is being retried"}`;

@@ -102,6 +102,8 @@ export interface CallFacts {
   readonly error: string | undefined;
   /** Set if any attempt may have taken effect, whatever the last error says. */
   readonly isInDoubt?: boolean | undefined;
+  /** Set until a worker starts its first attempt. */
+  readonly isUnsent?: boolean | undefined;
   /** Set while the call is due but blocked by its service's limits. */
   readonly waiting?: LimitFacts | undefined;
   /** Set while the call waits for its provider to finish it. */

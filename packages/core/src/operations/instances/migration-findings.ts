@@ -16,6 +16,8 @@ import {
 type Instance = ActionContext["instance"];
 
 const REMEDY = "let the instance finish on its version, listed under 'previous'";
+const REMEDY_IF_FORCED =
+  "settle it at its provider yourself, because no dead letter will report it";
 
 /**
  * Apply the comparisons of `project check` to a migration. Only the work that the instance has begun matters, because
@@ -30,7 +32,10 @@ export function migrationFindings(
   states: readonly string[],
   calls: ChangedCalls,
 ): readonly Finding[] {
-  const { instance, work } = situation;
+  const { instance, work, action } = situation;
+  const remedy = action.kind === "migrate" && action.force ? REMEDY_IF_FORCED : REMEDY;
+  const forcible = (problem: string): Finding =>
+    finding("Step", "forcible", `${problem}: ${remedy}`);
   const children = changedChildrenOf(from, to);
   const [before, after] = [sagaModelOf(from), sagaModelOf(to)];
   if (before === undefined || after === undefined) {
@@ -124,10 +129,6 @@ function passedStepFindings(
 
 function refusal(problem: string): Finding {
   return finding("Version", "refusal", `${problem}: ${REMEDY}`);
-}
-
-function forcible(problem: string): Finding {
-  return finding("Step", "forcible", `${problem}: ${REMEDY}`);
 }
 
 function warning(problem: string): Finding {

@@ -23,19 +23,22 @@ export function FailedStep({
   const machineId = letter.machineId ?? letter.consumer;
   const router = useRouter();
   const query = useSagaRun(machineId, subject);
+  // A resolved dead letter outlives its instance. A saga that has its subject then is another order.
+  const hasOutlived = letter.resolvedAt !== null && letter.instance === undefined;
+  const run = hasOutlived ? null : query.data;
   const details = useQuery(
     useTRPC().instances.sagaStep.queryOptions(
       { machineId, subject, step: sagaStep?.name ?? "", item: sagaStep?.item },
-      { enabled: sagaStep?.item !== undefined },
+      { enabled: !hasOutlived && sagaStep?.item !== undefined },
     ),
   );
   // After a restart, the same index can be another item.
-  const entries = details.data?.entries ?? [];
+  const entries = (run && details.data?.entries) ?? [];
   const entry =
     entries.length === 1 ? entries[0] : entries.find((one) => one.deadLetterId === letter.id);
   return (
     <QueryView query={query} what="the saga" consequence="The dead letter is unaffected." rows={4}>
-      {(run) => (
+      {(current) => (
         <>
           <SagaDiagram
             steps={run?.declared ?? saga.steps}
@@ -64,6 +67,7 @@ export function FailedStep({
             )}
             <span className="ml-auto text-ink-3">
               {run ? "Statuses are current." : "The saga has not started, or has expired."}
+              {current && !run && " A later saga uses the same subject."}
             </span>
           </div>
         </>

@@ -188,6 +188,7 @@ function toInstanceFacts(
     calls: instance.calls.map(({ errors, deaths, call, ...rest }) => ({
       ...rest,
       isInDoubt: isInDoubt(errors, deaths) || undefined,
+      isUnsent: rest.isUnsent || undefined,
       ref: rest.ref ?? undefined,
       child: rest.child ?? undefined,
       waiting: rest.waiting ?? undefined,
