@@ -32,6 +32,11 @@ export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
+export {
+  findSharedTopics,
+  type SharedTopicFinding,
+  sharedTopicWarningsOf,
+} from "./choreography/shared-topics.ts";
 export { answerJson } from "./client/http-answer.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export { errorChainText } from "./dead-letters/error-chain.ts";
@@ -391,6 +396,7 @@ export { requireVersion } from "./stores/postgres/projects/find-chart.ts";
 export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.ts";
 export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
 export { listSubscriptions } from "./stores/postgres/projects/list-subscriptions.ts";
+export { listTopicUses } from "./stores/postgres/projects/list-topic-uses.ts";
 export {
   listVersionsInUse,
   listVersionsToCompensate,

@@ -22,11 +22,13 @@ export const projectCheck = defineCommand({
       describeUnguardedSagas,
       listOpenImports,
       listSubscriptions,
+      listTopicUses,
       listVersionsInUse,
       listVersionsToCompensate,
       listWorkerReleases,
       nextOccurrences,
       projectWarningsOf,
+      sharedTopicWarningsOf,
       undeclaredSourcesOf,
       withSampledInstances,
     } = await import("@sagascope/core/internal");
@@ -36,17 +38,20 @@ export const projectCheck = defineCommand({
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
     const unguarded = describeUnguardedSagas(project);
     if (unguarded !== undefined) output.note(`sagascope: note: ${unguarded}`);
-    const { inUse, ended, deployed, imports, releases, preview } = await withDatabase(
+    const { inUse, ended, deployed, topicUses, imports, releases, preview } = await withDatabase(
       invocation,
       async (sql) => ({
         inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
         ended: await listVersionsToCompensate(sql, project.name),
         deployed: await listSubscriptions(sql, project.name),
+        topicUses: await listTopicUses(sql, project),
         imports: await listOpenImports(sql, project.name),
         releases: await listWorkerReleases(sql, project.name),
         preview: request && (await previewDeploy(invocation, sql, project, request)),
       }),
     );
+    for (const warning of sharedTopicWarningsOf(project, topicUses))
+      output.note(`sagascope: warning: ${warning}`);
     const undeclared = undeclaredSourcesOf(project, imports);
     for (const { name, found, advice } of undeclared)
       output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);

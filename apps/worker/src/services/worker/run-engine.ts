@@ -6,11 +6,13 @@ import {
   createEngineWith,
   endAbandonedSessions,
   type HandOver,
+  listTopicUses,
   noteRetention,
   postgresAlertStore,
   postgresRetentionStore,
   releaseShare,
   retireWorker,
+  sharedTopicWarningsOf,
   startAlertWatch,
   waitAtMost,
   whenReleaseIsRefused,
@@ -137,6 +139,9 @@ export async function withSession<Result>(
     const registration = await unlessAborted(signal, registering);
     const retention = { policy: env.retention, letters: project.letterRetention ?? {} };
     await unlessAborted(signal, noteRetention(sql, project.name, retention));
+    const topicUses = await unlessAborted(signal, listTopicUses(sql, project));
+    for (const problem of sharedTopicWarningsOf(project, topicUses))
+      logger.warn("a shared topic will cause dead letters", { problem });
     const { options, workerId } = assemble(context, pools, registration);
     workerIds.add(workerId);
     const result = await use({ options, workerId, pools, serverChanged: pin.changed, refused });
