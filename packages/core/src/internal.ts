@@ -92,11 +92,7 @@ export {
 } from "./operations/erasure/erasure.ts";
 export { effectFindings } from "./operations/failures/effect-findings.ts";
 export { failurePattern } from "./operations/failures/failure-group.ts";
-export {
-  type CauseGroup,
-  foldCauses,
-  NAMED_CAUSES_MAX,
-} from "./operations/failures/fold-causes.ts";
+export type { LetterWork } from "./operations/incidents/incident.ts";
 export { readName } from "./operations/instances/instance-action.ts";
 export {
   appliesToFailed,
@@ -170,7 +166,6 @@ export { wrongSealKey } from "./runtime/seal-guard.ts";
 export { childSagasOf } from "./sagas/chart-children.ts";
 export { requestsOf } from "./sagas/chart-requests.ts";
 export { parseRequestId } from "./sagas/request-id.ts";
-export { COMPENSATION_PREFIX } from "./sagas/saga-names.ts";
 export { nextOccurrences, SKIP_REASONS } from "./schedules/schedule-state.ts";
 export { compileSchema } from "./schemas/compile-schema.ts";
 export { partOf, resolved } from "./schemas/resolve-schema.ts";
@@ -228,8 +223,6 @@ export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.t
 export {
   FAILURE_SCOPE,
   hasCause,
-  LETTER_SCOPE,
-  LETTER_STEP,
 } from "./stores/postgres/dead-letters/cause-sql.ts";
 export {
   assignLetterGroup,
@@ -246,9 +239,7 @@ export {
 export {
   type DescribedLetter,
   describeLetters,
-  type LetterWork,
 } from "./stores/postgres/dead-letters/describe-letters.ts";
-export { LETTER_EVIDENCE } from "./stores/postgres/dead-letters/evidence-sql.ts";
 export { getCause } from "./stores/postgres/dead-letters/get-cause.ts";
 export {
   LETTER_STATES,
@@ -308,7 +299,6 @@ export {
   type LimitView,
   listLimits,
 } from "./stores/postgres/effects/list-limits.ts";
-export { readCallErrors } from "./stores/postgres/effects/read-call-errors.ts";
 export { findErasure } from "./stores/postgres/erasure/find-erasure.ts";
 export { planErasure } from "./stores/postgres/erasure/plan-erasure.ts";
 export { type ErasureRequest, runErasure } from "./stores/postgres/erasure/run-erasure.ts";
@@ -322,6 +312,7 @@ export {
   type VacuumHolder,
 } from "./stores/postgres/growth/find-vacuum-holder.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
+export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-incidents.ts";
 export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
@@ -444,9 +435,7 @@ export { listRetention, noteRetention } from "./stores/postgres/retention/policy
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
 export {
-  type FoldedRetries,
   findRetryGroup,
-  listFoldedRetries,
   listRetryGroups,
   type RetryGroups,
 } from "./stores/postgres/retries/list-retry-groups.ts";

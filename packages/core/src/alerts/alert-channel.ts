@@ -1,3 +1,5 @@
+import type { IncidentFacts } from "./incident-facts.ts";
+
 /** The kinds of notification channel. */
 export const CHANNEL_KINDS = ["webhook", "slack", "email"] as const;
 export type ChannelKind = (typeof CHANNEL_KINDS)[number];
@@ -49,6 +51,8 @@ export interface AlertMessage {
   /** When the alert was raised, in ISO 8601. */
   readonly raisedAt: string;
   readonly recoveredAt?: string;
+  /** Set for the signal `incident`. */
+  readonly incident?: IncidentFacts;
 }
 
 /** A one-line summary: `[raised] mail: 3 new dead letters`. */

@@ -7,12 +7,14 @@ import {
 } from "@sagascope/core";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type {
+  Incident,
+  Part,
+} from "../../../../../../packages/core/src/operations/incidents/incident.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { createCallerFactory } from "../../trpc/init.ts";
 import { appRouter } from "../../trpc/router.ts";
 import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
-
-import type { Incident, Part } from "./incident.ts";
 
 const OUTAGE = ["out-1", "out-2", "out-3"];
 

@@ -5,10 +5,10 @@ import { type Client, createClient, type Engine } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import shop, { booked, type Faults } from "../../../../../../e2e/fixtures/outage-shop.ts";
+import type { Part } from "../../../../../../packages/core/src/operations/incidents/incident.ts";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";
-import type { Part } from "./incident.ts";
 
 const reason = "the bank is back";
 const bank = mkdtempSync(path.join(os.tmpdir(), "bank-"));

@@ -1,108 +1,20 @@
-import {
-  COMPENSATION_PREFIX,
-  type FoldedRetries,
-  listAncestors,
-  listFoldedRetries,
-  readCallErrors,
-} from "@sagascope/core/internal";
+import { type Incidents, readIncidents } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
-import type pg from "pg";
 import type { DatabaseHandles } from "../../access/narrow-database.ts";
-import type { OverviewRange } from "../overview/overview-range.ts";
+import { bucketsOf, type OverviewRange } from "../overview/overview-range.ts";
 import { FRESH_TOTALS, type Totals } from "../overview/share-totals.ts";
-import { findFailureGroups } from "./find-failure-groups.ts";
-import { findLetterGroups } from "./find-letter-groups.ts";
-import type { Finding, Incident } from "./incident.ts";
-import { mergeFindings } from "./merge-findings.ts";
-
-/** A group of retries that is below all of these usually recovers before anyone could act. */
-const RETRYING_MIN = { count: 5, attempt: 3, waitMs: 60_000 };
-
-export interface Incidents {
-  /** Those that need a person, most harmful first. */
-  readonly incidents: readonly Incident[];
-  /** Ordinary refusals and brief retries. */
-  readonly quiet: readonly Incident[];
-  /** The number of groups of dead letters beyond the limit of the list. */
-  readonly unlisted: number;
-}
 
 /**
- * Dead letters, retries and failed sagas, with one entry for each cause.
+ * The incidents that a role sees.
  *
  * @param ended - limits the sagas that have ended; undefined for all that are stored
  */
-export async function listIncidents(
-  { prisma, pool }: DatabaseHandles,
+export function listIncidents(
+  { pool }: DatabaseHandles,
   ended: OverviewRange | undefined,
   now: Date,
   share: Totals["share"] = FRESH_TOTALS.share,
 ): Promise<Incidents> {
-  const [letters, retries, failures] = await Promise.all([
-    findLetterGroups(fromPg(pool), share),
-    listFoldedRetries(fromPg(pool)),
-    share(`failures ${ended}`, () => findFailureGroups(prisma, ended, now)),
-  ]);
-  const isReported = ({ name, part }: Finding): boolean =>
-    part.kind === "failed" &&
-    letters.findings.some((one) => one.isCompensation && one.name === name);
-  const others = [...retryFindings(retries, now), ...failures.filter((one) => !isReported(one))];
-  const findings = [...letters.findings, ...(await withCallErrors(pool, others))];
-  const all = mergeFindings(await withParents(pool, findings), now);
-  return {
-    incidents: all.filter(({ isUrgent }) => isUrgent),
-    quiet: all.filter(({ isUrgent }) => !isUrgent),
-    unlisted: letters.unlisted,
-  };
-}
-
-export function retryFindings(groups: readonly FoldedRetries[], now: Date): readonly Finding[] {
-  return groups.flatMap(({ id, count, causes, causeCount, isFold, isTruncated }): Finding[] => {
-    if (causes[0] === undefined) return [];
-    const { machineId, subject, step, isCompensation } = causes[0];
-    const isSlow = causes.some(
-      ({ attempt, nextAt = now }) =>
-        attempt >= RETRYING_MIN.attempt || nextAt.getTime() - now.getTime() >= RETRYING_MIN.waitMs,
-    );
-    return [
-      {
-        ...{ consumer: machineId, name: step, isCompensation, samples: causes },
-        varies: causes.some(({ varies }) => varies),
-        isUrgent: count >= RETRYING_MIN.count || isSlow,
-        part: {
-          ...{ kind: "retrying", count, subject, isLowerBound: isTruncated },
-          id: `retrying ${isFold ? "fold" : id}`,
-          filter: { machine: machineId, retrying: id },
-          fold: isFold ? { causeCount, causes } : undefined,
-        },
-      },
-    ];
-  });
-}
-
-function keysOf(findings: readonly Finding[]): Record<"machineId" | "subject" | "ref", string>[] {
-  return findings.flatMap(({ consumer: machineId, name, isCompensation, samples }) =>
-    samples.map(({ subject }) => ({
-      machineId,
-      subject,
-      ref: (isCompensation ? COMPENSATION_PREFIX : "") + name,
-    })),
-  );
-}
-
-/** Replaces the error of a failed lookup with that of the call which it asked about. */
-async function withCallErrors(pool: pg.Pool, findings: readonly Finding[]): Promise<Finding[]> {
-  const calls = [...(await readCallErrors(fromPg(pool), keysOf(findings)))];
-  return findings.map((finding) => {
-    const own = calls.splice(0, finding.samples.length);
-    if (!own.some((call) => call?.isBehindLookup)) return finding;
-    const samples = finding.samples.map((sample, at) => ({ ...sample, ...own[at] }));
-    return { ...finding, samples, varies: finding.part.count > 1 };
-  });
-}
-
-async function withParents(pool: pg.Pool, findings: readonly Finding[]): Promise<Finding[]> {
-  const above = await listAncestors(fromPg(pool), keysOf(findings));
-  const paths = above.map((keys) => keys.map(({ machineId }) => machineId));
-  return findings.map((one) => ({ ...one, parents: paths.splice(0, one.samples.length) }));
+  const range = ended && { name: ended, sinceMs: bucketsOf(ended, now).sinceMs };
+  return readIncidents(fromPg(pool), range, now, share);
 }

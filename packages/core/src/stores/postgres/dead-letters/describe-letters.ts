@@ -3,6 +3,7 @@ import { isOutcomeReport } from "../../../dead-letters/saga-errors.ts";
 import { isInDoubt, stepRefOfLetter } from "../../../operations/diagnosis/letter-step.ts";
 import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { failureIn } from "../../../operations/failures/step-failure.ts";
+import type { LetterWork } from "../../../operations/incidents/incident.ts";
 import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
 import { callIdOf, itemIndexOf } from "../../../ports/item-groups.ts";
 import type { DeclaredKeys } from "../../../projects/declared-keys.ts";
@@ -13,22 +14,6 @@ import { readCallErrors } from "../effects/read-call-errors.ts";
 import { isOfEarlierLife } from "../instances/life-sql.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
-
-/** The work that a dead letter is about, by the names that its author declared. */
-export interface LetterWork {
-  readonly consumer: string;
-  readonly source: string;
-  readonly reason: string;
-  /** The saga's step, or else the service, the dead-letter state or the event's type. */
-  readonly name: string;
-  /** Set if `name` is a saga's step. */
-  readonly step?: {
-    /** Whether the step's compensation has failed, and not the step. */
-    readonly isCompensation: boolean;
-    readonly isItem: boolean;
-    readonly hasCompensation: boolean;
-  };
-}
 
 export interface DescribedLetter extends LetterWork {
   readonly id: string;

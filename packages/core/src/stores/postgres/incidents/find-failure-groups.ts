@@ -1,25 +1,28 @@
-import {
-  COMPENSATION_PREFIX,
-  childOfCall,
-  descendantsOf,
-  type FailureGroup,
-  foldCauses,
-  NAMED_CAUSES_MAX,
-  rankFailureGroups,
-  UNKNOWN_OUTCOME_KEYS,
-} from "@sagascope/core/internal";
-import { fromPrisma } from "@sagascope/core/postgres";
-import { Prisma, type PrismaClient } from "@sagascope/database";
-import { groupBy } from "@/lib/group-by.ts";
-import { INSTANCE_OF_KEY, keysQuery } from "../instances/matching-instances.ts";
-import { readListStatuses } from "../instances/status-sql.ts";
-import { bucketsOf, type OverviewRange } from "../overview/overview-range.ts";
-import type { Finding } from "./incident.ts";
+import { groupBy } from "../../../kernel/group-by.ts";
+import { foldCauses, NAMED_CAUSES_MAX } from "../../../operations/failures/fold-causes.ts";
+import type { Finding, SagaFilter } from "../../../operations/incidents/incident.ts";
+import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
+import { readChartTraits } from "../instances/chart-traits.ts";
+import { displayStatusSql, UNKNOWN_OUTCOME_KEYS } from "../instances/display-status-sql.ts";
+import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
+import { listEffectRemains } from "../instances/read-remains.ts";
+import type { FailureGroup } from "../saga-failures/list-failure-groups.ts";
+import { rankFailureGroups } from "../saga-failures/rank-failure-groups.ts";
+import type { Sql } from "../sql.ts";
 
 /** The fewest sagas of a large group. A long outage becomes its own baseline, so it is not a rise. */
 const LARGE_MIN = 20;
 /** Beyond this many causes, the smallest are not counted. */
 const CAUSES_MAX = 5_000;
+
+/** How long a large group needs a person after its last failure. */
+export const RECENT_MS = 7 * 86_400_000;
+
+/** A range of the instance list, and when it begins. */
+export interface EndedRange {
+  readonly name: SagaFilter["ended"];
+  readonly sinceMs: number;
+}
 
 /** The call that failed in a group's latest saga, or in one of its descendants. */
 interface FailedCall {
@@ -40,17 +43,17 @@ interface FailedCall {
  * @param ended - undefined for all that are stored
  */
 export async function findFailureGroups(
-  prisma: PrismaClient,
-  ended: OverviewRange | undefined,
+  sql: Sql,
+  ended: EndedRange | undefined,
   now: Date,
 ): Promise<readonly Finding[]> {
-  const since = new Date(ended ? bucketsOf(ended, now).sinceMs : 0);
-  const { groups, groupCount } = await rankFailureGroups(fromPrisma(prisma), {
+  const since = new Date(ended?.sinceMs ?? 0);
+  const { groups, groupCount } = await rankFailureGroups(sql, {
     since,
     groupsMax: CAUSES_MAX,
   });
   if (groups.length === 0) return [];
-  const apart = groupBy(await countApart(prisma, since), ({ fingerprint }) => fingerprint);
+  const apart = groupBy(await countApart(sql, since), ({ fingerprint }) => fingerprint);
   const parts = (["failed", "compensated"] as const).flatMap((kind) => {
     const counted = groups.map((group) => {
       const own = apart.get(group.fingerprint) ?? [];
@@ -70,12 +73,12 @@ export async function findFailureGroups(
     ).map((group) => ({ ...group, kind, named: group.causes.slice(0, NAMED_CAUSES_MAX) }));
   });
   const calls = await readCalls(
-    prisma,
+    sql,
     parts.flatMap(({ named }) => named),
   );
   const callOf = ({ fingerprint }: FailureGroup) =>
     calls.find((one) => one.fingerprint === fingerprint);
-  const weekAgoMs = bucketsOf("7d", now).sinceMs;
+  const weekAgoMs = now.getTime() - RECENT_MS;
   return parts.flatMap(({ kind, id, count, causes, named, isFold }): Finding[] => {
     if (named[0] === undefined) return [];
     const { machineId, subject, step, reason, hasRisen } = named[0];
@@ -96,7 +99,7 @@ export async function findFailureGroups(
         part: {
           ...{ kind, id: `${kind} ${machineId} ${isFold ? reason : id}`, count, subject },
           isLowerBound: isFold && groupCount > CAUSES_MAX,
-          filter: { machine: machineId, failure: id, is: kind, ended },
+          filter: { machine: machineId, failure: id, is: kind, ended: ended?.name },
           fold: isFold ? { causeCount: causes.length, causes: named } : undefined,
         },
       },
@@ -106,43 +109,56 @@ export async function findFailureGroups(
 
 /** The sagas of each group whose status is not Compensated. They are rare, so they are found by their keys. */
 async function countApart(
-  prisma: PrismaClient,
+  sql: Sql,
   since: Date,
 ): Promise<{ fingerprint: string; status: string; count: number }[]> {
-  const { sql: status, effectRemains } = await readListStatuses(prisma);
-  return prisma.$queryRaw`
+  const traits = await readChartTraits(sql);
+  const kept = await listEffectRemains(sql);
+  const keptKeys = "SELECT * FROM unnest($3::text[], $4::text[])";
+  const text = `
     SELECT fingerprint, status, count(*)::int AS count FROM (
-      SELECT f.fingerprint, ${status} AS status
-      FROM ((${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) UNION ${keysQuery(effectRemains)}
+      SELECT f.fingerprint, CASE WHEN ((i.machine_id, i.subject) IN (${keptKeys})) IS TRUE THEN 'effect_remains'
+                                 ELSE ${displayStatusSql("$2::jsonb")} END AS status
+      FROM ((${UNKNOWN_OUTCOME_KEYS}) UNION ${keptKeys}
             UNION SELECT machine_id, subject FROM sagascope.instance
                   WHERE chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
                     AND status = 'done' AND phase = 'failed') AS k
       CROSS JOIN LATERAL (
         SELECT fingerprint FROM sagascope.saga_failure
-        WHERE machine_id = k.machine_id AND subject = k.subject AND failed_at >= ${since}::timestamptz LIMIT 1) AS f
-      ${INSTANCE_OF_KEY} OFFSET 0) AS found
+        WHERE machine_id = k.machine_id AND subject = k.subject AND failed_at >= $1::timestamptz LIMIT 1) AS f
+      CROSS JOIN LATERAL (
+        SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) AS i OFFSET 0) AS found
     WHERE status <> 'compensated' GROUP BY 1, 2`;
+  return sql.query("count failed sagas by status", text, [
+    since,
+    traits,
+    kept.map(({ machineId }) => machineId),
+    kept.map(({ subject }) => subject),
+  ]);
 }
 
 /** An item's call comes before that of its `forEach`, whose error is only a summary. */
-function readCalls(prisma: PrismaClient, groups: readonly FailureGroup[]): Promise<FailedCall[]> {
+function readCalls(sql: Sql, groups: readonly FailureGroup[]): Promise<FailedCall[]> {
   const refs = groups.map(({ step, reason }) =>
     reason === "compensation" ? COMPENSATION_PREFIX + step : step,
   );
-  return prisma.$queryRaw<FailedCall[]>`
+  const text = `
     SELECT g.fingerprint, c.*,
            (SELECT error FROM sagascope.saga_failure WHERE fingerprint = g.fingerprint ORDER BY failed_at LIMIT 1)
              <> (SELECT error FROM sagascope.saga_failure WHERE fingerprint = g.fingerprint ORDER BY failed_at DESC LIMIT 1) AS varies
-    FROM unnest(${groups.map(({ fingerprint }) => fingerprint)}::text[], ${groups.map(({ machineId }) => machineId)}::text[],
-                ${groups.map(({ subject }) => subject)}::text[], ${refs}::text[]) AS g (fingerprint, machine_id, subject, ref)
+    FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS g (fingerprint, machine_id, subject, ref)
     LEFT JOIN LATERAL (
       SELECT e.machine_id AS "machineId", member.subject, e.errors -> -1 ->> 'refusal' AS refusal,
              e.errors -> -1 -> 'outcomeUnknown' IS NOT NULL AS "isUnknown"
       FROM (SELECT g.machine_id, g.subject
-            UNION ALL SELECT machine_id, subject FROM (${Prisma.raw(descendantsOf("g"))}) AS d) AS member
+            UNION ALL SELECT machine_id, subject FROM (${descendantsOf("g")}) AS d) AS member
       CROSS JOIN LATERAL (
         SELECT id, machine_id, ref, errors FROM sagascope.effect own
         WHERE machine_id = member.machine_id AND subject = member.subject AND split_part(ref, '[', 1) = g.ref
-          AND status IN ('failed', 'cancelled') AND ${Prisma.raw(childOfCall("own"))} IS NULL OFFSET 0) AS e
+          AND status IN ('failed', 'cancelled') AND ${childOfCall("own")} IS NULL OFFSET 0) AS e
       ORDER BY e.errors::text <> '[]' DESC, e.ref <> g.ref DESC, e.id DESC LIMIT 1) AS c ON true`;
+  const columns = (["fingerprint", "machineId", "subject"] as const).map((name) =>
+    groups.map((group) => group[name]),
+  );
+  return sql.query("read failed calls", text, [...columns, refs]);
 }

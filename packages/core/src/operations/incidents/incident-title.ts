@@ -1,4 +1,4 @@
-import { failurePattern } from "@sagascope/core/internal";
+import { failurePattern } from "../failures/failure-group.ts";
 
 type Samples = readonly { readonly error: string }[];
 

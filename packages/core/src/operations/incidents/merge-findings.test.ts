@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { retryFindings } from "../../stores/postgres/incidents/read-incidents.ts";
 import type { Finding } from "./incident.ts";
-import { retryFindings } from "./list-incidents.ts";
 import { mergeFindings } from "./merge-findings.ts";
 
 const NOW = new Date(Date.UTC(2026, 7, 21, 12));

@@ -1,6 +1,32 @@
-import type { LetterWork } from "@sagascope/core/internal";
-import type { LetterEvidence } from "@sagascope/core/internal/reasons";
-import type { InstanceFilter } from "../instances/instance-filter.ts";
+import type { LetterEvidence } from "../../dead-letters/evidence.ts";
+
+/** The work that a dead letter is about, by the names that its author declared. */
+export interface LetterWork {
+  readonly consumer: string;
+  readonly source: string;
+  readonly reason: string;
+  /** The saga's step, or else the service, the dead-letter state or the event's type. */
+  readonly name: string;
+  /** Set if `name` is a saga's step. */
+  readonly step?: {
+    /** Whether the step's compensation has failed, and not the step. */
+    readonly isCompensation: boolean;
+    readonly isItem: boolean;
+    readonly hasCompensation: boolean;
+  };
+}
+
+/** Runs a read whose cost grows with an incident, or reuses a recent result of the same name. */
+export type ShareRead = <T>(name: string, read: () => Promise<T>) => Promise<T>;
+
+/** The filter of the instance list that matches exactly a part's instances. */
+export interface SagaFilter {
+  readonly machine: string;
+  readonly is?: "failed" | "compensated";
+  readonly failure?: string;
+  readonly retrying?: string;
+  readonly ended?: "15m" | "1h" | "24h" | "7d" | undefined;
+}
 
 /** The filter of the dead-letter list, and of a selection, that matches exactly a part's dead letters. */
 interface LetterFilter {
@@ -39,7 +65,7 @@ export type Part = {
   | {
       /** `failed`: a compensation has failed, and the reader sees no dead letter for it. */
       readonly kind: "retrying" | "compensated" | "failed";
-      readonly filter: InstanceFilter & { readonly machine: string };
+      readonly filter: SagaFilter;
       /** One of the instances. */
       readonly subject: string;
       readonly isLowerBound?: boolean;

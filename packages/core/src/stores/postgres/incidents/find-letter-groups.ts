@@ -1,19 +1,11 @@
-import {
-  type CauseGroup,
-  COMPENSATION_PREFIX,
-  type DescribedLetter,
-  describeLetters,
-  hasCause,
-  LETTER_SCOPE,
-  NAMED_CAUSES_MAX,
-} from "@sagascope/core/internal";
-import type { fromPg } from "@sagascope/core/postgres";
-import type { Totals } from "../overview/share-totals.ts";
+import { type CauseGroup, NAMED_CAUSES_MAX } from "../../../operations/failures/fold-causes.ts";
+import type { Finding, ShareRead } from "../../../operations/incidents/incident.ts";
+import { titleOf } from "../../../operations/incidents/incident-title.ts";
+import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
+import { hasCause, LETTER_SCOPE } from "../dead-letters/cause-sql.ts";
+import { type DescribedLetter, describeLetters } from "../dead-letters/describe-letters.ts";
+import type { Sql } from "../sql.ts";
 import { countLetterGroups, type LetterCause, type Sampled } from "./count-letter-groups.ts";
-import type { Finding } from "./incident.ts";
-import { titleOf } from "./incident-title.ts";
-
-type Sql = ReturnType<typeof fromPg>;
 
 const GROUPS_MAX = 100;
 /** The most dead letters that a search without an index of its own reads. */
@@ -52,7 +44,7 @@ const FOLD_TIMES = `SELECT to_json(captured_at) AS at FROM (${["ASC", "DESC"]
 /** The groups of open dead letters. Counts and evidence cover every member, and texts come from a few of each cause. */
 export async function findLetterGroups(
   sql: Sql,
-  share: Totals["share"],
+  share: ShareRead,
 ): Promise<{ readonly findings: readonly Finding[]; readonly unlisted: number }> {
   const all = await countLetterGroups(sql, share);
   const isPaused = ({ causes }: (typeof all)[number]): number =>

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { EVIDENCES } from "@sagascope/core/internal/reasons";
-import { groupBy } from "@/lib/group-by.ts";
+import { EVIDENCES } from "../../dead-letters/evidence.ts";
+import { groupBy } from "../../kernel/group-by.ts";
 import type { Finding, Incident, Part } from "./incident.ts";
 import { patternsOf, titleOf } from "./incident-title.ts";
 

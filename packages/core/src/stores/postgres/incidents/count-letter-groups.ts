@@ -1,15 +1,11 @@
-import {
-  type CauseGroup,
-  foldCauses,
-  LETTER_EVIDENCE,
-  LETTER_SCOPE,
-  LETTER_STEP,
-  openTalliesSql,
-} from "@sagascope/core/internal";
-import type { LetterEvidence } from "@sagascope/core/internal/reasons";
-import type { fromPg } from "@sagascope/core/postgres";
-import { groupBy } from "@/lib/group-by.ts";
-import type { Totals } from "../overview/share-totals.ts";
+import type { LetterEvidence } from "../../../dead-letters/evidence.ts";
+import { groupBy } from "../../../kernel/group-by.ts";
+import { type CauseGroup, foldCauses } from "../../../operations/failures/fold-causes.ts";
+import type { ShareRead } from "../../../operations/incidents/incident.ts";
+import { LETTER_SCOPE, LETTER_STEP } from "../dead-letters/cause-sql.ts";
+import { LETTER_EVIDENCE } from "../dead-letters/evidence-sql.ts";
+import { openTalliesSql } from "../dead-letters/open-tallies.ts";
+import type { Sql } from "../sql.ts";
 
 /** The unknown outcomes of a step are read one by one. Above this number, the result is shared like the other totals. */
 const FRESH_MAX = 200;
@@ -43,8 +39,8 @@ export interface LetterCause
 
 /** All open dead letters, in groups that have one evidence each. Except for unknown outcomes, it reads only tallies. */
 export async function countLetterGroups(
-  sql: ReturnType<typeof fromPg>,
-  share: Totals["share"],
+  sql: Sql,
+  share: ShareRead,
 ): Promise<CauseGroup<LetterCause>[]> {
   const tallied = await sql.query<LetterCause>("count causes of open dead letters", COUNT_CAUSES);
   const groups: CauseGroup<LetterCause>[] = [];

@@ -1,0 +1,40 @@
+/** What an incident has done, worst first. */
+export const HARMS = [
+  "unknown-outcome",
+  "failed-compensation",
+  "stopped",
+  "dead-letter",
+  "compensated",
+  "retrying",
+  "unused-event",
+] as const;
+
+export type Harm = (typeof HARMS)[number];
+
+/** What a notification says about an incident. Names and `cause` are users' text, which a channel must escape. */
+export interface IncidentFacts {
+  /** The id of its row in the console. */
+  readonly id: string;
+  readonly harm: Harm;
+  /** `critical` if an effect is in doubt or was not undone, and `error` if work has stopped. */
+  readonly severity: "critical" | "error" | "warning";
+  /** The saga or other machine, or the relay, feed or source. */
+  readonly saga: string;
+  /** The sagas that run it as a child. */
+  readonly parents: readonly string[];
+  /** The step, service or event type. Empty if there are several. */
+  readonly step: string;
+  readonly isCompensation: boolean;
+  /** The masked error. */
+  readonly cause: string;
+  /** The number of sagas or messages that have come to this `harm`. */
+  readonly count: number;
+  /** All that it affects: `2 unknown outcomes, 40 retrying`. */
+  readonly impact: string;
+  /** What to do, in a sentence or two. */
+  readonly action: string;
+  /** The console's path that opens the row: `/?incident=…`. */
+  readonly path: string;
+  /** The number of further incidents that this alert stands for during an outage. */
+  readonly otherCount: number;
+}
