@@ -167,18 +167,23 @@ describe("createLiveConnection", () => {
     expect(onAudit).toHaveBeenCalledTimes(1);
   });
 
-  it("closes its stream when the tab has been hidden for a while", () => {
+  it.each([
+    ["hidden", "connecting"],
+    ["crowded", "stale"],
+  ] as const)("has no stream and is not live while the tab is %s", (access, state) => {
     const { streams, connection } = fakeClient();
     connection.watch({ filter: { audit: true }, onChange: vi.fn() });
     settle();
-    connection.setVisible(false);
-    vi.advanceTimersByTime(5_000);
-    expect(last(streams).open).toBe(true);
-    vi.advanceTimersByTime(6_000);
+    last(streams).say("e.1", {});
+    connection.setAccess(access);
     expect(last(streams).open).toBe(false);
-    connection.setVisible(true);
+    connection.watch({ filter: { workers: true }, onChange: vi.fn() });
     settle();
-    expect(streams.filter(({ open }) => open)).toHaveLength(1);
+    expect(streams).toHaveLength(1);
+    expect(connection.state()).toBe(state);
+    connection.setAccess("allowed");
+    settle();
+    expect(last(streams)).toMatchObject({ open: true, lastEventId: "e.1" });
   });
 
   it("reports the state 'stale' while disconnected, and 'live' after reconnecting", () => {

@@ -9,10 +9,10 @@ import {
   unionOfFilters,
   type Watcher,
 } from "./live-store.ts";
+import type { StreamAccess } from "./share-streams.ts";
 
 const REFILTER_MS = 50; // debounce, so that components that mount together open one stream
 const REOPEN_MS = 3_000; // delay before reopening a refused stream; the database may be back by then
-const HIDDEN_MS = 10_000; // a tab hidden this long closes its stream: browsers allow six connections per host
 
 const NO_PENDING_CHANGES: readonly string[] = [];
 
@@ -25,7 +25,8 @@ export interface LiveConnection {
   resume(): void;
   /** Labels for the changes buffered since the pause. The same array is returned until the labels change. */
   waiting(): readonly string[];
-  setVisible(visible: boolean): void;
+  /** Close the stream unless access is `allowed`. */
+  setAccess(access: StreamAccess): void;
   state(): LiveState;
   onState(listener: () => void): () => void;
   close(): void;
@@ -46,8 +47,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
   let synced: readonly string[] = []; // the instances watched by the stream that delivered `lastId`
   let subscription: { filter: string; unsubscribe: () => void } | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
-  let isHidden = false;
+  let access: StreamAccess = "allowed";
 
   function notifyStateListeners(): void {
     for (const listener of stateListeners) listener();
@@ -81,7 +81,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     timer = setTimeout(() => {
       const filter = unionOfFilters([...watchers].map((watcher) => watcher.filter));
       const key = JSON.stringify(filter);
-      if (isHidden || watchers.size === 0 || subscription?.filter === key) return;
+      if (access !== "allowed" || watchers.size === 0 || subscription?.filter === key) return;
       close();
       subscription = { filter: key, unsubscribe: open(filter) };
     }, REFILTER_MS);
@@ -135,11 +135,6 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     subscription = undefined;
   }
 
-  function closeWhileHidden(): void {
-    isHidden = true;
-    close();
-  }
-
   return {
     watch(watcher) {
       watchers.add(watcher);
@@ -162,13 +157,11 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
       if (missed) dispatch({ ...missed, again: true });
     },
     waiting: () => waiting,
-    setVisible(visible) {
-      clearTimeout(hiddenTimer);
-      if (!visible) {
-        hiddenTimer = setTimeout(closeWhileHidden, HIDDEN_MS);
-        return;
-      }
-      isHidden = false;
+    setAccess(next) {
+      if (access === next) return;
+      access = next;
+      close();
+      setState(next === "crowded" ? "stale" : "connecting");
       refilter();
     },
     state: () => (paused ? "paused" : state),
@@ -178,7 +171,6 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     },
     close() {
       clearTimeout(timer);
-      clearTimeout(hiddenTimer);
       close();
     },
   };

@@ -14,6 +14,7 @@ import type { LiveFilter } from "@/server/live/live-filter.ts";
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { createLiveConnection, type LiveConnection } from "./live-connection.ts";
 import type { LiveState } from "./live-store.ts";
+import { watchStreamAccess } from "./share-streams.ts";
 
 const NO_PENDING_CHANGES: readonly string[] = [];
 const LiveContext = createContext<LiveConnection | undefined>(undefined);
@@ -26,10 +27,9 @@ interface LiveProviderProps {
 export function LiveProvider({ client, children }: LiveProviderProps) {
   const [connection] = useState(() => createLiveConnection(client));
   useEffect(() => {
-    const onVisibility = () => connection.setVisible(document.visibilityState === "visible");
-    document.addEventListener("visibilitychange", onVisibility);
+    const stopWatching = watchStreamAccess(connection.setAccess);
     return () => {
-      document.removeEventListener("visibilitychange", onVisibility);
+      stopWatching();
       connection.close();
     };
   }, [connection]);

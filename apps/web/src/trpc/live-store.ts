@@ -1,6 +1,6 @@
 import type { LiveFilter, LiveNotification } from "@/server/live/live-filter.ts";
 
-/** `stale` means that the stream is broken, and pages fall back to polling. */
+/** `stale` means that the stream is broken or was given to another tab, and pages fall back to polling. */
 export type LiveState = "connecting" | "live" | "paused" | "stale";
 
 export interface Watcher {
