@@ -212,6 +212,8 @@ export { recordExport } from "./stores/postgres/audit/record-export.ts";
 export {
   type AuditFilter,
   type AuditView,
+  countAudit,
+  findAuditRows,
   searchAudit,
 } from "./stores/postgres/audit/search-audit.ts";
 export { clientOn, displayClientOn } from "./stores/postgres/client/postgres-client.ts";

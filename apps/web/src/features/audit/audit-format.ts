@@ -62,8 +62,22 @@ const ACTIONS: Readonly<Record<string, string>> = {
 };
 
 /** Falls back to the raw name for an action that this version does not know. */
-export function auditActionLabel(action: string): string {
+export function auditActionLabel(action: string, name?: string): string {
+  if (name) return name.charAt(0).toLowerCase() + name.slice(1);
   return ACTIONS[action] ?? actionWords(action).label.toLowerCase();
+}
+
+/** The stored actions that several buttons share. */
+const SHARED_ACTIONS: Readonly<Record<string, string>> = {
+  replay: "replay, retry a call or undo",
+  resolve: "resolve or record an answer",
+  resume: "resume or retry a step",
+  retry: "retry now or ask now",
+  skip: "skip or continue",
+};
+
+export function auditFilterLabel(action: string): string {
+  return SHARED_ACTIONS[action] ?? auditActionLabel(action);
 }
 
 const LETTER_TARGET = /^dead letter (.+)$/;

@@ -22,7 +22,7 @@ const FILTER_OPTIONS = {
   ...CLIENT_OPTIONS,
   actor: text("filter by actor"),
   action: text("filter by action, such as replay, resolve, purge, replay-job"),
-  text: text("search target, reason and outcome for this text"),
+  text: text("search subject, target, reason and outcome for this text"),
   from: parsed("at this time or later, such as 2026-11-30T06:00:00Z", parseInstantOption),
   before: parsed("before this time", parseInstantOption),
 };

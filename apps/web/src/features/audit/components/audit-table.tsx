@@ -92,7 +92,9 @@ function AuditCells(props: {
       <Td className="max-w-32 truncate font-strong drawer:max-w-56" title={row.actor}>
         {row.actor}
       </Td>
-      <Td className="max-drawer:whitespace-normal!">{auditActionLabel(row.action)}</Td>
+      <Td className="max-w-80 truncate max-drawer:whitespace-normal!" title={row.actionName}>
+        {auditActionLabel(row.action, row.actionName)}
+      </Td>
       <Td>
         <Target row={row} />
         {row.reason && (

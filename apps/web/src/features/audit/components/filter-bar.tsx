@@ -6,7 +6,7 @@ import { FilterInput } from "@/ui/filter-input.tsx";
 import { FilterSelect } from "@/ui/filter-select.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import type { AuditFilter } from "../audit-filter.ts";
-import { auditActionLabel } from "../audit-format.ts";
+import { auditFilterLabel } from "../audit-format.ts";
 
 /**
  * Time range presets. Choosing one stores an exact start time, so that a link or an export covers the same entries
@@ -29,8 +29,8 @@ export function FilterBar(props: {
   return (
     <div className="flex flex-none flex-wrap items-center gap-2 border-b border-line px-3.5 py-2">
       <FilterInput
-        label="Target, reason or outcome contains"
-        placeholder="Target, reason, outcome…"
+        label="Subject, target, reason or outcome contains"
+        placeholder="Subject, target, reason…"
         className="w-64"
         value={filter.q ?? ""}
         onChange={(q) => url.set({ q, after: undefined })}
@@ -49,7 +49,7 @@ export function FilterBar(props: {
         any="Any action"
         value={filter.action}
         options={facets?.actions}
-        labelOf={auditActionLabel}
+        labelOf={auditFilterLabel}
         onChange={(action) => url.set({ action, after: undefined }, "push")}
       >
         {facets?.moreActions && moreOption(facets.actions, "actions")}

@@ -48,6 +48,7 @@ describe("audit.list", () => {
     [{ action: "resolve" }, ["5"]],
     [{ q: "L-3" }, ["3"]],
     [{ q: 'of "2"' }, ["2"]],
+    [{ q: "ORDER-4" }, ["4"]],
     [{ q: "never" }, []],
     [{ q: "l_3" }, []],
     [{ q: "%" }, []],
@@ -135,4 +136,14 @@ describe("a secret in an audit entry's free text", () => {
     const { lines } = await audit().export({ filter: { q: "masked" }, format: "json" });
     expect(lines.join()).not.toContain(secret);
   });
+});
+
+it("finds by its subject the entries of a dead letter that do not name the subject", async () => {
+  const entry = { actor: "mara@shop.example", target: "dead letter l-4", outcome: "done" };
+  await fromPgPool(database.pool).transaction("seed audit", (sql) =>
+    appendAudit(sql, [{ ...entry, action: "archive", detail: { note: "a\u0000b" } }]),
+  );
+  const filter = { q: "order-4" };
+  for (const rows of [(await audit().list({ filter })).rows, await audit().rows({ filter })])
+    expect(rows.map(({ action }) => action)).toEqual(["archive", "replay"]);
 });

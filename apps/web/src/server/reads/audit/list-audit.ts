@@ -1,13 +1,18 @@
 import { createRedactor } from "@sagascope/core";
+import { countAudit, findAuditRows } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Shown, shown, shownText } from "../redacted.ts";
-import { type AuditFilter, whereOf } from "./audit-filter.ts";
+import type { AuditFilter } from "./audit-filter.ts";
+import { nameActions } from "./name-actions.ts";
 
 export interface AuditRow {
   readonly seq: string;
   readonly at: Date;
   readonly actor: string;
   readonly action: string;
+  /** The action in the words of its button, such as `Undo charge`. */
+  readonly actionName?: string;
   readonly target: string;
   /** The target's email address, if the target is a user who still exists. */
   readonly targetEmail?: string;
@@ -40,28 +45,27 @@ export async function listAudit(
   filter: AuditFilter,
   page: { readonly cursor: string | undefined; readonly limit: number },
 ): Promise<AuditPage> {
-  const where = whereOf(filter);
-  const before = page.cursor === undefined ? {} : { seq: { lt: BigInt(page.cursor) } };
+  const [sql, search] = [fromPrisma(prisma), { ...filter, text: filter.q }];
   const [rows, count] = await Promise.all([
-    prisma.auditEntry.findMany({
-      where: { AND: [where, before] },
-      orderBy: { seq: "desc" },
-      take: page.limit + 1,
-    }),
-    prisma.auditEntry.count({ where, take: COUNT_MAX }),
+    findAuditRows(sql, search, { beforeSeq: page.cursor, limit: page.limit + 1 }),
+    countAudit(sql, search, COUNT_MAX),
   ]);
-  const kept = rows.slice(0, page.limit);
-  const emails = await emailsByTarget(prisma, kept);
+  const kept = rows.slice(0, page.limit).map((row) => ({ ...row, detail: JSON.parse(row.detail) }));
+  const [emails, names] = await Promise.all([
+    emailsByTarget(prisma, kept),
+    nameActions(prisma, kept),
+  ]);
   return {
-    rows: kept.map(({ seq, detail, prevHash: _previous, ...row }) => ({
+    rows: kept.map(({ detail, prevHash: _previous, ...row }) => ({
       ...row,
-      seq: String(seq),
+      at: new Date(row.at),
+      actionName: names.get(row.seq),
       target: shownText(row.target, builtIn),
       targetEmail: emails.get(row.target),
-      reason: row.reason === null ? null : shownText(row.reason, builtIn),
+      reason: row.reason == null ? null : shownText(row.reason, builtIn),
       detail: shown(detail, builtIn),
     })),
-    nextCursor: rows.length > page.limit ? kept.at(-1)?.seq.toString() : undefined,
+    nextCursor: rows.length > page.limit ? kept.at(-1)?.seq : undefined,
     count,
     countMax: COUNT_MAX,
   };

@@ -233,6 +233,10 @@ describe("incidents", () => {
       { action, reason: "it is unlocked", result: "applied" },
       { action, reason: "a first try", result: "did not succeed (the account is locked)" },
     ]);
+    const { rows } = await api().audit.list({ filter: { q: "locked", action: "resume" } });
+    expect(rows.filter(({ reason }) => reason === "a first try")).toContainEqual(
+      expect.objectContaining({ actionName: "Retry the compensation of payDuties" }),
+    );
     const { entries } = await api().subjects.timeline({ subject: "locked" });
     expect(entries.filter(({ kind }) => kind === "action").map(({ detail }) => detail)).toEqual([
       "“a first try”",

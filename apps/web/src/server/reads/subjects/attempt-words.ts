@@ -42,6 +42,8 @@ export interface StoredAttempt extends Pick<Attempt, "id" | "at" | "actor"> {
     readonly call?: string;
     readonly event?: string;
     readonly answer?: Answer;
+    readonly edit?: unknown;
+    readonly output?: unknown;
     readonly afterChild?: unknown;
   };
   readonly report:
@@ -111,16 +113,23 @@ function failureOf(row: StoredAttempt, { until }: Context): string | undefined {
   return again && `did not succeed (${again.error ?? outcomeWords("dead_lettered").text})`;
 }
 
-function actionOf(
-  { kind, parameters, report }: StoredAttempt,
+/** A command in the words of the button that gives it. */
+export function actionOf(
+  { kind, parameters, report }: Pick<StoredAttempt, "kind" | "parameters" | "report">,
   letter: DescribedLetter | undefined,
 ): string {
-  const { call, answer, event } = parameters;
+  const { call, answer, event, edit, output } = parameters;
   const called = report?.effects?.[0]?.src ?? call;
   const on = (action: string, step = letter?.name ?? "the step"): string =>
     sentence(stepPhrases(action, callWords(step), answer)[0]);
   if (kind === "send") return `Send ${event}`;
-  if (kind === "skip") return on(kind, call ?? "the call");
+  if (edit !== undefined) return actionWords("edit").label;
+  if (kind === "skip") {
+    const isPassOver =
+      answer && call && stepOfCompensation(serviceOfGroup(call) ?? call) === undefined;
+    const skip = on(isPassOver ? "pass-over" : kind, call ?? "the call");
+    return output == null ? skip : `${skip} and continue with its result`;
+  }
   if (kind === "resume" && called) return on("retry-step", called);
   if (kind === "resolve" || kind === "lookup") return on(answer ? "answer" : kind);
   const replay = replayActionOf(letter ?? {});
