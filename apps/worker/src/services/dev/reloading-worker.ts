@@ -1,4 +1,5 @@
 import path from "node:path";
+import { stdout } from "node:process";
 import {
   type ProcessOptions,
   type RunningProcess,
@@ -6,6 +7,7 @@ import {
 } from "../processes/start-process.ts";
 import { CannotStartError } from "../up/errors.ts";
 import type { StackSettings } from "../up/stack-settings.ts";
+import { readableLog } from "./readable-log.ts";
 import { watchProject } from "./watch-project.ts";
 
 /**
@@ -112,7 +114,7 @@ function startWorker(
       logFile: undefined,
       onLine: (line) => {
         const [, phase] = LIFECYCLE_LOG.exec(line) ?? [];
-        if (phase === undefined) print(line);
+        if (phase === undefined) print(stdout.isTTY ? readableLog(line) : line);
         if (phase !== "started" || cancel.aborted) return;
         cancel.removeEventListener("abort", kill);
         resolve(child);
