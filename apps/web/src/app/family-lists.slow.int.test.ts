@@ -222,6 +222,14 @@ it("counts a failed compensation and an unknown outcome at their steps", async (
   ]);
 });
 
+it("lists only the sagas that one step's compensation has ended", async () => {
+  const [stop] = (await api().machines.get({ machineId: "order" }))?.stops ?? [];
+  const list = async (endedBy = "") =>
+    (await api().instances.list({ filter: { machine: "order", state: stop?.path, endedBy } })).rows;
+  expect(await list(stop?.events?.join("\n") ?? "none")).toHaveLength(1);
+  expect(await list("error.platform.another")).toEqual([]);
+});
+
 it("does not redate a failure when its compensation is skipped", async () => {
   await groupedFailures();
   expect((await api().shell.counts()).failures).toMatchObject({ count: 3, hasRisen: false });

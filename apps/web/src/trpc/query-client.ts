@@ -1,5 +1,6 @@
 import { MutationCache, QueryCache, QueryClient } from "@tanstack/react-query";
 import { TRPCClientError } from "@trpc/client";
+import { saveUnsentReason } from "@/lib/unsent-reason.ts";
 
 const STALE_MS = 30_000; // live notifications refetch changed data, so cached data can stay fresh this long
 const RETRIES_MAX = 2;
@@ -52,6 +53,7 @@ function isRetryable(error: unknown): boolean {
 /** Redirect to sign-in if the session expired while the page was open. */
 function redirectIfSignedOut(error: unknown): void {
   if (httpStatusOf(error) !== 401) return;
+  saveUnsentReason();
   const { pathname, search } = window.location;
   window.location.assign(`/sign-in?next=${encodeURIComponent(pathname + search)}`);
 }

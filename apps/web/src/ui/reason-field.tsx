@@ -1,5 +1,6 @@
-import type { ComponentProps } from "react";
+import { type ComponentProps, useEffect } from "react";
 import { REASON_MAX } from "../lib/reason-length.ts";
+import { takeUnsentReason, trackReason } from "../lib/unsent-reason.ts";
 import { TextArea } from "./field.tsx";
 
 export function ReasonField({
@@ -9,6 +10,12 @@ export function ReasonField({
   readonly value: string;
   readonly onChange: (reason: string) => void;
 }) {
+  useEffect(() => trackReason(rest.value), [rest.value]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a field that has just appeared restores a reason
+  useEffect(() => {
+    const unsent = takeUnsentReason();
+    if (unsent) onChange(unsent);
+  }, []);
   return (
     <TextArea
       label="Reason"

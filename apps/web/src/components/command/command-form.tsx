@@ -2,6 +2,7 @@ import { actionWords, type OperatorAction } from "@sagascope/core/internal/words
 import { type FormEvent, type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { Time } from "@/ui/time.tsx";
 import { CommandResult } from "./command-result.tsx";
@@ -68,7 +69,7 @@ export function CommandForm(props: CommandFormProps) {
     <>
       {real.order ? "Result" : `Dry run${predictedLabel ? ` of “${predictedLabel}”` : ""}`}{" "}
       <span className="font-normal text-ink-3">
-        {report?.machineVersion && `on ${report.machineId} v${report.machineVersion} `}
+        {report?.machineVersion && `on ${report.machineId}${versionSuffix(report.machineVersion)} `}
         {report?.dryRun && run?.answer && <Time at={run.answer.requestedAt} />}
       </span>
     </>

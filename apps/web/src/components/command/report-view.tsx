@@ -214,7 +214,9 @@ function Section(props: { readonly title: string; readonly children: ReactNode }
 
 function Checks(props: { readonly report: Report; readonly waiting: number }) {
   const { report, waiting } = props;
-  const lines = checksOf(report);
+  // Under a failure, passed checks would read as a success.
+  const hasFailed = report.outcome === "dead_lettered" || report.outcome === "failed";
+  const lines = checksOf(report).filter(({ kind }) => !hasFailed || kind !== "fine");
   if (lines.length === 0 && waiting === 0) return null;
   return (
     <ul

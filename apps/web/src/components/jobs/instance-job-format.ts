@@ -40,6 +40,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   failedIn: "failed in job",
   preview: "deploy preview",
   failure: "group of step failures",
+  endedBy: "ended by",
   retrying: "group of retries",
   succeededIn: "would succeed in dry run",
   failedStep: "failed at",

@@ -85,6 +85,7 @@ export const FILTER_PARAMS = [
   "from",
   "before",
   "ended",
+  "endedBy",
   "attention",
   "preview",
   "failure",
@@ -107,6 +108,7 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     age: choiceOf(AGES, url.get("age")),
     ...exactRangeOf(url),
     ended: choiceOf(ENDED, url.get("ended")),
+    endedBy: url.get("endedBy"),
     attention: choiceOf(ATTENTIONS, url.get("attention")),
     preview: url.get("preview"),
     failure: url.get("failure"),
@@ -131,6 +133,7 @@ export function describeInstanceListFilter(filter: InstanceFilter): string {
     if (name === "q") return [`subject “${value}”`];
     if (name === "field") return [];
     if (name === "failure") return ["one group of step failures"];
+    if (name === "endedBy") return ["one failed compensation"];
     if (name === "retrying") return ["one group of retries"];
     if (name === "preview") return ["the saved deploy preview"];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];

@@ -164,10 +164,10 @@ function Figures(props: {
     url.set({ finding });
     if (finding !== undefined) caption.current?.parentElement?.scrollIntoView({ block: "nearest" });
   };
-  const open = (state: string) => {
+  const open = (state: string, endedBy?: string) => {
     const row = rows.find(({ path }) => path === state);
     const status = row && showsEnded(row) ? undefined : "active";
-    router.push(paths.instances({ machine: machineId, version, state, status }));
+    router.push(paths.instances({ machine: machineId, version, state, status, endedBy }));
   };
   const saga = sagaModelOf(chart.chart);
   // A failure path is a path through the statechart.
@@ -175,7 +175,8 @@ function Figures(props: {
   const sagaRows = withStops(rows, machine.stops);
   const openStep = (name: string) => {
     const step = saga && findStep(saga, name);
-    if (step) open(fullestState(step, sagaRows));
+    const fullest = step && fullestState(step, sagaRows);
+    if (fullest) open(fullest.state, fullest.endedBy);
   };
   const hidden = rows.filter(({ isDrawn, active }) => !isDrawn && active > 0);
   const counted =

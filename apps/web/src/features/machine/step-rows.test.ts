@@ -17,7 +17,16 @@ it("counts failed compensations at their step, instead of at the saga's ending",
   const path = "compensationFailed";
   const rows = withStops(
     [row("steps.charge"), row("steps.ship"), row(path, 3, 2)],
-    [{ step: "charge", kind: "failedCompensation", path, ended: 3, letters: 2 }],
+    [
+      {
+        step: "charge",
+        kind: "failedCompensation",
+        path,
+        events: ["failed"],
+        ended: 3,
+        letters: 2,
+      },
+    ],
   );
   expect(stepRowsOf(saga, rows).map(({ label, letters }) => [label, letters])).toEqual([
     ["charge", 0],
@@ -28,5 +37,8 @@ it("counts failed compensations at their step, instead of at the saga's ending",
     label: "3 not undone",
     counter: { label: "2" },
   });
-  expect(saga.steps.map((step) => fullestState(step, rows))).toEqual([path, "steps.ship"]);
+  expect(saga.steps.map((step) => fullestState(step, rows))).toEqual([
+    { state: path, endedBy: "failed" },
+    { state: "steps.ship" },
+  ]);
 });

@@ -4,6 +4,8 @@ import { kindStyle } from "@/components/saga/step-styles.ts";
 import { formatCount, formatKnownCount } from "@/lib/format-number.ts";
 import type { Machine, StateRow } from "./state-rows.ts";
 
+type RowFilter = { readonly state: string; readonly endedBy?: string | undefined };
+
 const STOP_LABELS = {
   failedCompensation: "undo failed",
   unknownOutcome: "outcome unknown",
@@ -57,13 +59,18 @@ export function stepRowsOf({ steps }: SagaModel, rows: readonly StateRow[]): rea
   ];
 }
 
+/** The instance filter for a row. All failed compensations end in one state, so their events tell the steps apart. */
+export function filterOfRow({ path, stop }: StateRow): RowFilter {
+  return { state: path, endedBy: stop?.events?.join("\n") };
+}
+
 /** The state of a step that holds the most sagas in flight, or else the most that need an operator. */
-export function fullestState(step: ModelStep, rows: readonly StateRow[]): string {
+export function fullestState(step: ModelStep, rows: readonly StateRow[]): RowFilter {
   const [row] = rowsOfStep(step, rows).toSorted(
     (one, other) =>
       other.active - one.active || other.ended + other.letters - one.ended - one.letters,
   );
-  return row?.path ?? step.state;
+  return row ? filterOfRow(row) : { state: step.state };
 }
 
 /** Marks each step with the sagas that are at it, and their open dead letters. */

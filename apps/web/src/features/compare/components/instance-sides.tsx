@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import type { ComparedInstance, InstanceSide } from "../compare-slots.ts";
@@ -50,7 +51,8 @@ function Side(
         title={<span className="mono">{subject}</span>}
         sub={
           <>
-            {machineId} v{own.drawn.version}
+            {machineId}
+            {versionSuffix(own.drawn.version)}
             {own.revision !== undefined && <>, revision {own.revision}</>}
             {isOlder && <>; on v{version} since</>}
           </>

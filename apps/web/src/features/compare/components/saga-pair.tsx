@@ -6,6 +6,7 @@ import { useSagaRun } from "@/components/saga/use-saga-run.ts";
 import { cx } from "@/lib/cx.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
@@ -90,7 +91,10 @@ function SideDiagram(props: Side & { readonly divergence: string | undefined }) 
   const router = useRouter();
   return (
     <Card label={subject} className="flex min-h-60 min-w-0 flex-col overflow-hidden">
-      <CardHeader title={<span className="mono">{subject}</span>} sub={`${machineId} v${version}`}>
+      <CardHeader
+        title={<span className="mono">{subject}</span>}
+        sub={`${machineId}${versionSuffix(version)}`}
+      >
         <ButtonLink kind="ghost" size="sm" after="arrow" href={paths.instance(machineId, subject)}>
           Open
         </ButtonLink>

@@ -1,3 +1,4 @@
+import { versionSuffix } from "@/lib/version-words.ts";
 import { type EnvelopeFacts, laneOf } from "./envelope-facts.ts";
 
 /** A summary of one service's envelopes. */
@@ -156,8 +157,7 @@ function lanesOf(inOrder: readonly EnvelopeFacts[]): ReadonlyMap<string, LaneFac
     const lane = lanes.get(name) ?? { count: 0, machines: new Set(), topics: new Set() };
     lanes.set(name, lane);
     lane.count += 1;
-    if (machineId)
-      lane.machines.add(machineVersion ? `${machineId} v${machineVersion}` : machineId);
+    if (machineId) lane.machines.add(machineId + versionSuffix(machineVersion));
     if (service !== undefined && topic) lane.topics.add(topic);
   }
   return new Map(

@@ -1,5 +1,6 @@
 import { formatBytes, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -116,9 +117,7 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
           ],
           [
             "machine",
-            machineId
-              ? `${machineId}${machineVersion ? ` v${machineVersion}` : ""}`
-              : describeExternalSource(service),
+            machineId ? machineId + versionSuffix(machineVersion) : describeExternalSource(service),
           ],
         ]}
       />

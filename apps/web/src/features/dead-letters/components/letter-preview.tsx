@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { errorText } from "@/lib/error-text.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -90,10 +91,7 @@ function factsOf(letter: Letter, labels: Labels): (readonly [string, ReactNode])
   const { machineVersion, attempts, correlationId, machineId, subject, instance } = letter;
   const machine = letterMachineLabel(letter);
   return [
-    [
-      letter.source === "external" ? "source" : "machine",
-      machineVersion ? `${machine} v${machineVersion}` : machine,
-    ],
+    [letter.source === "external" ? "source" : "machine", machine + versionSuffix(machineVersion)],
     ["reason", deadLetterReasonLabel(letter.reason)],
     ["attempts", String(attempts)],
     ...(letter.states.length > 0

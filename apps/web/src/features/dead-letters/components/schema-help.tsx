@@ -1,5 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
@@ -40,7 +41,8 @@ function SchemaHelp({ schema }: { readonly schema: Schema }) {
         <h3 className="text-13 font-semibold">Schema</h3>
         <span className="min-w-0 truncate text-12 text-ink-3">{ORIGINS[data.origin]}</span>
         <ButtonLink size="sm" kind="ghost" className="ml-auto" href={paths.asyncapiOf(machineId)}>
-          {machineId} v{version}
+          {machineId}
+          {versionSuffix(version)}
         </ButtonLink>
       </header>
       {data.fields.length > 0 && (

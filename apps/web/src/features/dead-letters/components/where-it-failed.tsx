@@ -4,6 +4,7 @@ import { type ReactNode, useMemo, useState } from "react";
 import { type SagaViewName, ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
@@ -44,7 +45,7 @@ export function WhereItFailed({ letter, renderChart }: WhereProps) {
     >
       <CardHeader
         title={title}
-        sub={machineId ? `${machineId} v${machineVersion ?? "?"}` : undefined}
+        sub={machineId ? machineId + versionSuffix(machineVersion) : undefined}
       >
         {saga && <ViewSwitch value={view} onChange={setView} />}
         {machineId && instance && (

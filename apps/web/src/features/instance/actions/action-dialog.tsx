@@ -5,6 +5,7 @@ import { ACTION_KINDS, type ActionKind } from "@/components/command/actions.ts";
 import { CommandForm } from "@/components/command/command-form.tsx";
 import { isForcible } from "@/components/command/report-format.ts";
 import { useOperatorCommand } from "@/components/command/use-operator-command.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
@@ -60,7 +61,7 @@ export function ActionDialog(props: ActionDialogProps) {
       onClose={onClose}
       label="Act on this instance"
       className="m-auto h-[740px] w-[1080px] max-h-[calc(100dvh-32px)]!"
-      sub={`${subject}, ${machineId} v${moment.instance.version}`}
+      sub={`${subject}, ${machineId}${versionSuffix(moment.instance.version)}`}
     >
       <div className="flex-none overflow-x-auto border-b border-line px-5 py-2.5">
         <Segmented

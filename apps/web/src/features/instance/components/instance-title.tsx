@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useCopy } from "@/lib/use-copy.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
@@ -47,7 +48,8 @@ export function InstanceTitle(props: {
       }
     >
       <Chip mono>
-        {machineId} v{version}
+        {machineId}
+        {versionSuffix(version)}
       </Chip>
       <StatusBadge status={displayStatus} retries={instance.retries} remains={instance.remains} />
       <StatusCaveat instance={instance} />

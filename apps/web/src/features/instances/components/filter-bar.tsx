@@ -166,14 +166,14 @@ export function FilterBar(props: {
         )}
       </div>
       <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
-      {(filter.failure || filter.retrying) && (
+      {(filter.failure || filter.retrying || filter.endedBy) && (
         <Button
           size="sm"
           after="x"
           title="Remove this filter"
-          onClick={() => change({ failure: undefined, retrying: undefined })}
+          onClick={() => change({ failure: undefined, retrying: undefined, endedBy: undefined })}
         >
-          One group of {filter.failure ? "step failures" : "retries"}
+          One group of {filter.retrying ? "retries" : "step failures"}
         </Button>
       )}
       {isNarrowed(filter) && (

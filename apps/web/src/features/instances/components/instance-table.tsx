@@ -7,6 +7,7 @@ import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
 import { useRestoreListPosition } from "@/lib/use-restore-list-position.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Link } from "@/ui/link.tsx";
@@ -119,7 +120,7 @@ function InstanceCell(props: {
     case "machine":
       return (
         <Td>
-          {row.machineId} <span className="text-ink-3">v{row.version}</span>
+          {row.machineId} <span className="text-ink-3">{versionSuffix(row.version).trim()}</span>
         </Td>
       );
     case "is":

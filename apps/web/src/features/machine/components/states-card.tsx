@@ -5,6 +5,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Machine, StateRow } from "../state-rows.ts";
+import { filterOfRow } from "../step-rows.ts";
 import { CountCells, CountHeads } from "./count-cells.tsx";
 
 /** A table of every state's instance counts and of how long instances stay in it. */
@@ -41,7 +42,7 @@ export function StatesCard(props: {
           <tbody>
             {rows.map((row) => {
               const { path, isDrawn, longestWaitMs, duration } = row;
-              const filter = { machine: machine.machineId, version, state: path };
+              const filter = { machine: machine.machineId, version, ...filterOfRow(row) };
               return (
                 <Tr key={`${path} ${row.label}`}>
                   <Td>

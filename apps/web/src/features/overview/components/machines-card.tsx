@@ -2,6 +2,7 @@ import { type ChartRange, RANGE_WORDS } from "@/lib/chart-range.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Link } from "@/ui/link.tsx";
@@ -74,7 +75,8 @@ function MachineRow({ machine, range }: { readonly machine: Machine; readonly ra
     <Tr>
       <Td>
         <Link href={paths.machine(machineId)} className="font-strong hover:underline">
-          {machineId} <span className="font-normal text-ink-3">v{version}</span>
+          {machineId}{" "}
+          <span className="font-normal text-ink-3">{versionSuffix(version).trim()}</span>
         </Link>
       </Td>
       <Td end className="font-strong">

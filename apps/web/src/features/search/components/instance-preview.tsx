@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useCharts } from "@/trpc/use-charts.ts";
@@ -61,7 +62,8 @@ function Head({ instance }: { readonly instance: Instance }) {
       <div className="min-w-0 flex-1">
         <b className="mono block truncate text-16 font-semibold">{subject}</b>
         <span className="text-12 text-ink-2">
-          {machineId} v{version}, started <Time at={startedAt} />
+          {machineId}
+          {versionSuffix(version)}, started <Time at={startedAt} />
         </span>
       </div>
       <StatusBadge status={displayStatus} retries={instance.retries} remains={instance.remains} />

@@ -1,4 +1,4 @@
-import { FAILURE_SCOPE, hasCause, STORED_AS } from "@sagascope/core/internal";
+import { FAILURE_SCOPE, hasCause, isInLife, STORED_AS } from "@sagascope/core/internal";
 import { FILTER_STATUSES } from "@sagascope/core/internal/status";
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
@@ -49,6 +49,8 @@ export const instanceFilterSchema = z.object({
    * list that it links to.
    */
   ended: overviewRangeSchema.optional(),
+  /** The events, one per line, of which one ended the instance. */
+  endedBy: z.string().max(10_000).optional(),
   attention: z.enum(["stuck", "overdue", "letters"]).optional(),
   /** Search text that matches the beginning of a subject, or the number or whole words at its end. */
   q: z.string().trim().max(1_024).optional(),
@@ -110,6 +112,7 @@ export function isConditional({
   from,
   before,
   ended,
+  endedBy,
   state,
   q,
   value,
@@ -120,13 +123,13 @@ export function isConditional({
   return (
     age !== undefined ||
     ended !== undefined ||
-    Boolean(from || before || state || q || value || preview || failure || retrying)
+    Boolean(from || before || endedBy || state || q || value || preview || failure || retrying)
   );
 }
 
 /** The filter's conditions on row `i` that `Place` does not cover, such as age, end time, state and subject. */
 export function conditionOf(
-  { age, from, before, ended, field, value, preview, failure }: InstanceFilter,
+  { age, from, before, ended, endedBy, field, value, preview, failure }: InstanceFilter,
   patterns: SubjectPatterns | undefined,
   states: readonly string[] | undefined,
 ): Prisma.Sql {
@@ -135,6 +138,7 @@ export function conditionOf(
     from && Prisma.sql`i.started_at >= ${new Date(from)}::timestamptz`,
     before && Prisma.sql`i.started_at < ${new Date(before)}::timestamptz`,
     ended && !failure && endedCondition(ended),
+    endedBy && endedByCondition(endedBy.split("\n")),
     states && Prisma.sql`i.states && ${[...states]}::text[]`,
     value && fieldCondition(field, value),
     preview && Prisma.sql`(i.machine_id, i.subject) IN (${previewKeys(preview)})`,
@@ -144,6 +148,12 @@ export function conditionOf(
     patterns && subjectCondition(patterns),
   ].filter((part) => part instanceof Prisma.Sql);
   return parts.length === 0 ? Prisma.sql`true` : Prisma.join(parts, " AND ");
+}
+
+function endedByCondition(events: string[]): Prisma.Sql {
+  return Prisma.sql`i.status <> 'active' AND EXISTS (
+    SELECT FROM sagascope.history WHERE machine_id = i.machine_id AND subject = i.subject AND revision = i.revision
+      AND ${Prisma.raw(isInLife("at", "i"))} AND event = ANY (${events}::text[]) OFFSET 0)`;
 }
 
 const INTERVALS = { "15m": "15 minutes", "1h": "1 hour", "1d": "1 day", "7d": "7 days" } as const;

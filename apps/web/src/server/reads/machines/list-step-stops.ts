@@ -11,6 +11,8 @@ export interface StepStop {
   readonly kind: "failedCompensation" | "unknownOutcome";
   /** The state in which the sagas ended. */
   readonly path: string;
+  /** For a failed compensation, the events that ended the sagas. */
+  readonly events?: readonly string[];
   readonly ended: number;
   readonly letters: number;
 }
@@ -30,16 +32,22 @@ export async function listStepStops(
   const stops = new Map<string, StepStop>();
   const add = (stop: StepStop): void => {
     const key = `${stop.step} ${stop.kind} ${stop.path}`;
-    const { ended = 0, letters = 0 } = stops.get(key) ?? {};
-    stops.set(key, { ...stop, ended: ended + stop.ended, letters: letters + stop.letters });
+    const { ended = 0, letters = 0, events = [] } = stops.get(key) ?? {};
+    stops.set(key, {
+      ...stop,
+      ...(stop.events && { events: [...new Set([...events, ...stop.events])] }),
+      ended: ended + stop.ended,
+      letters: letters + stop.letters,
+    });
   };
-  for (const { chartId, snapshot, ended, letters } of undone) {
+  for (const { chartId, event, snapshot, ended, letters } of undone) {
     const path = SAGA_STATES.compensationFailed;
     const instance = { snapshot, status: "done", states: [path] } as const;
     const step = models
       .get(chartId)
       ?.saga?.steps.find((one) => progressOf(one, instance).compensationFailure);
-    if (step) add({ step: step.name, kind: "failedCompensation", path, ended, letters });
+    if (step)
+      add({ step: step.name, kind: "failedCompensation", path, events: [event], ended, letters });
   }
   for (const { chartId, workKey, path } of unknown) {
     const [saga, ref] = [models.get(chartId)?.saga, stepRefOfLetter(workKey)];
@@ -56,11 +64,13 @@ function groupFailedCompensations(
   machineId: string,
   chartIds: readonly number[],
 ) {
-  return prisma.$queryRaw<{ chartId: number; snapshot: unknown; ended: number; letters: number }[]>`
-    SELECT g.chart_id AS "chartId", g.ended, g.letters,
+  return prisma.$queryRaw<
+    { chartId: number; event: string; snapshot: unknown; ended: number; letters: number }[]
+  >`
+    SELECT g.chart_id AS "chartId", g.event, g.ended, g.letters,
       (SELECT snapshot FROM sagascope.instance WHERE machine_id = ${machineId} AND subject = g.sample) AS snapshot
     FROM (
-      SELECT i.chart_id, min(i.subject) AS sample, count(*)::int AS ended, sum(l.count)::int AS letters
+      SELECT i.chart_id, h.event, min(i.subject) AS sample, count(*)::int AS ended, sum(l.count)::int AS letters
       FROM (
         SELECT machine_id, chart_id, subject, revision, started_at FROM sagascope.instance
         WHERE chart_id = ANY (${[...chartIds]}::int[]) AND status = 'done' AND phase = 'failed' LIMIT ${ROWS_MAX}) i

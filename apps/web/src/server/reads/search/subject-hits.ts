@@ -8,6 +8,7 @@ import {
 import { formatAge } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import type { InstanceRow } from "../instances/describe-instances.ts";
 import type { FoundSubject } from "./find-subjects.ts";
 import type { SearchHit } from "./search-hit.ts";
@@ -48,7 +49,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     kind: "instance",
     id: `${row.machineId}/${row.subject}`,
     title: row.subject,
-    subtitle: `${row.machineId} v${row.version}, ${positionOf(row)}`,
+    subtitle: `${row.machineId}${versionSuffix(row.version)}, ${positionOf(row)}`,
     href: paths.instance(row.machineId, row.subject),
     exact,
     at: row.startedAt,
