@@ -127,6 +127,7 @@ export {
   previewLetters,
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
+export { letterIdsOf, mainSubjectsOf, type Story } from "./operations/story/story.ts";
 export { isLimitQueue } from "./ports/call-limits.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
@@ -460,6 +461,8 @@ export {
   identifyDatabase,
 } from "./stores/postgres/shares/find-share.ts";
 export { listTopicPartitions } from "./stores/postgres/shares/topic-partitions.ts";
+export { readStory } from "./stores/postgres/story/read-story.ts";
+export type { StoryReport } from "./stores/postgres/story/report-story.ts";
 export {
   diagnoseSubject,
   type SubjectReport,

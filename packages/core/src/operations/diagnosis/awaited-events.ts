@@ -1,7 +1,9 @@
 import type { Chart } from "../../charts/chart.ts";
 import { type ChartGraph, chartGraph, transitionEventType } from "../../charts/graph.ts";
+import { matchesEvent } from "../../charts/matches-event.ts";
 import { PUBLISH_TAG } from "../../charts/publish-declaration.ts";
 import { reachabilityOf } from "../../charts/reachability.ts";
+import type { InstanceFacts, RouteFacts } from "./subject-facts.ts";
 
 const graphs = new WeakMap<Chart, ChartGraph>();
 
@@ -51,6 +53,18 @@ export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: 
     .possibleNext.filter(({ kind }) => kind === "event")
     .filter(({ id, to }) => wanted === undefined || leadsTo(chart, states, { id, to }, wanted));
   return [...new Set(events.map(({ event }) => event))];
+}
+
+/** The routes that deliver the events which move an instance out of its states. */
+export function awaitedRoutes(
+  routes: readonly RouteFacts[],
+  { machineId, chart, states }: Pick<InstanceFacts, "machineId" | "chart" | "states">,
+): RouteFacts[] {
+  const events = awaitedEvents(chart, states);
+  return routes.filter(
+    (route) =>
+      route.machineId === machineId && events.some((event) => matchesEvent(route.event, event)),
+  );
 }
 
 function leadsTo(

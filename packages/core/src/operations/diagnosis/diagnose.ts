@@ -69,11 +69,45 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
     ...own.flatMap(({ below }) => below),
     ...(own.length > 0 ? [] : queued(facts, subject)),
   ];
+  all.push(...causesElsewhere(inquiry, all));
   return {
     diagnosis: all.length === 0 ? undefined : toDiagnosis(facts, all, effectsOf(facts, sources)),
     instances,
     letters,
   };
+}
+
+/**
+ * What the rest of a story adds for the subject that began it: a dead letter if nothing blocks the subject itself, and
+ * unfinished work once its own instances have ended.
+ */
+function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly FoundCause[] {
+  const { story, subject } = facts;
+  if (story?.subject !== subject || own.some(({ status }) => status === "blocked")) return [];
+  const started = facts.instances.filter(
+    (one) => one.subject !== subject && story.subjects.includes(one.subject),
+  );
+  const found = started.flatMap((one) => [...causesOf(facts, one), ...lettersBelow(facts, one)]);
+  const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
+  const unreported = facts.letters
+    .filter((letter) => story.letterIds.has(letter.id) && letter.subject !== subject)
+    .filter((letter) => !facts.children?.some(({ child }) => child.subject === letter.subject))
+    .filter(({ id }) => ![...own, ...found].some(({ problem }) => problem.letterId === id))
+    .slice(0, 1)
+    .map((letter) => aside(facts, letter));
+  const isOver = own.every(({ status }) => status === "finished");
+  return [
+    ...(failures.length > 0 ? failures : unreported),
+    ...(isOver ? found.filter(isUnfinishedWork) : []),
+  ].map((cause) => ({ ...cause, isElsewhere: true }));
+}
+
+/** An instance that only listens for a further event does not keep a story open. */
+function isUnfinishedWork({ status, links, problem }: FoundCause): boolean {
+  if (status === "finished" || links[0]?.kind === "awaits-event") return false;
+  if (problem.kind === "awaits-event")
+    return problem.producer === "external" || problem.step !== undefined;
+  return problem.kind !== "unexplained" && problem.kind !== "stuck";
 }
 
 function effectsOf(

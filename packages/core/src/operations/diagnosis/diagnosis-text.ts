@@ -58,7 +58,9 @@ function situationAt({ links, at }: Explanation, index: number): Situation {
 function nameAt(cause: Explanation, index: number): string {
   const { machineId, subject } = situationAt(cause, index);
   const known = cause.links.slice(0, index).findLastIndex(({ kind }) => kind === "child") + 1;
-  return subject === situationAt(cause, known).subject ? machineId : `${machineId} (${subject})`;
+  const isNamed =
+    subject === situationAt(cause, known).subject && !(cause.isElsewhere && index === 0);
+  return isNamed ? machineId : `${machineId} (${subject})`;
 }
 
 /** The line of descendants that starts at a link, with the subject of the last: `shipment › customs (subject)`. */
@@ -108,7 +110,7 @@ function problemSentences(cause: Worded): readonly string[] {
       ];
     case "unexplained":
       return [
-        `${name} is ${whereText(at)}, and the cause is unknown: it has no call or timer, and no event that it waits for can still arrive.`,
+        `${name} is ${whereText(at)}, and the cause is unknown: it has no call or timer, and no known producer is about to publish an event that it waits for.`,
       ];
     case "awaits-event":
       return [waitsFor(name, at, awaitedText(at, problem)), producerSentence(problem)];
@@ -158,7 +160,14 @@ function timerText(
   return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${deadline ? `, until ${deadline}` : ""}`;
 }
 
-function producerSentence({ producer, services, clientEvent }: ProblemOf<"awaits-event">): string {
+function producerSentence({
+  producer,
+  services,
+  machines,
+  clientEvent,
+}: ProblemOf<"awaits-event">): string {
+  if (machines !== undefined)
+    return `It comes from ${machines.join(" or ")}, but no recorded event shows which instance will publish it.`;
   if (producer === "unrouted") return "No route delivers it, so only an operator can send it.";
   if (producer === "missed")
     return "That event was recorded but caused no transition: it may have arrived too early, failed a guard, or been resolved without a replay.";

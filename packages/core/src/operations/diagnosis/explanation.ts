@@ -205,6 +205,8 @@ export type Problem = ProblemBase &
         /** `missed`: it was recorded, but caused no transition. `hidden`: the role may not see its producer. */
         readonly producer: "external" | "none" | "hidden" | "unrouted" | "missed";
         readonly services: readonly string[];
+        /** With `none`: the machines that publish it, but have no known instance in the story. */
+        readonly machines?: readonly string[] | undefined;
       }
     | (AwaitedReply & {
         readonly kind: "awaits-reply";
@@ -229,6 +231,8 @@ export interface Explanation {
   readonly problem: Problem;
   /** Set if the problem is a dead letter that does not block the instance. */
   readonly isAside?: true | undefined;
+  /** Set if the chain begins under another subject of the story. */
+  readonly isElsewhere?: true | undefined;
   /** Why another event that the instance waits for can no longer be published. */
   readonly deadEnd?: Explanation | undefined;
 }

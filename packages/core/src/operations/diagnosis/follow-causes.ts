@@ -1,6 +1,12 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
-import { awaitedEvents, canPublish, declaresType, initialStatesOf } from "./awaited-events.ts";
+import {
+  awaitedEvents,
+  awaitedRoutes,
+  canPublish,
+  declaresType,
+  initialStatesOf,
+} from "./awaited-events.ts";
 import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
 import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
 import { type Inquiry, locate, ownCauses } from "./own-causes.ts";
@@ -116,14 +122,23 @@ function examineRoute(
       producers: [],
     };
   const links: readonly Link[] = [...visit.links, { kind: "awaits-event", at, event }];
-  const producers = producersOf(facts, visit, route).map((one) => ({
-    ...one,
-    wanted: event,
-    links,
-  }));
+  const candidates = producersOf(facts, visit, route);
+  const untraced = candidates.filter((one) => isUntraced(facts, route, one));
+  const producers = candidates
+    .filter((one) => !untraced.includes(one))
+    .map((one) => ({
+      ...one,
+      wanted: event,
+      links,
+    }));
   const services = facts.observers
     .filter(({ topic, types }) => topic === route.topic && types.includes(event))
     .map(({ name }) => name);
+  if (untraced.length > 0 && services.length === 0) {
+    const machines = untraced.map(({ machineId }) => machineId);
+    const problem = { ...awaitsEvent(at, event, "none"), machines };
+    return { causes: [causeOf(visit, at, "waiting", problem)], producers };
+  }
   if (producers.length > 0 && services.length === 0) return { causes: [], producers };
   const unseen = facts.isPartial ? "hidden" : "none";
   const problem = awaitsEvent(at, event, services.length > 0 ? "external" : unseen, services);
@@ -165,13 +180,41 @@ function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
       const same = own.filter(({ subject }) => subject === visit.subject);
       const instances = same.length > 0 || !route.isKeyed ? same : own;
       if (instances.length === 0) {
-        const absent = { machineId, subject: visit.subject, instance: undefined };
+        // A start that is pending or has failed shows which subject the producer will have.
+        const start = route.isKeyed ? findStart(facts, machineId) : undefined;
+        const absent = { machineId, subject: start?.subject ?? visit.subject, instance: undefined };
         return declaresType(chart, route.type) ? [absent] : [];
       }
       return instances
         .filter((one) => declaresType(one.chart, route.type))
         .map((instance) => ({ machineId, subject: instance.subject, instance }));
     });
+}
+
+function findStart(
+  { letters, deliveries }: SubjectFacts,
+  machineId: string,
+): { readonly subject: string } | undefined {
+  return [...letters, ...deliveries].find((one) => one.machineId === machineId);
+}
+
+/**
+ * Whether a producer that has no instance in the story may be running under an unknown subject. It is known not to have
+ * started only while its start is unhandled, or a machine has yet to publish that.
+ */
+function isUntraced(
+  facts: SubjectFacts,
+  route: RouteFacts,
+  { machineId, instance }: Omit<Visit, "wanted" | "links">,
+): boolean {
+  const chart = facts.machines.find((one) => one.machineId === machineId)?.chart;
+  if (!route.isKeyed || instance || chart === undefined || findStart(facts, machineId))
+    return false;
+  const starts = awaitedRoutes(facts.routes, { machineId, chart, states: initialStatesOf(chart) });
+  return (
+    starts.some(({ type }) => facts.events.some((event) => event.type === type)) ||
+    !starts.some(({ type }) => facts.machines.some((one) => declaresType(one.chart, type)))
+  );
 }
 
 /** Whether events of the route's type exist for the subject although the instance consumed none of them. */

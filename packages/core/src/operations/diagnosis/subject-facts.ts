@@ -190,10 +190,13 @@ export interface MachineFacts {
 /** A consistent snapshot of everything that the diagnosis of one subject depends on. */
 export interface SubjectFacts {
   readonly subject: string;
-  /**
-   * The subject's instances, oldest first. Where routes use `keyFrom`, also includes the other instances in the
-   * subject's conversations. Includes the `children` that exist.
-   */
+  /** The story that the subject belongs to: who began it, its subjects other than child sagas, and its dead letters. */
+  readonly story?: {
+    readonly subject: string;
+    readonly subjects: readonly string[];
+    readonly letterIds: ReadonlySet<string>;
+  };
+  /** The subject's instances, those of its story and the `children` that exist, oldest first. */
   readonly instances: readonly InstanceFacts[];
   readonly letters: readonly LetterFacts[];
   readonly deliveries: readonly DeliveryFacts[];

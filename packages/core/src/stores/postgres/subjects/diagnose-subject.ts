@@ -5,9 +5,12 @@ import {
 } from "../../../kernel/display-status.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
+import type { Story } from "../../../operations/story/story.ts";
 import { withoutListeners } from "../../../sagas/saga-state.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";
 import type { Sql } from "../sql.ts";
+import { readStory } from "../story/read-story.ts";
+import { reportStory, type StoryReport } from "../story/report-story.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
 
@@ -19,6 +22,8 @@ export interface SubjectReport extends SubjectDiagnosis {
     readonly displayStatus: DisplayStatus;
     readonly remains?: Remains;
   })[];
+  /** The story that the subject belongs to. A console before 0.8 sends none. */
+  readonly story?: StoryReport;
 }
 
 /**
@@ -26,17 +31,27 @@ export interface SubjectReport extends SubjectDiagnosis {
  * masked.
  *
  * @param options.isPartial - whether `sql` can read only some machines
+ * @param options.story - the subject's story, if the caller has read it
  */
 export async function diagnoseSubject(
   sql: Sql,
   subject: string,
-  { isPartial = false }: { readonly isPartial?: boolean } = {},
+  {
+    isPartial = false,
+    story: known,
+  }: { readonly isPartial?: boolean; readonly story?: Story } = {},
 ): Promise<SubjectReport> {
-  const facts = await readSubjectFacts(sql, subject);
+  const story = known ?? (await readStory(sql, subject));
+  const facts = await readSubjectFacts(sql, subject, story);
   const requesting = new Set(facts.instances.filter(awaitedRequest).map((one) => one.subject));
   const commands =
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
   const found = diagnose({ ...facts, ...commands, isPartial });
   const instances = await withDisplayStatus(sql, found.instances);
-  return { ...found, instances, displayStatus: mostUrgentStatus(withoutListeners(instances)) };
+  return {
+    ...found,
+    instances,
+    displayStatus: mostUrgentStatus(withoutListeners(instances)),
+    story: await reportStory(sql, story, facts, instances),
+  };
 }

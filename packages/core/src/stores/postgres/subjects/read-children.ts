@@ -15,11 +15,11 @@ const LINKS = `
   WHERE e.machine_id = above.machine_id AND e.subject = above.subject AND ${childOfCall("e")} IS NOT NULL
   ORDER BY 1, 2, e.id DESC`;
 
-/** Each row is the line of links from an instance of subject $1 down to a descendant that may explain its state. */
+/** Each row is the line of links from an instance of the subjects $1 down to a descendant that may explain its state. */
 const READ_LINES = `
   WITH RECURSIVE above AS (
     SELECT machine_id, subject, NULL::text AS call, 0 AS revision, 0::bigint AS id, ARRAY[]::jsonb[] AS line
-    FROM sagascope.instance WHERE subject = $1
+    FROM sagascope.instance WHERE subject = ANY ($1::text[])
     UNION ALL
     SELECT link.machine_id, link.subject, link.status, link.revision, link.id, above.line || jsonb_build_object(
       'parent', jsonb_build_object('machineId', above.machine_id, 'subject', above.subject), 'ref', link.ref,
@@ -41,12 +41,15 @@ const READ_LINES = `
   WHERE n <= CASE kind WHEN 'blocked' THEN ${BLOCKED_MAX} ELSE ${OTHERS_MAX} END
   ORDER BY id`;
 
-/** The descendants of a subject's instances that its diagnosis needs, at any depth. */
-export async function readChildren(sql: Sql, subject: string): Promise<readonly ChildFacts[]> {
+/** The descendants of these subjects' instances that a diagnosis needs, at any depth. */
+export async function readChildren(
+  sql: Sql,
+  subjects: readonly string[],
+): Promise<readonly ChildFacts[]> {
   const rows = await sql.query<{ readonly line: readonly ChildFacts[] }>(
     "read children",
     READ_LINES,
-    [subject],
+    [subjects],
   );
   const links = rows.flatMap(({ line }) => line);
   return [...new Map(links.map((link) => [link.child.subject, link])).values()];

@@ -19,6 +19,8 @@ import type {
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
+import type { Story } from "../../../operations/story/story.ts";
+import { type StoryScope, scopeOf } from "../../../operations/story/story-scope.ts";
 import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
@@ -86,10 +88,13 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
 export async function readSubjectFacts(
   sql: Sql,
   subject: string,
+  story: Story,
 ): Promise<Omit<SubjectFacts, "isPartial">> {
-  const own = await readRow(sql, subject, []);
-  const children = (await hasChildren(sql, own)) ? await readChildren(sql, subject) : [];
-  const row = children.length === 0 ? own : await readRow(sql, subject, children);
+  const scope = scopeOf(story);
+  const own = await readRow(sql, subject, scope, []);
+  const whole = new Set([subject, ...scope.mainSubjects]);
+  const children = (await hasChildren(sql, own)) ? await readChildren(sql, [...whole]) : [];
+  const row = children.length === 0 ? own : await readRow(sql, subject, scope, children);
   const redaction = await readDisplayRedaction(sql);
   const versions = await readCharts(sql, row.versions);
   const chartOf = ({
@@ -99,7 +104,16 @@ export async function readSubjectFacts(
     const own = row.instances.find((one) => one.machineId === machineId && one.subject === subject);
     return own && versions.get(own.chartId)?.chart;
   };
-  const letters = row.letters.map(({ errors, title, workKey, occurrences, ...letter }) => ({
+  for (const { child } of children) whole.add(child.subject);
+  const letterIds = new Set([
+    ...scope.letterIds,
+    ...row.letters.flatMap((letter) => (whole.has(letter.subject) ? letter.id : [])),
+  ]);
+  // A shared instance's failed call stops every story, but an event that it could not handle concerns only one.
+  const relevant = row.letters.filter(
+    ({ id, source }) => letterIds.has(id) || source !== "envelope",
+  );
+  const letters = relevant.map(({ errors, title, workKey, occurrences, ...letter }) => ({
     ...letter,
     ...letterDetailsOf(
       { errors, title, workKey, occurrences, reason: letter.reason },
@@ -128,6 +142,7 @@ export async function readSubjectFacts(
   }
   return {
     subject,
+    story: { subject: story.subject, subjects: scope.mainSubjects, letterIds },
     instances,
     children,
     letterOwners: await readLetterOwners(sql, instances),
@@ -150,11 +165,21 @@ export async function readSubjectFacts(
   };
 }
 
-async function readRow(sql: Sql, subject: string, children: readonly ChildFacts[]): Promise<Row> {
+async function readRow(
+  sql: Sql,
+  subject: string,
+  scope: StoryScope,
+  children: readonly ChildFacts[],
+): Promise<Row> {
+  const others = [...scope.instances, ...children.map(({ child }) => child)];
   const [row] = await sql.query<Row>("read subject", READ_SUBJECT, [
     subject,
-    children.map(({ child }) => child.machineId),
-    children.map(({ child }) => child.subject),
+    others.map((one) => one.machineId),
+    others.map((one) => one.subject),
+    scope.subjects,
+    scope.mainSubjects,
+    scope.letterIds,
+    scope.startedBy ?? null,
   ]);
   if (row === undefined) throw new Error("the subject was not read"); // unreachable: a SELECT without FROM always returns a row
   return row;

@@ -11,7 +11,6 @@ import { heldBecause } from "../workers/missing-versions.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
 
 const INSTANCES_MAX = 200;
-const RELATED_MAX = 50;
 const ROWS_MAX = 100;
 const EVENTS_MAX = 500;
 
@@ -78,11 +77,13 @@ const INSTANCES = `
   FROM involved i ORDER BY i.started_at, i.machine_id`;
 
 const LETTERS = `
-  SELECT l.* FROM subjects s CROSS JOIN LATERAL (
-    SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
-           work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt"
-    FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
-    ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l`;
+  SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
+         work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt"
+  FROM sagascope.dead_letter WHERE resolved_at IS NULL AND id = ANY ($6::text[] || ARRAY(
+    SELECT l.id FROM (SELECT subject FROM subjects UNION SELECT unnest($5::text[])) s CROSS JOIN LATERAL (
+      SELECT id FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
+      ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l))
+  ORDER BY captured_at, id`;
 
 /** Reads pending deliveries, using the same expressions as `delivery_subject_idx` so that the index applies. */
 const DELIVERIES = `
@@ -121,8 +122,9 @@ const COLUMNS =
   "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
 
 /**
- * Reads everything about subject $1, and about the children with machines $2 and subjects $3, in one statement and
+ * Reads everything about subject $1, and about the instances with machines $2 and subjects $3, in one statement and
  * therefore from one snapshot. Otherwise an event that is processed between two reads would look lost.
+ * $4 to $7 are the `subjects`, `mainSubjects`, `letterIds` and `startedBy` of a `StoryScope`.
  */
 export const READ_SUBJECT = `
   WITH routes AS MATERIALIZED (
@@ -133,18 +135,13 @@ export const READ_SUBJECT = `
     SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 LIMIT ${INSTANCES_MAX}
   ), involved AS MATERIALIZED (
     SELECT * FROM own
-    UNION ALL
-    SELECT related.* FROM (
-      SELECT DISTINCT correlation_id FROM own
-      WHERE status = 'active' AND EXISTS (SELECT FROM routes WHERE "isKeyed")) c
-    CROSS JOIN LATERAL (
-      SELECT ${COLUMNS} FROM sagascope.instance WHERE correlation_id = c.correlation_id AND subject <> $1
-      LIMIT ${RELATED_MAX}) related
     UNION
-    SELECT child.* FROM unnest($2::text[], $3::text[]) AS k (machine_id, subject) CROSS JOIN LATERAL (
-      SELECT ${COLUMNS} FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) child
+    (SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $7::text LIMIT ${INSTANCES_MAX})
+    UNION
+    SELECT other.* FROM unnest($2::text[], $3::text[]) AS k (machine_id, subject) CROSS JOIN LATERAL (
+      SELECT ${COLUMNS} FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) other
   ), subjects AS MATERIALIZED (
-    SELECT $1::text AS subject UNION SELECT subject FROM involved UNION SELECT unnest($3::text[])
+    SELECT $1::text AS subject UNION SELECT subject FROM involved UNION SELECT unnest($3::text[] || $4::text[])
   )
   SELECT ${list(INSTANCES)} AS instances, ${list(LETTERS)} AS letters, ${list(DELIVERIES)} AS deliveries,
          ${list(EVENTS)} AS events, ${list("SELECT * FROM routes")} AS routes, ${list(MACHINES)} AS machines,

@@ -1,0 +1,52 @@
+import { deriveStory } from "../../../operations/story/derive-story.ts";
+import { isLongLived } from "../../../operations/story/long-lived.ts";
+import type { Story } from "../../../operations/story/story.ts";
+import type { MetInstance } from "../../../operations/story/story-source.ts";
+import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
+import type { Sql } from "../sql.ts";
+import { ADVANCE, LIST_INSTANCES, LIST_ORIGINS, SAMPLE_CONVERSATION } from "./story-statements.ts";
+
+interface InstanceRow extends Omit<MetInstance, "isLongLived"> {
+  readonly version: ChartVersion;
+  readonly startEvent: string | null;
+}
+
+/** The story that a subject belongs to, derived from the rows that `sql` can see. It contains no business data. */
+export function readStory(sql: Sql, subject: string): Promise<Story> {
+  return deriveStory(
+    {
+      listInstances: (subjects) => listInstances(sql, subjects),
+      sampleConversation: (correlationId) => readRow(sql, SAMPLE_CONVERSATION, [correlationId]),
+      async listOrigins(started) {
+        const rows = await sql.query<{ subject: string }>("read story", LIST_ORIGINS, [started]);
+        return rows.map((row) => row.subject);
+      },
+      advance: ({ subjects, causes, correlationId = null, known }) =>
+        readRow(sql, ADVANCE, [subjects, causes.map(({ seq }) => seq), correlationId, known]),
+    },
+    subject,
+  );
+}
+
+async function listInstances(sql: Sql, subjects: readonly string[]): Promise<MetInstance[]> {
+  if (subjects.length === 0) return [];
+  const rows = await sql.query<InstanceRow>("read story", LIST_INSTANCES, [subjects]);
+  const charts = await readCharts(
+    sql,
+    rows.map(({ version }) => version),
+  );
+  return rows.map(({ version, startEvent, ...row }) => {
+    const chart = charts.get(version.id)?.chart;
+    return { ...row, isLongLived: chart !== undefined && isLongLived(chart, startEvent) };
+  });
+}
+
+async function readRow<Row extends object>(
+  sql: Sql,
+  text: string,
+  values: readonly unknown[],
+): Promise<Row> {
+  const [row] = await sql.query<Row>("read story", text, values);
+  if (row === undefined) throw new Error("the story was not read"); // unreachable: a SELECT without FROM always returns a row
+  return row;
+}
