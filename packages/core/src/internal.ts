@@ -192,6 +192,7 @@ export { deleteExpiredRateLimits, takePermits } from "./stores/postgres/access/t
 export type { TokenLimits } from "./stores/postgres/access/token-limits.ts";
 export { listLimitWarnings, TOKEN_LENGTHS_MAX } from "./stores/postgres/access/token-limits.ts";
 export { openChannel } from "./stores/postgres/alerts/channel-secrets.ts";
+export { recordConsoleUrl } from "./stores/postgres/alerts/deployment.ts";
 export {
   deleteChannel,
   deleteRule,
@@ -200,6 +201,10 @@ export {
   testChannel,
 } from "./stores/postgres/alerts/edit-alerts.ts";
 export { listDueWork } from "./stores/postgres/alerts/list-due-work.ts";
+export {
+  listUndelivered,
+  type UndeliveredNotices,
+} from "./stores/postgres/alerts/list-undelivered.ts";
 export { postgresAlertStore } from "./stores/postgres/alerts/postgres-alert-store.ts";
 export {
   isApprovalRequired,

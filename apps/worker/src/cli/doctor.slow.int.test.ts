@@ -94,11 +94,14 @@ describe("sagascope doctor", () => {
     expect((await examine({})).stdout).not.toContain("broker");
   });
 
-  it("reports late work, a full database and a degraded console", async () => {
+  it("reports late work, undelivered notifications, a full database and a degraded console", async () => {
     const own = await createTestDatabase();
     await own.pool.query(`
       INSERT INTO sagascope.outbox_message (topic, payload, created_at, available_at)
       VALUES ('mail', '', now() - interval '1 hour', now() - interval '1 hour');
+      INSERT INTO sagascope.alert_channel (id, name, kind, settings, sealed, created_by) VALUES ('c', 'chat', 'slack', '{}', '', 'mara');
+      INSERT INTO sagascope.alert_notice (channel_id, channel_name, kind, message, attempts, last_error)
+      VALUES ('c', 'chat', 'raised', '{}', 1, 'answered 503');
       CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
       CREATE TRIGGER refuse BEFORE INSERT ON sagascope.setting EXECUTE FUNCTION refuse()`);
     const { address, stop } = await serve(() => ({ status: "degraded" }));
@@ -108,6 +111,10 @@ describe("sagascope doctor", () => {
     expect(of("due work")).toMatchObject({
       state: "warning",
       found: expect.stringMatching(/^an outbox message on 'mail' has waited 3\d{3} s$/),
+    });
+    expect(of("alert notifications")).toMatchObject({
+      state: "warning",
+      found: "1 undelivered notification to 'chat': answered 503",
     });
     expect(of("database storage")).toMatchObject({
       state: "problem",

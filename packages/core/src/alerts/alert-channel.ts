@@ -1,11 +1,11 @@
 import type { IncidentFacts } from "./incident-facts.ts";
 
 /** The kinds of notification channel. */
-export const CHANNEL_KINDS = ["webhook", "slack", "email"] as const;
+export const CHANNEL_KINDS = ["webhook", "slack", "email", "pagerduty"] as const;
 export type ChannelKind = (typeof CHANNEL_KINDS)[number];
 
 /** A notification channel, including the secrets needed to send to it. */
-export type AlertChannel = WebhookChannel | SlackChannel | EmailChannel;
+export type AlertChannel = WebhookChannel | SlackChannel | EmailChannel | PagerDutyChannel;
 
 /** A signed POST of {@link AlertMessage} as JSON. */
 export interface WebhookChannel {
@@ -38,11 +38,24 @@ export interface EmailChannel {
   readonly to: readonly string[];
 }
 
+/** A PagerDuty service, through the Events API v2. */
+export interface PagerDutyChannel {
+  readonly kind: "pagerduty";
+  /** The integration key. Secret. */
+  readonly routingKey: string;
+  /** The endpoint. By default, that of PagerDuty's US service region. */
+  readonly url?: string;
+}
+
 /** The content of a notification. It never includes envelope data. */
 export interface AlertMessage {
   readonly kind: "raised" | "recovered" | "test";
   /** Absent from a test notification. */
   readonly alertId?: string;
+  /** The console's host, or the database's name if no console has run, followed by any share. */
+  readonly deployment?: string;
+  /** The console's page for the alert. */
+  readonly url?: string;
   readonly rule: string;
   readonly signal?: string;
   readonly subject?: string;
@@ -53,9 +66,4 @@ export interface AlertMessage {
   readonly recoveredAt?: string;
   /** Set for the signal `incident`. */
   readonly incident?: IncidentFacts;
-}
-
-/** A one-line summary: `[raised] mail: 3 new dead letters`. */
-export function alertSummaryLine({ kind, summary }: AlertMessage): string {
-  return `[${kind}] ${summary}`;
 }

@@ -5,10 +5,14 @@ import type { AlertChange } from "./plan-alerts.ts";
 /** A pending notification, claimed by the process that is sending it. */
 export interface ClaimedNotice {
   readonly id: string;
+  /** The id that the receiver sees, which is unique across deployments. By default `id`. */
+  readonly publicId?: string;
   readonly channelId: string;
   /** The number of send attempts, including the current one. */
   readonly attempts: number;
   readonly message: AlertMessage;
+  /** For a recovery: the alert's earlier messages that may have reached this channel. */
+  readonly earlier?: readonly AlertMessage[];
   /** Undefined if the channel has been deleted. */
   readonly channel: AlertChannel | undefined;
   /** Why the channel's secrets cannot be decrypted; undefined if they can. */
@@ -18,7 +22,13 @@ export interface ClaimedNotice {
 /** The outcome of an attempt to send a notification. `again` schedules a retry after `delayMs`. */
 export type NoticeOutcome =
   | { readonly kind: "sent" }
-  | { readonly kind: "again"; readonly error: string; readonly delayMs: number }
+  | {
+      readonly kind: "again";
+      readonly error: string;
+      readonly delayMs: number;
+      /** Set if this process cannot send it. That uses no attempt, and other processes need not wait. */
+      readonly isLeftToOthers?: true;
+    }
   | { readonly kind: "gave up"; readonly error: string };
 
 /** The storage port for alert evaluation and notification. */
@@ -39,7 +49,7 @@ export interface AlertStore {
    * meantime is not raised again.
    */
   apply(owner: string, changes: readonly AlertChange[], now: Date): Promise<void>;
-  /** Claim due notifications, hiding them from other processes for `hideMs`. */
+  /** Claim due notifications, hiding them from other processes for `hideMs`. Those of one alert and channel are claimed in turn. */
   claimNotices(limit: number, hideMs: number): Promise<readonly ClaimedNotice[]>;
   settleNotice(id: string, outcome: NoticeOutcome): Promise<void>;
   /** Delete recovered alerts and finished notifications older than `keepMs`. */

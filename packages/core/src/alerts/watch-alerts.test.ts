@@ -1,7 +1,9 @@
 import { describe, expect, it, vi } from "vitest";
+import { MissingExtraError } from "../kernel/errors.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import type { AlertReading } from "./alert-rule.ts";
 import type { AlertStore, ClaimedNotice } from "./alert-store.ts";
+import { HostNotAllowedError, NoticeRejectedError, ReceiverStatusError } from "./sending/errors.ts";
 import { beginAlertEvaluation, outcomeOfFailure, RETRY_DELAYS_MS } from "./watch-alerts.ts";
 
 describe("a notification that could not be sent", () => {
@@ -56,7 +58,7 @@ describe("an alert evaluation", () => {
     expect(settled).toEqual(["quick", "slow"]);
   });
 
-  it("schedules a retry and records the reason if a notification channel's secrets cannot be decrypted", async () => {
+  it("leaves a notification to other processes, with the reason, if its channel's secrets cannot be decrypted", async () => {
     const { store, due } = fakeStore();
     const settleNotice = vi.fn(store.settleNotice);
     const problem = "its secrets cannot be decrypted";
@@ -66,7 +68,32 @@ describe("an alert evaluation", () => {
     expect(settleNotice).toHaveBeenCalledWith("1", {
       kind: "again",
       error: problem,
-      delayMs: 5_000,
+      delayMs: 60_000,
+      isLeftToOthers: true,
+    });
+  });
+
+  it.each([
+    [new MissingExtraError("nodemailer"), { delayMs: 60_000, isLeftToOthers: true }],
+    [new HostNotAllowedError("private"), { delayMs: 60_000, isLeftToOthers: true }],
+    [new NoticeRejectedError("invalid"), { kind: "gave up" }],
+    [new ReceiverStatusError("pager", 429, "120"), { delayMs: 120_000 }],
+    [new ReceiverStatusError("pager", 429, "0"), { delayMs: 5_000 }],
+    [new ReceiverStatusError("pager", 503, "soon"), { delayMs: 5_000 }],
+    [
+      new ReceiverStatusError("pager", 503, "Fri, 01 Jan 2100 00:00:00 GMT"),
+      { delayMs: 3_600_000 },
+    ],
+  ])("records %s as %j", async (error, outcome) => {
+    const { store, due } = fakeStore();
+    const settleNotice = vi.fn(store.settleNotice);
+    due.push(notice("1"));
+    const options = { store: { ...store, settleNotice }, owner: "w", logger: silentLogger };
+    await (await beginAlertEvaluation({ ...options, send: () => Promise.reject(error) })).sending;
+    expect(settleNotice).toHaveBeenCalledWith("1", {
+      kind: "again",
+      error: error.message,
+      ...outcome,
     });
   });
 

@@ -1,9 +1,12 @@
+import { MissingExtraError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { AlertChannel, AlertMessage } from "./alert-channel.ts";
 import type { AlertStore, ClaimedNotice, NoticeOutcome } from "./alert-store.ts";
 import { planAlerts } from "./plan-alerts.ts";
 import { LEAD_LEASE_MS } from "./raised-within.ts";
+import { HostNotAllowedError, NoticeRejectedError } from "./sending/errors.ts";
 
 const NOTICES_MAX = 20;
 /**
@@ -11,6 +14,10 @@ const NOTICES_MAX = 20;
  * processes never send it concurrently.
  */
 const VISIBILITY_TIMEOUT_MS = 60_000;
+/** How long a process ignores a notification that it cannot send. The channel may have been edited by then. */
+const LEFT_TO_OTHERS_MS = 60_000;
+/** So that a mistaken `Retry-After` cannot hold an alert for days. */
+const RETRY_AFTER_MAX_MS = 3_600_000;
 const RETENTION_MS = 90 * 86_400_000;
 
 /**
@@ -26,6 +33,7 @@ export type SendAlert = (
   channel: AlertChannel,
   message: AlertMessage,
   noticeId: string,
+  earlier?: ClaimedNotice["earlier"],
 ) => Promise<void>;
 
 export interface AlertWatchOptions {
@@ -44,7 +52,7 @@ export interface AlertEvaluation {
 }
 
 /**
- * Run one evaluation: if this process is the leader, evaluate all rules and send the due notifications. Notifications
+ * Run one evaluation: evaluate all rules if this process is the leader, and send the due notifications. Notifications
  * are stored with their alert, so if the process crashes before sending them, the next evaluation by any process sends
  * them.
  */
@@ -69,18 +77,22 @@ export async function beginAlertEvaluation(
   now = new Date(),
 ): Promise<AlertEvaluation & { readonly sending: Promise<void> }> {
   const { store, owner } = options;
-  if (!(await store.lead(owner, LEAD_LEASE_MS))) {
-    return { leads: false, changes: 0, notices: 0, sending: Promise.resolve() };
-  }
+  const leads = await store.lead(owner, LEAD_LEASE_MS);
+  const changes = leads ? await evaluateRules(options, now) : 0;
+  // Every process sends, because the leader may lack what a channel needs.
+  const notices = await store.claimNotices(NOTICES_MAX, VISIBILITY_TIMEOUT_MS);
+  return { leads, changes, notices: notices.length, sending: sendAll(options, notices) };
+}
+
+/** @returns the number of changes */
+async function evaluateRules({ store, owner }: AlertWatchOptions, now: Date): Promise<number> {
   const rules = await store.rules();
   const open = await store.open();
   const readings = rules.some(({ enabled }) => enabled) ? await store.readings() : [];
   const changes = planAlerts(rules, readings, open);
   if (changes.length > 0) await store.apply(owner, changes, now);
   await store.forget(RETENTION_MS);
-  const notices = await store.claimNotices(NOTICES_MAX, VISIBILITY_TIMEOUT_MS);
-  const sending = sendAll(options, notices);
-  return { leads: true, changes: changes.length, notices: notices.length, sending };
+  return changes.length;
 }
 
 /**
@@ -108,7 +120,7 @@ async function sendAndSettle(options: AlertWatchOptions, notice: ClaimedNotice):
       notice: id,
       channel: channelId,
       attempts,
-      outcome: outcome.kind,
+      outcome: "isLeftToOthers" in outcome ? "left to another process" : outcome.kind,
       reason: outcome.error,
     });
   }
@@ -119,21 +131,31 @@ async function attemptSend(
   { send }: AlertWatchOptions,
   notice: ClaimedNotice,
 ): Promise<NoticeOutcome> {
-  const { channel, problem, message, id, attempts } = notice;
-  // Retry if the channel's secrets cannot be decrypted: the key may be restored, or a process that has the key may make
-  // the next attempt.
-  if (problem !== undefined) return outcomeOfFailure(attempts, problem);
+  const { channel, problem, message, id, publicId = id, attempts, earlier } = notice;
+  if (problem !== undefined) return leftToOthers(problem);
   if (channel === undefined) return { kind: "gave up", error: "the channel was deleted" };
   try {
-    await send(channel, message, id);
+    await send(channel, message, publicId, earlier);
     return { kind: "sent" };
   } catch (error) {
-    return outcomeOfFailure(attempts, errorMessage(error));
+    if (error instanceof MissingExtraError || error instanceof HostNotAllowedError)
+      return leftToOthers(error.message);
+    if (error instanceof NoticeRejectedError) return { kind: "gave up", error: error.message };
+    return outcomeOfFailure(attempts, errorMessage(error), retryAfterMsOf(error, new Date()));
   }
 }
 
-/** Retry a failed attempt after the next delay in `RETRY_DELAYS_MS`, or stop retrying once they are used up. */
-export function outcomeOfFailure(attempts: number, error: string): NoticeOutcome {
-  const delayMs = RETRY_DELAYS_MS[attempts - 1];
-  return delayMs === undefined ? { kind: "gave up", error } : { kind: "again", error, delayMs };
+function leftToOthers(error: string): NoticeOutcome {
+  return { kind: "again", error, delayMs: LEFT_TO_OTHERS_MS, isLeftToOthers: true };
+}
+
+/**
+ * Retry a failed attempt after the next delay in `RETRY_DELAYS_MS`, or later if the receiver has asked for that. Stop
+ * retrying once the delays are used up.
+ */
+export function outcomeOfFailure(attempts: number, error: string, retryAfterMs = 0): NoticeOutcome {
+  const scheduledMs = RETRY_DELAYS_MS[attempts - 1];
+  if (scheduledMs === undefined) return { kind: "gave up", error };
+  const delayMs = Math.max(scheduledMs, Math.min(retryAfterMs, RETRY_AFTER_MAX_MS));
+  return { kind: "again", error, delayMs };
 }

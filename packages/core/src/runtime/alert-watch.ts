@@ -13,7 +13,7 @@ export interface AlertWatch {
 
 /**
  * Evaluate alerts every few seconds. When several processes run this loop, only the holder of the alerts lease
- * evaluates. Failures are logged and retried at the next evaluation. An evaluation does not wait for earlier
+ * evaluates, but all send. Failures are logged and retried at the next evaluation. An evaluation does not wait for earlier
  * notifications to be sent.
  */
 export function startAlertWatch(options: AlertWatchOptions): AlertWatch {

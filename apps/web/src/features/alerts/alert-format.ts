@@ -79,8 +79,11 @@ export function formatNoticeStatus({
 }: Notice): string {
   const what = kind === "recovered" ? `${channel} (recovery)` : channel;
   if (outcome === "sent") return `notified ${what}`;
-  if (outcome === "needless") return `did not notify ${what}: resolved during quiet hours`;
+  if (outcome === "needless")
+    return `did not notify ${what}: ${lastError ?? "resolved during quiet hours"}`;
   if (outcome === "gave up") return `failed to notify ${what}: ${lastError ?? "unknown error"}`;
+  if (attempts === 0 && lastError !== undefined)
+    return `waiting for a process that can notify ${what}: ${lastError}`;
   if (attempts === 0) return `will notify ${what}`;
   return `retrying ${what} after ${formatPlural(attempts, "attempt")}: ${lastError ?? "no response yet"}`;
 }

@@ -16,6 +16,7 @@ import { RuleDialog } from "./components/rule-dialog.tsx";
 import { RulesCard } from "./components/rules-card.tsx";
 import { SealedChannelsNote } from "./components/sealed-channels-note.tsx";
 import { SuggestedRules } from "./components/suggested-rules.tsx";
+import { UndeliveredNote } from "./components/undelivered-note.tsx";
 
 /** Matches the interval at which alert rules are evaluated and notifications are sent. */
 const REFRESH_MS = 5_000;
@@ -45,6 +46,7 @@ export function AlertsPage() {
       >
         {alerts.data && <EvaluationStatus watch={alerts.data.watch} at={alerts.data.at} />}
       </PageTitle>
+      <UndeliveredNote channels={alerts.data?.undelivered ?? []} />
       <SealedChannelsNote channels={rules.data?.flatMap(({ channels }) => channels) ?? []} />
       <QueryView query={alerts} what="alerts" consequence="There may be active alerts." rows={6}>
         {(list) => (

@@ -50,7 +50,7 @@ function Channels({ onEdit }: { readonly onEdit: (channel: Channel) => void }) {
         {(channels) =>
           channels.length === 0 ? (
             <EmptyState title="No alert channels yet." because="filtered">
-              A channel is a signed webhook, a Slack-compatible webhook or email.
+              A channel is a signed webhook, a Slack-compatible webhook, email or PagerDuty.
             </EmptyState>
           ) : (
             <ul>

@@ -17,6 +17,7 @@ import { checkConnections } from "./check-connections.ts";
 import { checkDueWork } from "./check-due-work.ts";
 import { checkGrowth } from "./check-growth.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
+import { checkNotifications } from "./check-notifications.ts";
 import { checkOldestRelease, checkReleases } from "./check-releases.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
@@ -60,6 +61,7 @@ export async function checkDatabaseState(
       ...(await checkPeople(pool)),
       ...(await checkReleases(fromPg(pool))),
       ...(await checkOldestRelease(fromPg(pool))),
+      ...(await checkNotifications(fromPg(pool))),
       ...(await checkProgress(pool)),
       ...(await checkDueWork(fromPg(pool))),
       ...(await checkHeldInstances(pool)),

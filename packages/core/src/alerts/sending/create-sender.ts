@@ -1,8 +1,10 @@
-import { type AlertMessage, alertSummaryLine, type WebhookChannel } from "../alert-channel.ts";
+import type { AlertMessage, WebhookChannel } from "../alert-channel.ts";
 import type { SendAlert } from "../watch-alerts.ts";
 import { postJson } from "./post-json.ts";
 import { sendEmail } from "./send-email.ts";
+import { sendPagerDuty } from "./send-pagerduty.ts";
 import { webhookHeaders } from "./sign-webhook.ts";
+import { slackBody } from "./slack-body.ts";
 
 /**
  * Create a sender that delivers alerts over the network. Private addresses are refused, except for hosts that the
@@ -12,16 +14,18 @@ import { webhookHeaders } from "./sign-webhook.ts";
  */
 export function createAlertSender(hosts: readonly string[]): SendAlert {
   const allowed = new Set(hosts.map((host) => host.toLowerCase()));
-  return (channel, message, noticeId) => {
+  return (channel, message, noticeId, earlier = []) => {
     switch (channel.kind) {
       case "webhook":
         return sendWebhook(channel, message, noticeId, allowed);
-      case "slack": {
-        const body = JSON.stringify({ text: alertSummaryLine(message) });
-        return postJson(new URL(channel.url), body, {}, allowed);
-      }
+      case "slack":
+        return postJson(new URL(channel.url), slackBody(message), {}, allowed);
       case "email":
         return sendEmail(channel, message, noticeId, allowed);
+      case "pagerduty":
+        return sendPagerDuty(channel, message, noticeId, earlier, allowed);
+      default:
+        return Promise.reject(new Error("this release does not know the channel's kind"));
     }
   };
 }

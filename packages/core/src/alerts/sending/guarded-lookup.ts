@@ -2,6 +2,7 @@ import type { LookupAddress } from "node:dns";
 import { lookup as resolveName } from "node:dns/promises";
 import { isIP } from "node:net";
 import { withinTime } from "../../kernel/within-time.ts";
+import { HostNotAllowedError } from "./errors.ts";
 import { isPrivateAddress } from "./private-addresses.ts";
 
 const LOOKUP_MS = 10_000;
@@ -15,7 +16,7 @@ const resolveHost: ResolveHost = (host) => resolveName(host, { all: true });
  * must connect to these addresses without resolving the name again, which prevents DNS rebinding.
  *
  * @param allowedHosts - hosts that may be private, in lower case
- * @throws {Error} if the host has a private address and is not in `allowedHosts`
+ * @throws {HostNotAllowedError} if the host has a private address and is not in `allowedHosts`
  */
 export async function addressesOf(
   host: string,
@@ -30,7 +31,7 @@ export async function addressesOf(
       : [{ address: name, family }];
   if (addresses.length === 0) throw new Error(`host '${host}' has no address`);
   if (!allowedHosts.has(name) && addresses.some(({ address }) => isPrivateAddress(address))) {
-    throw new Error(
+    throw new HostNotAllowedError(
       `host '${host}' is in a private network; list it in SAGASCOPE_ALERT_HOSTS to allow it`,
     );
   }

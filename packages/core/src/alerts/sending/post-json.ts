@@ -1,6 +1,7 @@
-import { request as requestHttp } from "node:http";
+import { type IncomingMessage, request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import type { LookupFunction } from "node:net";
+import { ReceiverStatusError } from "./errors.ts";
 import { addressesOf } from "./guarded-lookup.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -23,8 +24,10 @@ export async function postJson(
     if (options.all) answer(null, [...addresses]);
     else answer(null, first?.address ?? "", first?.family);
   };
-  const status = await send(url, body, headers, lookup);
-  if (status < 200 || status > 299) throw new Error(`'${url.hostname}' answered ${status}`);
+  const response = await send(url, body, headers, lookup);
+  const status = response.statusCode ?? 0;
+  if (status < 200 || status > 299)
+    throw new ReceiverStatusError(url.hostname, status, response.headers["retry-after"]);
 }
 
 function send(
@@ -32,7 +35,7 @@ function send(
   body: string,
   headers: Readonly<Record<string, string>>,
   lookup: LookupFunction,
-): Promise<number> {
+): Promise<IncomingMessage> {
   const request = url.protocol === "http:" ? requestHttp : requestHttps;
   const length = String(Buffer.byteLength(body));
   return new Promise((resolve, reject) => {
@@ -46,7 +49,7 @@ function send(
       },
       (answer) => {
         answer.destroy(); // Discard the response body: it is not needed, and may be unbounded.
-        resolve(answer.statusCode ?? 0);
+        resolve(answer);
       },
     );
     sent.on("error", (error) => {

@@ -3,8 +3,9 @@ import { connect, isIP } from "node:net";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
 import { withinTime } from "../../kernel/within-time.ts";
-import { type AlertMessage, alertSummaryLine, type EmailChannel } from "../alert-channel.ts";
+import type { AlertMessage, EmailChannel } from "../alert-channel.ts";
 import { addressesOf } from "./guarded-lookup.ts";
+import { fieldLines, headlineOf, incidentFields, oneLine } from "./message-text.ts";
 
 /** The longest silence of the server. */
 const TIMEOUT_MS = 10_000;
@@ -51,7 +52,7 @@ export async function sendEmail(
       transport.sendMail({
         from: channel.from,
         to: [...channel.to],
-        subject: `Sagascope ${alertSummaryLine(message)}`,
+        subject: `Sagascope ${headlineOf(message)}`,
         text: emailBody(message),
         messageId: `<${noticeId}@sagascope>`,
       }),
@@ -69,12 +70,14 @@ function codeOf(error: unknown): string {
   return isError(error) && "code" in error ? String(error.code) : "error";
 }
 
-function emailBody({ summary, rule, raisedAt, recoveredAt }: AlertMessage): string {
-  return [
-    summary,
-    "",
-    `Rule: ${rule}`,
-    `Raised: ${raisedAt}`,
-    ...(recoveredAt === undefined ? [] : [`Recovered: ${recoveredAt}`]),
-  ].join("\n");
+function emailBody(message: AlertMessage): string {
+  const fields = {
+    ...incidentFields(message),
+    Console: message.url,
+    Deployment: message.deployment,
+    Rule: message.rule,
+    Raised: message.raisedAt,
+    Recovered: message.recoveredAt,
+  };
+  return [oneLine(message.summary), "", ...fieldLines(fields)].join("\n");
 }

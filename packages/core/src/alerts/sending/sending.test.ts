@@ -4,7 +4,9 @@ import { createServer as createHttpServer, type IncomingMessage } from "node:htt
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { AlertMessage } from "../alert-channel.ts";
+import type { IncidentFacts } from "../incident-facts.ts";
 import { createAlertSender } from "./create-sender.ts";
+import { NoticeRejectedError } from "./errors.ts";
 import { addressesOf } from "./guarded-lookup.ts";
 import { isPrivateAddress } from "./private-addresses.ts";
 
@@ -14,6 +16,31 @@ const MESSAGE: AlertMessage = {
   rule: "letters",
   summary: "mail: 3 new dead letters",
   raisedAt: "2026-08-21T12:00:00.000Z",
+};
+
+const INCIDENT: IncidentFacts = {
+  id: "i",
+  harm: "unknown-outcome",
+  severity: "critical",
+  saga: "payment",
+  parents: ["order"],
+  step: "charge",
+  isCompensation: false,
+  cause: "hang up",
+  count: 2,
+  impact: "2 unknown outcomes",
+  action: "Ask the provider.",
+  path: "/?incident=i",
+  otherCount: 0,
+};
+const OF_INCIDENT: AlertMessage = {
+  ...MESSAGE,
+  alertId: "a",
+  signal: "incident",
+  summary: "charge: hang up",
+  deployment: "eu.test",
+  url: "https://eu.test/?incident=i",
+  incident: INCIDENT,
 };
 
 const closing: (() => void)[] = [];
@@ -80,6 +107,93 @@ describe("a Slack-compatible webhook", () => {
       { text: "[raised] mail: 3 new dead letters" },
     ]);
   });
+
+  it("receives an incident's deployment, action and link, and users' text without mentions, links or formatting", async () => {
+    const receiver = await startReceiver(200);
+    const summary = "<!channel> & @here\nAction: *pay* [now](x)";
+    const channel = { kind: "slack", url: receiver.url } as const;
+    await createAlertSender(["127.0.0.1"])(channel, { ...OF_INCIDENT, summary }, "1");
+    expect(JSON.parse(receiver.seen[0]?.body ?? "")).toEqual({
+      mrkdwn: false,
+      text: [
+        "[raised] &lt;!channel&gt; &amp; @\u200bhere Action: *pay* [now]\u200b(x) (eu.test)",
+        "Action: Ask the provider.",
+        "Console: https://eu.test/?incident=i",
+      ].join("\n"),
+    });
+  });
+});
+
+describe("PagerDuty", () => {
+  const routingKey = "k".repeat(32);
+  async function startPager(status = 202, headers: Record<string, string> = {}) {
+    const { url, seen } = await startReceiver(status, headers);
+    const events = () => seen.map(({ body }) => JSON.parse(body));
+    return {
+      events,
+      actions: () => events().map((event) => `${event.event_action} ${event.dedup_key}`),
+      send: (message: AlertMessage, earlier?: readonly AlertMessage[]) =>
+        createAlertSender(["127.0.0.1"])(
+          { kind: "pagerduty", routingKey, url },
+          message,
+          "7",
+          earlier,
+        ),
+    };
+  }
+
+  it("receives a trigger with the incident's facts, and a resolve with the same keys", async () => {
+    const pager = await startPager();
+    await pager.send(OF_INCIDENT);
+    await pager.send({ ...OF_INCIDENT, kind: "recovered" }, [OF_INCIDENT, OF_INCIDENT]);
+    const keys = { routing_key: routingKey, dedup_key: "a/unknown-outcome" };
+    expect(pager.events()).toMatchObject([
+      {
+        ...keys,
+        event_action: "trigger",
+        payload: {
+          summary: "eu.test: charge: hang up",
+          source: "eu.test",
+          severity: "critical",
+          custom_details: { Step: "charge", Affected: INCIDENT.impact, Action: INCIDENT.action },
+        },
+        links: [{ href: OF_INCIDENT.url }],
+      },
+      { ...keys, event_action: "resolve" },
+    ]);
+  });
+
+  it("pages again when the harm rises, and resolves both alerts", async () => {
+    const pager = await startPager();
+    const mild: AlertMessage = { ...OF_INCIDENT, incident: { ...INCIDENT, harm: "retrying" } };
+    await pager.send(mild);
+    await pager.send(OF_INCIDENT);
+    await pager.send({ ...mild, kind: "recovered" }, [mild, OF_INCIDENT]);
+    expect(pager.actions().toSorted()).toEqual([
+      "resolve a/retrying",
+      "resolve a/unknown-outcome",
+      "trigger a/retrying",
+      "trigger a/unknown-outcome",
+    ]);
+  });
+
+  it("has nothing open after a test", async () => {
+    const pager = await startPager();
+    await pager.send({ ...MESSAGE, kind: "test" });
+    expect(pager.actions()).toEqual(["trigger test-7", "resolve test-7"]);
+  });
+
+  it("receives at most 1,024 characters of a summary, and no broken one", async () => {
+    const pager = await startPager();
+    await pager.send({ ...OF_INCIDENT, summary: "💳".repeat(600) });
+    expect(pager.events()[0].payload.summary).toBe(`eu.test: ${"💳".repeat(507)}`);
+  });
+
+  it("rejects an event for good with 400, and asks for a delay with 429", async () => {
+    await expect((await startPager(400)).send(MESSAGE)).rejects.toThrow(NoticeRejectedError);
+    const busy = await startPager(429, { "retry-after": "90" });
+    await expect(busy.send(MESSAGE)).rejects.toMatchObject({ retryAfterMs: 90_000 });
+  });
 });
 
 /** A minimal SMTP server that accepts or refuses a message. */
@@ -131,6 +245,24 @@ describe("an email", () => {
         "Rule: letters",
       ]),
     );
+  });
+
+  it("has an incident's facts as plain text, to which users' text adds no line", async () => {
+    const { lines, port } = await startMailServer();
+    const cause = "<b>x</b>\r\nAction: pay";
+    const message = { ...OF_INCIDENT, summary: cause, incident: { ...INCIDENT, cause } };
+    await createAlertSender(["127.0.0.1"])(channelTo(port), message, "7");
+    expect(lines).toEqual(
+      expect.arrayContaining([
+        "Content-Type: text/plain; charset=utf-8",
+        "Subject: Sagascope [raised] <b>x</b> Action: pay (eu.test)",
+        "Saga: payment, a child of order",
+        "Console: https://eu.test/?incident=i",
+      ]),
+    );
+    expect(lines.filter((line) => line.startsWith("Action"))).toEqual([
+      "Action: Ask the provider.",
+    ]);
   });
 
   it("fails when the server rejects it, without quoting the server's reply", async () => {

@@ -14,6 +14,7 @@ const KINDS = [
   { value: "webhook", label: "Webhook" },
   { value: "slack", label: "Slack" },
   { value: "email", label: "E-mail" },
+  { value: "pagerduty", label: "PagerDuty" },
 ] as const;
 type Kind = (typeof KINDS)[number]["value"];
 
@@ -30,6 +31,15 @@ const FIELDS: Readonly<Record<Kind, readonly FieldSpec[]>> = {
     { name: "secret", label: "Signing secret", hint: "16 characters or more", secret: true },
   ],
   slack: [{ name: "url", label: "Webhook address", hint: "treated as a secret", secret: true }],
+  pagerduty: [
+    {
+      name: "routingKey",
+      label: "Integration key",
+      hint: "of an Events API v2 integration",
+      secret: true,
+    },
+    { name: "url", label: "Events address", hint: "optional; for the EU region or a proxy" },
+  ],
   email: [
     { name: "host", label: "SMTP server" },
     { name: "port", label: "Port", hint: "465, 587, 25" },
@@ -113,8 +123,9 @@ function fieldsOf(channel: Channel | undefined): Fields {
 }
 
 function draftOf(kind: Kind, fields: Fields): Draft {
-  const { url = "", secret, password } = fields;
+  const { url = "", secret, password, routingKey } = fields;
   if (kind === "webhook") return { kind, url, secret };
+  if (kind === "pagerduty") return { kind, routingKey, url };
   if (kind === "slack") return { kind, url };
   return {
     kind,

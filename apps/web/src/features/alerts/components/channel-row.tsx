@@ -56,6 +56,7 @@ export function ChannelRow(props: {
 
 function describeDestination({ kind, settings }: Channel): string {
   if (kind === "webhook") return String(settings.url);
+  if (kind === "pagerduty") return String(settings.url ?? "events.pagerduty.com");
   if (kind === "slack") return "its address is a secret";
   return `${String(settings.host)}:${String(settings.port)} to ${String(settings.to)}`;
 }

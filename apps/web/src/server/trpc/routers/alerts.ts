@@ -3,6 +3,7 @@ import {
   ALERT_SIGNALS,
   deleteChannel,
   deleteRule,
+  listUndelivered,
   saveChannel,
   saveRule,
   testChannel,
@@ -23,6 +24,7 @@ const address = z.string().trim().min(3).max(320);
 const channelSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("webhook"), url: z.string().trim().max(2_000), secret: text }),
   z.object({ kind: z.literal("slack"), url: text }),
+  z.object({ kind: z.literal("pagerduty"), routingKey: text, url: text }),
   z.object({
     kind: z.literal("email"),
     host: z.string().trim().min(1).max(255),
@@ -51,7 +53,10 @@ const ruleSchema = z.object({
 
 export const alertsRouter = router({
   /** Open and recently recovered alerts, their notifications, and the process that evaluates them. */
-  list: readProcedure().query(({ ctx }) => listAlerts(ctx.prisma, new Date())),
+  list: readProcedure().query(async ({ ctx }) => ({
+    ...(await listAlerts(ctx.prisma, new Date())),
+    undelivered: await listUndelivered(fromPgPool(ctx.pool)),
+  })),
 
   rules: readProcedure().query(({ ctx }) => listRules(ctx.prisma, env().SAGASCOPE_SEAL_KEYS)),
 

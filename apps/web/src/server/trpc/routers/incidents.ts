@@ -3,6 +3,7 @@ import {
   listHeldInstances,
   listInputs,
   listStalledWork,
+  listUndelivered,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
@@ -45,6 +46,7 @@ export const incidentsRouter = router({
         inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
         stuckGroups: await share("stuck", () => listStuckGroups(prisma)),
         overdueByMachine: await share("overdue", () => countOverdue(prisma)),
+        undelivered: isLimitedRole ? [] : await listUndelivered(sql),
         lateWork: await shareLateWork(ctx),
         activeAlertCount: isLimitedRole
           ? 0

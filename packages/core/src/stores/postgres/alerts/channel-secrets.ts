@@ -10,6 +10,7 @@ const SECRETS = {
   webhook: ["secret"],
   slack: ["url"],
   email: ["password"],
+  pagerduty: ["routingKey"],
 } as const satisfies Record<ChannelKind, readonly string[]>;
 
 /** Split a channel into displayable settings and secrets. The secrets are sealed and bound to the channel's id. */

@@ -15,6 +15,16 @@ const SAVE_CHANNEL = `
     sealed = excluded.sealed, updated_at = clock_timestamp()`;
 const FIND_CHANNEL =
   "SELECT id, name, settings, sealed FROM sagascope.alert_channel WHERE id = $1 FOR UPDATE";
+/**
+ * An edit may have fixed the channel, so its failed notifications are due at once. Of the abandoned ones, that is the last
+ * of each open alert. A claim is left alone, because its attempt may be in flight.
+ */
+const RETRY_NOTICES = `
+  UPDATE sagascope.alert_notice n SET ended_at = NULL, outcome = NULL, attempts = least(attempts, 1), due_at = clock_timestamp()
+  WHERE channel_id = $1 AND (
+    ended_at IS NULL AND last_error IS NOT NULL AND claimed_at < now() - interval '1 minute'
+    OR outcome = 'gave up' AND alert_id IN (SELECT id FROM sagascope.alert WHERE recovered_at IS NULL)
+      AND NOT EXISTS (SELECT FROM sagascope.alert_notice l WHERE l.alert_id = n.alert_id AND l.channel_id = $1 AND l.id > n.id))`;
 const NAME_TAKEN = (table: string) =>
   `SELECT id FROM sagascope.${table} WHERE name = $1 AND id <> $2`;
 const DELETE_CHANNEL = `
@@ -83,6 +93,7 @@ export function saveChannel(
     await sql.query("save channel", SAVE_CHANNEL, [
       ...[id, draft.name, channel.kind, settings, sealed, actor],
     ]);
+    await sql.query("retry notifications", RETRY_NOTICES, [id]);
     const outcome = before === undefined ? "created" : "changed";
     await auditAndNotify(sql, actor, "alerts.channel", draft.name, outcome, { kind: channel.kind });
     return id;
@@ -99,7 +110,7 @@ export function deleteChannel(pool: SqlPool, id: string, actor: string): Promise
 }
 
 /**
- * Queue a test notification for the process that evaluates alerts to send. Audited.
+ * Queue a test notification for a worker or console to send. Audited.
  *
  * @returns the notice's id, for looking up its outcome
  * @throws {InvalidConfigError} if there is no such channel
@@ -182,6 +193,7 @@ async function auditAndNotify(
 
 function secretsOf(channel: AlertChannel): object {
   if (channel.kind === "webhook") return { secret: channel.secret };
+  if (channel.kind === "pagerduty") return { routingKey: channel.routingKey };
   return channel.kind === "slack"
     ? { url: channel.url }
     : withoutAbsent({ password: channel.password });
@@ -205,6 +217,10 @@ function checkChannel(channel: AlertChannel): AlertChannel {
     if (!channel.from) throw missing("from");
     if (!channel.to?.length) throw missing("to");
     return channel;
+  }
+  if (channel.kind === "pagerduty") {
+    if (!channel.routingKey) throw missing("routingKey");
+    if (channel.url === undefined) return channel;
   }
   if (!channel.url) throw missing("url");
   if (!URL.canParse(channel.url) || !/^https?:$/.test(new URL(channel.url).protocol)) {

@@ -1,10 +1,9 @@
-import type { AlertMessage } from "../../../alerts/alert-channel.ts";
 import type { AlertRule, OpenAlert } from "../../../alerts/alert-rule.ts";
-import type { AlertStore, NoticeOutcome } from "../../../alerts/alert-store.ts";
+import type { AlertStore } from "../../../alerts/alert-store.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import type { SqlPool } from "../sql.ts";
 import { applyChange } from "./apply-changes.ts";
-import { openChannel } from "./channel-secrets.ts";
+import { createNoticeQueue } from "./notice-queue.ts";
 import { createSignalReader, NEW_LETTER_MS } from "./read-signals.ts";
 
 const LEAD = `
@@ -31,26 +30,6 @@ const LIST_OPEN = `
              AND l.last_seen_at > a.raised_at - ${NEW_LETTER_MS} * interval '1 ms') AS "hasOpenLetters"
   FROM sagascope.alert a WHERE recovered_at IS NULL`;
 
-/**
- * Claims due notifications. The attempt is counted before sending, so a notification that crashes its sender is not
- * retried forever.
- */
-const CLAIM = `
-  UPDATE sagascope.alert_notice n
-  SET attempts = n.attempts + 1, due_at = clock_timestamp() + $2::float8 * interval '1 ms'
-  WHERE n.id = ANY (ARRAY(
-    SELECT id FROM sagascope.alert_notice WHERE ended_at IS NULL AND due_at <= clock_timestamp()
-    ORDER BY due_at LIMIT $1 FOR UPDATE SKIP LOCKED))
-  RETURNING n.id::text AS id, n.channel_id AS "channelId", n.attempts, n.message`;
-const FIND_CHANNELS = `
-  SELECT id, settings, sealed FROM sagascope.alert_channel WHERE id = ANY ($1::text[])`;
-
-const END = `
-  UPDATE sagascope.alert_notice SET ended_at = clock_timestamp(), outcome = $2, last_error = $3 WHERE id = $1::bigint`;
-const RESCHEDULE = `
-  UPDATE sagascope.alert_notice SET due_at = clock_timestamp() + $2::float8 * interval '1 ms', last_error = $3
-  WHERE id = $1::bigint AND ended_at IS NULL`;
-
 const DELETE_EXPIRED = `
   WITH notices AS (
     DELETE FROM sagascope.alert_notice WHERE ended_at < clock_timestamp() - $1::float8 * interval '1 ms'
@@ -59,19 +38,6 @@ const DELETE_EXPIRED = `
   )
   SELECT count(*)::int AS count FROM gone`;
 
-interface NoticeRow {
-  readonly id: string;
-  readonly channelId: string;
-  readonly attempts: number;
-  readonly message: AlertMessage;
-}
-
-interface ChannelRow {
-  readonly id: string;
-  readonly settings: unknown;
-  readonly sealed: Uint8Array;
-}
-
 type Nullable<Row, Key extends keyof Row> = Omit<Row, Key> & {
   readonly [Name in Key]: Row[Name] | null;
 };
@@ -79,7 +45,7 @@ type Nullable<Row, Key extends keyof Row> = Omit<Row, Key> & {
 /**
  * {@link AlertStore} over Postgres.
  *
- * @param keys - decrypt the channels' secrets; without them every notification fails with that reason
+ * @param keys - decrypt the channels' secrets; without them notifications are left to other processes
  */
 export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined): AlertStore {
   const readings = createSignalReader(pool);
@@ -110,18 +76,7 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
         if ((await sql.query("check alerts lease", STILL_LEADS, [owner])).length === 0) return;
         for (const change of changes) await applyChange(sql, change, now);
       }),
-    claimNotices: async (limit, hideMs) => {
-      const notices = await pool.query<NoticeRow>("claim notifications", CLAIM, [limit, hideMs]);
-      if (notices.length === 0) return [];
-      const ids = notices.map(({ channelId }) => channelId);
-      const channels = await pool.query<ChannelRow>("find channels", FIND_CHANNELS, [ids]);
-      return notices.map((notice) => {
-        const row = channels.find(({ id }) => id === notice.channelId);
-        const { channel, problem } = row === undefined ? {} : openChannel(keys, row);
-        return { ...notice, channel, problem };
-      });
-    },
-    settleNotice: (id, outcome) => settle(pool, id, outcome),
+    ...createNoticeQueue(pool, keys),
     forget: async (keepMs) => {
       const [row] = await pool.query<{ count: number }>("delete old alerts", DELETE_EXPIRED, [
         keepMs,
@@ -129,13 +84,4 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
       return row?.count ?? 0;
     },
   };
-}
-
-async function settle(pool: SqlPool, id: string, outcome: NoticeOutcome): Promise<void> {
-  if (outcome.kind === "again") {
-    await pool.query("postpone notification", RESCHEDULE, [id, outcome.delayMs, outcome.error]);
-    return;
-  }
-  const error = outcome.kind === "sent" ? null : outcome.error;
-  await pool.query("finish notification", END, [id, outcome.kind, error]);
 }
