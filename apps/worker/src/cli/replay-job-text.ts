@@ -99,6 +99,17 @@ function plannedSendsText({ sent = 0, letters, summary }: ReplayJobView): string
   return `${bound}${plural(sent - summary.covered, "message")}, for ${plural(sent, "dead letter")}`;
 }
 
+/** A dry run's counts and warnings, for the approver of its job. */
+export function dryRunFields(job: ReplayJobView): readonly Field[] {
+  const { succeeded: passed, failed, skipped, open, waiting } = job;
+  const counts = { passed, "would fail": failed, skipped, "not checked yet": open + waiting };
+  return [
+    ["dry run", `${countsText(withoutZeros(counts))}: sagascope replay-job show ${job.id} --all`],
+    ...warningFields(job),
+    ...oldKeyFields(job),
+  ];
+}
+
 function warningFields({ summary, letters }: ReplayJobView): readonly Field[] {
   if (summary === undefined) return [];
   const of = `${summary.letters < letters ? "the first " : ""}${summary.letters}`;

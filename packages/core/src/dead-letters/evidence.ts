@@ -14,10 +14,13 @@ export type LetterEvidence = keyof typeof EVIDENCE_TEXTS;
 export const EVIDENCES = Object.keys(EVIDENCE_TEXTS) as readonly LetterEvidence[];
 export type EvidenceCounts = Readonly<Partial<Record<LetterEvidence, number>>>;
 
+/** `9 not asked` and `1 not found`. */
+export function evidenceTexts(counts: EvidenceCounts = {}): readonly string[] {
+  return EVIDENCES.flatMap((one) => (counts[one] ? `${counts[one]} ${EVIDENCE_TEXTS[one]}` : []));
+}
+
 /** `9 not asked, 1 not found`; undefined unless the evidence differs. */
 export function mixedEvidenceText(counts: EvidenceCounts = {}): string | undefined {
-  const parts = EVIDENCES.flatMap((one) =>
-    counts[one] ? `${counts[one]} ${EVIDENCE_TEXTS[one]}` : [],
-  );
+  const parts = evidenceTexts(counts);
   return parts.length > 1 ? parts.join(", ") : undefined;
 }

@@ -142,7 +142,13 @@ export function adviceOf(reason: string, inDoubt: PauseInDoubt | undefined): Rea
 }
 
 export { type CheckCode, checkCodeOf } from "./check-codes.ts";
-export { EVIDENCE_TEXTS, EVIDENCES, type LetterEvidence, mixedEvidenceText } from "./evidence.ts";
+export {
+  EVIDENCE_TEXTS,
+  EVIDENCES,
+  evidenceTexts,
+  type LetterEvidence,
+  mixedEvidenceText,
+} from "./evidence.ts";
 export { foldId, parseFold } from "./folded-causes.ts";
 export { isLookupOutcome, LOOKUP_TEXTS } from "./lookups.ts";
 export { isLateReport, LATE_COMPENSATION } from "./saga-errors.ts";

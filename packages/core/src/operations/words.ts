@@ -1,5 +1,7 @@
 // `@sagascope/core/internal/words`: what the console and the CLI call each operator action and outcome. Browser-safe, not published.
+
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
+import type { JsonObject } from "../kernel/json.ts";
 import type { Answer } from "../ports/answer.ts";
 import type { SelectionPurpose } from "../ports/replay-jobs.ts";
 import type { InstanceAction } from "./instances/instance-action.ts";
@@ -245,6 +247,7 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
   duplicate: ["neutral", "changed nothing", "would change nothing"],
   repaired_elsewhere: ["neutral", "repaired elsewhere"],
   ignored: ["warning", "ignored", "would be ignored"],
+  evidence_changed: ["warning", "skipped for new evidence", "would be skipped for new evidence"],
   old_key: ["warning", "left out for an old key", "would be left out for an old key"],
   found_pending: ["warning", "not settled yet"],
   found_nothing: ["warning", "not found"],
@@ -282,6 +285,8 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   duplicate: "this envelope was processed before",
   repaired_elsewhere: "another job or operator has repaired it",
   ignored: "the chart has no transition for it in this state",
+  evidence_changed:
+    "its evidence has changed since it was selected, so it stays open: review it again",
   old_key: "its idempotency key is old, and may have taken effect: check its provider",
   cancelled: "it was cancelled before its outcome was known",
   lost: "the command or its instance was deleted before the result was recorded",
@@ -304,4 +309,19 @@ export function outcomeWords(outcome: string, action = "", isDryRun = false): Ou
   const [standing, actual, predicted] = specific ?? OUTCOMES[outcome] ?? ["neutral", outcome];
   const text = (isDryRun && predicted) || actual;
   return { text, standing, explanation: EXPLANATIONS[outcome], isSpecific: specific !== undefined };
+}
+
+/** The parameters of a bulk action that its title does not give, with their labels. Only an event's own data stays JSON. */
+export function parameterFields(
+  action: JsonObject | null,
+): readonly (readonly [label: string, value: string])[] {
+  const { payload, call, repeat, states, force } = action ?? {};
+  const moves = Object.entries(states ?? {}).map(([from, to]) => `${from} to ${String(to)}`);
+  return Object.entries({
+    "event data": payload === undefined ? "" : JSON.stringify(payload),
+    call: String(call ?? ""),
+    "may run twice": Array.isArray(repeat) ? repeat.join(", ") : "",
+    "moves states": moves.join(", "),
+    forced: force === true ? "yes, even if a step runs again" : "",
+  }).filter(([, value]) => value !== "");
 }

@@ -1,3 +1,4 @@
+import type { LetterEvidence } from "../dead-letters/evidence.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -359,6 +360,8 @@ export interface CommandStore {
   ): Promise<readonly EarlierCall[]>;
   /** The facts about a saga's earlier executions that a restart needs. Without this method, restarts are refused. */
   findPast?(key: InstanceKey): Promise<SagaPast>;
+  /** What is known of an unknown outcome, if that has changed, or it was reported again, since it was selected for this job. */
+  findNewEvidence?(jobId: string, letterId: string): Promise<LetterEvidence | undefined>;
   /** The latest actions on these instances and their dead letters, newest first. */
   listLastActions?(keys: readonly InstanceKey[]): Promise<readonly PastAction[]>;
   /** Release a claimed command for its shard's new owner. Without this method, that worker waits for the claim to expire. */

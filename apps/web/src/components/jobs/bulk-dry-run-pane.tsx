@@ -1,4 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { countFinishedItems } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
@@ -37,8 +38,6 @@ export function BulkDryRunPane(props: {
   readonly onAgain: () => void;
 }) {
   const { selection, dryRunJob, error, onAgain } = props;
-  const isReplay = selection.kind === "replay";
-  const deliveryWarning = isReplay && relayDeliveryWarning(selection);
   return (
     <DryRunSection
       heading={
@@ -53,31 +52,49 @@ export function BulkDryRunPane(props: {
           </Note>
         )}
         {dryRunJob ? (
-          <Outcomes job={dryRunJob} reasons={selection.reasons} />
+          <DryRunOutcomes job={dryRunJob} reasons={selection.reasons}>
+            <SucceededOffer job={dryRunJob} className="mt-3" />
+          </DryRunOutcomes>
         ) : (
           <p className="text-12 text-ink-3">
             {selection.letters === 0 ? "The selection is empty." : "Waiting for a worker…"}
           </p>
         )}
-        {isReplay &&
-          actionOf(selection) !== "undo" &&
-          reasonWarnings(selection).map((warning) => (
-            <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
-              {warning}
-            </Note>
-          ))}
-        {deliveryWarning && (
-          <Note kind="info" className="mt-3">
-            {deliveryWarning}
-          </Note>
-        )}
-        {isReplay && <ImportedNote kinds={selection.kinds} />}
+        <SelectionWarnings selection={selection} />
       </div>
     </DryRunSection>
   );
 }
 
-function Outcomes({ job, reasons }: { readonly job: Job } & Pick<JobSelection, "reasons">) {
+/** What a replay's dry run cannot show about these kinds of dead letter. */
+export function SelectionWarnings({ selection }: { readonly selection: JobSelection }) {
+  if (selection.kind !== "replay") return null;
+  const deliveryWarning = relayDeliveryWarning(selection);
+  return (
+    <>
+      {actionOf(selection) !== "undo" &&
+        reasonWarnings(selection).map((warning) => (
+          <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
+            {warning}
+          </Note>
+        ))}
+      {deliveryWarning && (
+        <Note kind="info" className="mt-3">
+          {deliveryWarning}
+        </Note>
+      )}
+      <ImportedNote kinds={selection.kinds} />
+    </>
+  );
+}
+
+/** A dry run's outcomes, calls and warnings, for the requester and the approver alike. */
+export function DryRunOutcomes(props: {
+  readonly job: Job;
+  readonly reasons: JobSelection["reasons"];
+  readonly children?: ReactNode;
+}) {
+  const { job, reasons, children } = props;
   const lines = outcomeLines(job, reasons);
   const ended = countFinishedItems(job);
   const failed = job.failed + job.held + job.skipped;
@@ -92,7 +109,7 @@ function Outcomes({ job, reasons }: { readonly job: Job } & Pick<JobSelection, "
         shares={[...lines, { label: "not checked yet", count: job.letters - ended, tone: "faint" }]}
       />
       {failed > 0 && <FailureReasons job={job} count={failed} />}
-      <SucceededOffer job={job} className="mt-3" />
+      {children}
       {job.state === "done" && <Summary job={job} />}
     </>
   );

@@ -78,7 +78,7 @@ export function outcomeLines(
   reasons: Selection["reasons"] = {},
 ): Share[] {
   const { outcomes, sent = 0 } = job;
-  const { processed = 0, old_key = 0, refused = 0, ignored = 0 } = outcomes;
+  const { processed = 0, old_key = 0, evidence_changed = 0, refused = 0, ignored = 0 } = outcomes;
   const line = (outcome: string, count: number, action?: OperatorAction) => ({
     ...itemOutcome({ ...job, dryRun: true }, outcome, action),
     count,
@@ -95,7 +95,7 @@ export function outcomeLines(
     line("processed", Math.min(sent, processed), "resend"),
     line(
       isInstanceJob(job) ? "changed since, and skipped" : "already resolved",
-      job.skipped - old_key - unchanged,
+      job.skipped - old_key - evidence_changed - unchanged,
     ),
   ];
   return lines

@@ -59,11 +59,12 @@ export function jobStatusBadge(
         if (replay) return { ...SEND_STATUS_STYLES[replay.state], label: replay.label };
         const {
           old_key = 0,
+          evidence_changed = 0,
           found_pending = 0,
           found_nothing = 0,
           refused = 0,
         } = job.outcomes ?? {};
-        if (old_key + found_pending + found_nothing + refused > 0)
+        if (old_key + evidence_changed + found_pending + found_nothing + refused > 0)
           return {
             label: `${job.succeeded === 0 ? "All" : "Some"} left open`,
             tone: "amber",

@@ -159,6 +159,14 @@ describe("listAttentionItems", () => {
     ]);
   });
 
+  it("lists undelivered notifications, and an approved request until it runs", () => {
+    const undelivered = [{ channel: "pager", count: 2, since: new Date(), error: "answered 503" }];
+    expect(read({ undelivered, approvalsUnused: 1 })).toEqual([
+      "2 notifications to pager were not delivered: answered 503",
+      "1 approved request has not been started by its requester",
+    ]);
+  });
+
   it("does not repeat late work that another item reports", () => {
     const items = listAttentionItems(
       overview({

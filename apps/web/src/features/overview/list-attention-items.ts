@@ -18,6 +18,7 @@ export function listAttentionItems(overview: Situation): AttentionItem[] {
     ...workerItems(overview),
     ...stalledItems(overview),
     ...inputAttentionItems(overview),
+    ...undeliveredItems(overview),
     ...heldItems(overview),
     ...backlog,
     ...stuckItems(overview),
@@ -26,6 +27,7 @@ export function listAttentionItems(overview: Situation): AttentionItem[] {
     ...overdueItems(overview),
     ...alertAttentionItems(overview),
     ...approvalItems(overview),
+    ...approvedItems(overview),
   ].sort((one, other) => Number(isBlocking(other)) - Number(isBlocking(one)));
 }
 
@@ -77,6 +79,34 @@ function approvalItems({ approvalsPending: count = 0 }: Situation): AttentionIte
       action: { label: "Review", href: paths.replayJobs() },
     },
   ];
+}
+
+function approvedItems({ approvalsUnused: count = 0 }: Situation): AttentionItem[] {
+  if (count === 0) return [];
+  return [
+    {
+      key: "approved",
+      state: "waiting",
+      what: formatPlural(count, "approved request"),
+      detail:
+        count === 1
+          ? "has not been started by its requester"
+          : "have not been started by their requesters",
+      since: undefined,
+      action: { label: "Open", href: paths.replayJobs() },
+    },
+  ];
+}
+
+function undeliveredItems({ undelivered = [] }: Situation): AttentionItem[] {
+  return undelivered.map(({ channel, count, since, error }) => ({
+    key: `undelivered ${channel}`,
+    state: "failed",
+    what: `${formatPlural(count, "notification")} to ${channel}`,
+    detail: `${count === 1 ? "was" : "were"} not delivered: ${error}`,
+    since,
+    action: { label: "Alerts", href: paths.alerts() },
+  }));
 }
 
 function heldItems({ held }: Situation): AttentionItem[] {

@@ -6,6 +6,9 @@ export type Overview = Omit<
 >;
 
 /** Everything that may need a person. */
-export type Situation = RouterOutputs["incidents"]["list"] & { readonly approvalsPending?: number };
+export type Situation = RouterOutputs["incidents"]["list"] & {
+  readonly approvalsPending?: number;
+  readonly approvalsUnused?: number;
+};
 export type Incident = Situation["incidents"][number];
 export type Part = Incident["parts"][number];

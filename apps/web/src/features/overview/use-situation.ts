@@ -7,11 +7,11 @@ const SIDEBAR_REFRESH_MS = 5_000;
 
 /** The live list of what may need a person. */
 export function useSituation(intervalMs: number, input: RouterInputs["incidents"]["list"] = {}) {
-  const approvalsPending = usePendingApprovals();
+  const approvals = usePendingApprovals();
   return useLiveQuery(
     useTRPC().incidents.list.queryOptions(input, {
       placeholderData: (old) => old,
-      select: (found) => ({ ...found, approvalsPending }),
+      select: (found) => ({ ...found, ...approvals }),
     }),
     { anyInstance: true, deadLetters: true, workers: true },
     // Poll too: no notification is sent when work becomes late, or when a source, intake or retry changes its status.

@@ -6,12 +6,13 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { actorAs, callerAs } from "../trpc/testing/caller-as.ts";
 
 const reason = "the bank is back";
-const bank = { isDown: true, sent: [] as string[] };
+const bank = { isDown: true, sent: [] as string[], pending: [] as string[] };
 
 /** During the outage, it applies each call and loses the response. */
 async function invoke({ subject }: { subject: string }): Promise<null> {
@@ -22,7 +23,8 @@ async function invoke({ subject }: { subject: string }): Promise<null> {
 
 async function lookup({ subject }: { subject: string }) {
   if (bank.isDown) throw new Error("search is down");
-  return subject === "unseen"
+  if (bank.pending.includes(subject)) return { found: "pending" } as const;
+  return subject.startsWith("unseen")
     ? ({ found: "nothing" } as const)
     : ({ found: "applied", result: null } as const);
 }
@@ -60,6 +62,10 @@ async function runJob(machine: string, purpose: "replay" | "lookup", includeOldK
     reason,
     includeOldKeys,
   });
+  return finished(machine, id);
+}
+
+function finished(machine: string, id: string) {
   return eventually("the job's end", async () => {
     const job = await limitedTo(machine).replayJobs.get({ id });
     return job.state === "done" ? job : undefined;
@@ -129,4 +135,72 @@ it("an expired key is sent only after an answer, and never by a job", async () =
   await api().operations.resume({ ...resume, answer: "no-effect" });
   await client.result("expiring", "expired");
   expect(sendsOf("expired")).toBe(2);
+});
+
+/** Look up two lost charges, and select them with the answer that they had no effect. */
+async function prepareNoEffect(prefix: string) {
+  bank.isDown = true;
+  for (const subject of [`${prefix}-1`, `${prefix}-2`]) {
+    await client.start("asking", subject, {});
+    await eventually("its dead letter", () => letterOf(subject).catch(() => undefined));
+  }
+  bank.isDown = false;
+  await runJob("asking", "lookup");
+  const { id, hash } = await api().replayJobs.preview({ q: prefix, purpose: "resolve" });
+  const answered = await api().replayJobs.withAnswer({ selectionId: id, answer: "no-effect" });
+  return { selectionId: answered.id, hash, reason };
+}
+
+async function openSubjects(prefix: string): Promise<readonly string[]> {
+  const where = { subject: { startsWith: prefix }, resolvedAt: null };
+  return (await database.prisma.deadLetter.findMany({ where })).map(({ subject }) => subject);
+}
+
+it.each(["0.8", "0.7"])(
+  "a bulk answer skips a call that a later lookup found pending, but not one that is still not found (selected by %s)",
+  async (release) => {
+    const prefix = `unseen-${release}`;
+    const run = await prepareNoEffect(prefix);
+    if (release === "0.7")
+      await database.pool.query("UPDATE sagascope.letter_selection_item SET evidence = NULL");
+    bank.pending.push(`${prefix}-1`);
+    await runJob("asking", "lookup");
+    const job = await finished("asking", (await api().replayJobs.resolve(run)).id);
+    expect(job).toMatchObject({ succeeded: 1, skipped: 1, outcomes: { evidence_changed: 1 } });
+    expect(await openSubjects(prefix)).toEqual([`${prefix}-1`]);
+  },
+);
+
+it("a bulk answer skips a call whose evidence changes between its plan and its commit", async () => {
+  const run = await prepareNoEffect("unseen-race");
+  const finder = await database.pool.connect();
+  onTestFinished(() => finder.release(true));
+  await finder.query(
+    "BEGIN; UPDATE sagascope.effect SET found = 'pending' WHERE subject = 'unseen-race-1'",
+  );
+  const { id } = await api().replayJobs.resolve(run);
+  await eventually("the commit to wait for the finding", async () => {
+    const blocked =
+      "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
+    return (await finder.query(blocked)).rowCount !== 0;
+  });
+  await finder.query("COMMIT");
+  expect((await finished("asking", id)).outcomes).toEqual({ processed: 1, evidence_changed: 1 });
+  expect(await openSubjects("unseen-race")).toEqual(["unseen-race-1"]);
+});
+
+it("the approver of a bulk answer gets its members, its dry run and the warnings", async () => {
+  bank.pending.push("unseen-ask-1", "unseen-ask-2");
+  const run = await prepareNoEffect("unseen-ask");
+  const dryRun = await finished("asking", (await api().replayJobs.rehearse(run)).id);
+  await callerAs("admin", database).approvals.setRequired({ required: true });
+  await expect(api().replayJobs.resolve(run)).rejects.toThrow("needs approval");
+  expect(await limitedTo("asking").approvals.list()).toMatchObject([
+    { dryRunId: dryRun.id, members: ["unseen-ask-1", "unseen-ask-2"] },
+  ]);
+  const { stdout } = await runHere({ DATABASE_URL: database.url }, ["approvals", "list"]);
+  expect(stdout).toMatch(
+    /no-effect.*unseen-ask-1, unseen-ask-2.*2 still pending.*2 passed.*may still finish/s,
+  );
+  expect(stdout).not.toContain("{");
 });

@@ -1,21 +1,24 @@
-import type { ListedApproval } from "../client/operator-client.ts";
+import { approvalText } from "../approval-text.ts";
+import type { ListedApproval, OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { type Command, defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { flag, text } from "../options.ts";
-import { fieldsText, timeText } from "../table-text.ts";
 
 export const approvalsList = defineCommand({
   summary: "List the requests for approval that are neither used nor expired.",
   usage: "",
   options: CLIENT_OPTIONS,
-  run: async (invocation) => {
-    const approvals = await withClient(invocation, (client) => client.listApprovals());
-    invocation.output.result(
-      { count: approvals.length, approvals },
-      approvals.map(approvalText).join("\n\n") || "no requests for approval",
-    );
-  },
+  run: (invocation) =>
+    withClient(invocation, async (client) => {
+      const approvals = await client.listApprovals();
+      const texts: string[] = [];
+      for (const request of approvals) texts.push(await describe(client, request));
+      invocation.output.result(
+        { count: approvals.length, approvals },
+        texts.join("\n\n") || "no requests for approval",
+      );
+    }),
 });
 
 export const approvalsApprove = decisionCommand(
@@ -44,37 +47,20 @@ function decisionCommand(decision: "approved" | "rejected", summary: string): Co
         throw new UsageError(
           "review the request with 'sagascope approvals list', then confirm with --yes",
         );
-      const decided = await withClient(invocation, async (client) => {
+      await withClient(invocation, async (client) => {
         const find = async () => (await client.listApprovals()).find(({ id }) => id === args.ID);
         const request = await find();
         if (request === undefined)
           throw new NotFoundError(`no open request for approval has the id '${args.ID}'`);
         await client.decideApproval(request, decision, options.reason);
-        return (await find()) ?? { ...request, state: decision };
+        const decided = (await find()) ?? { ...request, state: decision };
+        output.result(decided, await describe(client, decided));
       });
-      output.result(decided, approvalText(decided));
     },
   });
 }
 
-function approvalText(request: ListedApproval): string {
-  const { id, state, decidedBy, permission, action, count, machineId, filter, dryRunId } = request;
-  return fieldsText([
-    ["request", id],
-    ["state", decidedBy === null ? state : `${state} by ${decidedBy}`],
-    ["action", action === null ? permission : JSON.stringify(action)],
-    ...(count === null
-      ? ([["erasure", request.targetId]] as const)
-      : ([
-          machineId === null
-            ? (["dead letters", String(count)] as const)
-            : (["instances", `${count} (machine ${machineId})`] as const),
-          ["filter", JSON.stringify(filter)],
-        ] as const)),
-    ["options", JSON.stringify(request.options)],
-    ...(dryRunId === null ? [] : [["dry run", `sagascope replay-job show ${dryRunId}`] as const]),
-    ["by", request.requestedBy],
-    ["reason", request.reason],
-    ["expires", timeText(request.expiresAt)],
-  ]);
+async function describe(client: OperatorClient, request: ListedApproval): Promise<string> {
+  const { dryRunId } = request;
+  return approvalText(request, dryRunId === null ? undefined : await client.findJob(dryRunId));
 }

@@ -17,7 +17,7 @@ const LIST_LIMIT = 50;
 const ITEMS_LIMIT = 100;
 const POLL_INTERVAL_MS = 500;
 /** The outcomes of skipped items that still need an operator. Only a job of lookups skips a refusal. */
-const UNSETTLED = ["old_key", "found_pending", "found_nothing", "refused"];
+const UNSETTLED = ["old_key", "evidence_changed", "found_pending", "found_nothing", "refused"];
 
 export const replayJobPreview = defineCommand({
   summary:

@@ -23,7 +23,7 @@ type Members = readonly FamilyMember[];
  */
 export async function loadFacts(
   deps: OperationDependencies,
-  { kind, target: { letterId, machineId, subject } }: CommandRecord,
+  { kind, target: { letterId, machineId, subject }, parameters: { jobId } }: CommandRecord,
 ): Promise<RepairFacts> {
   const letter = letterId === undefined ? undefined : await deps.commands.findLetter(letterId);
   const [key, parent] =
@@ -47,7 +47,12 @@ export async function loadFacts(
   // Children first, because a ledger contains those of its children.
   for (const one of stored.toReversed())
     byKey.set(laneKey(one), await withLedger(deps, one, member));
-  return { letter, members: stored.flatMap((one) => member(one) ?? []), member };
+  // Read after the members, whose versions cover the same rows, so that any later evidence makes the commit conflict.
+  const newEvidence =
+    kind === "resolve" && typeof jobId === "string" && letter?.reason === "unknown_outcome"
+      ? await deps.commands.findNewEvidence?.(jobId, letter.id)
+      : undefined;
+  return { letter, newEvidence, members: stored.flatMap((one) => member(one) ?? []), member };
 }
 
 /**

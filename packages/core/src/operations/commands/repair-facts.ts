@@ -1,3 +1,4 @@
+import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember, LetterRecord, PastCall } from "../../ports/records.ts";
@@ -15,6 +16,8 @@ export interface Member extends FamilyMember {
 export interface RepairFacts {
   /** The dead letter that the command names. */
   readonly letter: LetterRecord | undefined;
+  /** For a job's resolution: the dead letter's evidence, if it has changed since the selection. */
+  readonly newEvidence?: LetterEvidence | undefined;
   /** The ancestors from the root down, the command's own instance, its descendants, and the consumers of a restart. */
   readonly members: readonly Member[];
   member(key: InstanceKey | undefined): Member | undefined;

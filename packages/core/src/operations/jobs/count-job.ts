@@ -10,6 +10,7 @@ export const REPAIRED_ELSEWHERE = "repaired_elsewhere";
 /** The outcomes that leave an item as it was, although nothing has failed. */
 const UNCHANGED: readonly string[] = [
   "old_key",
+  "evidence_changed",
   "found_pending",
   "found_nothing",
   REPAIRED_ELSEWHERE,
@@ -51,6 +52,7 @@ export function endedStateOf(
  */
 function untriedOutcomesOf({ kind }: Pick<ReplayJobRecord, "kind">): readonly string[] {
   if (kind === "restart" || kind === "lookup") return ["old_key", "refused"];
+  if (kind === "resolve") return ["evidence_changed"];
   return kind === "retry" ? ["old_key", "ignored"] : ["old_key"];
 }
 

@@ -1,3 +1,4 @@
+import { EVIDENCE_TEXTS, type LetterEvidence } from "../../dead-letters/evidence.ts";
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import {
@@ -34,6 +35,7 @@ export function planResolution(
   letter: LetterRecord,
   ofParent: UndeliveredCommand | undefined,
 ): Proposal {
+  if (facts.newEvidence !== undefined) return leaveOpen(facts.newEvidence);
   const answer = ANSWERS.find((one) => one === parameters.answer);
   const isOfStep = (abandonedCallOf(letter) ?? requestOfLetter(letter)) !== undefined;
   const isUndone = isOfStep && letter.errorName === LATE_COMPENSATION;
@@ -67,6 +69,18 @@ export function planResolution(
         writes: { timers, settlements: found ? replaceAnswers(found, resolution) : settlements },
         audit: { outcome: "resolved", ...(answer && { detail: { answer } }) },
       }),
+    }),
+  };
+}
+
+/** The operator chose the job's answer for other evidence. */
+function leaveOpen(evidence: LetterEvidence): Proposal {
+  const warnings = [`its evidence has changed since it was selected: ${EVIDENCE_TEXTS[evidence]}`];
+  return {
+    findings: [],
+    prepare: () => ({
+      prediction: { outcome: "evidence_changed", warnings },
+      perform: () => ({ audit: { detail: { evidence } } }),
     }),
   };
 }

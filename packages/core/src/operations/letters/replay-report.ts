@@ -30,6 +30,8 @@ export type ReplayOutcome =
   | LookupOutcome
   /** A job left the dead letter out, because its replay would repeat an old idempotency key. */
   | "old_key"
+  /** A job left an unknown outcome open, because its evidence has changed since it was selected. */
+  | "evidence_changed"
   | "refused";
 
 /** A precondition that was checked before anything was changed. */

@@ -1,16 +1,16 @@
+import { evidenceTexts } from "@sagascope/core/internal/reasons";
+import { actionWords, parameterFields } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import { describeJobAction } from "@/components/jobs/instance-job-format.ts";
+import { describeAutoPause, type Job } from "@/components/jobs/job-format.ts";
 import {
-  describeInstanceJobFilter,
-  describeJobAction,
-  formatJobParameters,
-} from "@/components/jobs/instance-job-format.ts";
-import {
-  describeAutoPause,
-  describeReplayJobFilter,
-  type Job,
-} from "@/components/jobs/job-format.ts";
-import { actionTitle, causeText, type Worded } from "@/components/jobs/job-words.ts";
+  actionOf,
+  actionTitle,
+  causeText,
+  parametersOf,
+  type Worded,
+} from "@/components/jobs/job-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -35,7 +35,8 @@ function wordedOf({ permission, count, action, filter }: Approval): Worded {
 
 /** The details that an approver needs to decide on a request. */
 export function ApprovalFacts({ request }: { readonly request: Approval }) {
-  const { permission, filter, dryRunId, targetId } = request;
+  const { permission, targetId } = request;
+  const isJob = permission !== "erase";
   const facts: Record<string, ReactNode> = {
     requester: request.requestedBy,
     reason: request.reason,
@@ -44,17 +45,12 @@ export function ApprovalFacts({ request }: { readonly request: Approval }) {
       permission === "operate" &&
       describeJobAction({ ...wordedOf(request), action: request.action }),
     cause: causeText(wordedOf(request)),
-    filter:
-      filter &&
-      (permission === "operate" ? describeInstanceJobFilter : describeReplayJobFilter)(filter),
-    parameters: formatJobParameters(request),
-    options: dryRunId && optionWords(request.options),
-    "dry run":
-      permission === "erase" ? (
-        <ErasureDryRun id={targetId} />
-      ) : (
-        dryRunId && <JobDryRun id={dryRunId} />
-      ),
+    effect: isJob && actionWords(actionOf(wordedOf(request))).description,
+    members: isJob && <Members request={request} />,
+    evidence: evidenceTexts(parametersOf(request).evidence).join(", "),
+    ...Object.fromEntries(parameterFields(request.action)),
+    options: isJob && permission !== "resolve" && optionWords(request.options),
+    "dry run": !isJob && <ErasureDryRun id={targetId} />,
     expires: <Time at={request.expiresAt} />,
     request: request.id,
   };
@@ -88,13 +84,17 @@ function optionWords(options: Approval["options"]): string {
     .join(", ");
 }
 
-function JobDryRun({ id }: { readonly id: string }) {
-  const { data: job } = useQuery(useTRPC().replayJobs.get.queryOptions({ id }));
+function Members({ request }: { readonly request: Approval }) {
+  const { members = [], count, dryRunId, targetId } = request;
+  const more = (count ?? 0) - members.length;
+  const href =
+    dryRunId === null
+      ? paths.deadLetters({ selection: targetId })
+      : paths.replayJob(dryRunId, { which: "all" });
   return (
-    <Link href={paths.replayJob(id)} className="link">
-      {job
-        ? `${formatCount(job.succeeded)} passed, ${formatCount(job.failed)} failed, ${formatCount(job.held)} held back, ${formatCount(job.skipped)} skipped`
-        : "Open the dry run"}
+    <Link href={href} className="link">
+      <span className="mono">{members.join(", ")}</span>
+      {more > 0 && ` and ${formatCount(more)} more`}
     </Link>
   );
 }

@@ -11,6 +11,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
+import { ApprovalDryRun } from "./approval-dry-run.tsx";
 import { type Approval, ApprovalFacts, approvalTitle } from "./approval-facts.tsx";
 
 const REFRESH_MS = 5_000;
@@ -41,10 +42,7 @@ export function ApprovalRequests() {
   if (!query.data?.length) return null;
   return (
     <Card label="Approval requests" className="flex-none">
-      <CardHeader
-        title="Approval requests"
-        sub={`${formatCount(query.data.filter(({ state }) => state === "pending").length)} pending`}
-      />
+      <CardHeader title="Approval requests" sub={countsText(query.data)} />
       <HeldList hold={hold}>
         <ScrollArea className="overflow-auto narrow:max-h-[50vh]">
           <ul className="divide-y divide-line">
@@ -61,6 +59,12 @@ export function ApprovalRequests() {
       </HeldList>
     </Card>
   );
+}
+
+function countsText(requests: readonly Approval[]): string {
+  const pending = requests.filter(({ state }) => state === "pending").length;
+  const approved = requests.filter(({ state }) => state === "approved").length;
+  return `${formatCount(pending)} pending${approved > 0 ? `, ${formatCount(approved)} approved and not started` : ""}`;
 }
 
 function Request(props: {
@@ -135,7 +139,10 @@ function Request(props: {
           </Button>
         )}
       </div>
-      <ApprovalFacts request={request} />
+      <div className="grid items-start gap-x-6 gap-y-2 drawer:grid-cols-2">
+        <ApprovalFacts request={request} />
+        {permission !== "erase" && state !== "rejected" && <ApprovalDryRun request={request} />}
+      </div>
       {error && <MutationErrorNote title="Nothing was changed." error={error} />}
     </li>
   );

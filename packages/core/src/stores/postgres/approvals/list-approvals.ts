@@ -14,6 +14,18 @@ const LIST = `
   WHERE a.state <> 'used' AND a.expires_at > clock_timestamp() AND (s.hash = a.hash OR ($1 AND a.permission = 'erase'))
   ORDER BY a.state = 'rejected', a.created_at DESC`;
 
+const MEMBERS_MAX = 20;
+
+/** Each selection's first members and latest dry run. A resolution needs no dry run, so its request names none. */
+const DESCRIBE = `
+  SELECT s.id,
+         ARRAY(SELECT coalesce(i.subject, nullif(l.subject, ''), i.letter_id, '')
+               FROM sagascope.letter_selection_item i LEFT JOIN sagascope.dead_letter l ON l.id = i.letter_id
+               WHERE i.selection_no = s.no AND i.ordinal <= ${MEMBERS_MAX} ORDER BY i.ordinal) AS members,
+         (SELECT d.id FROM sagascope.replay_job d WHERE d.selection_no = s.no AND d.dry_run
+          ORDER BY d.state = 'done' DESC, d.created_at DESC LIMIT 1) AS "dryRunId"
+  FROM sagascope.letter_selection s WHERE s.id = ANY ($1::text[])`;
+
 const EXPIRE = "DELETE FROM sagascope.approval WHERE expires_at <= statement_timestamp()";
 
 /** A request for approval. The fields of its selection are null for an erasure. */
@@ -40,14 +52,31 @@ export interface ApprovalView {
   readonly expiresAt: Date;
   readonly project: string | null;
   readonly count: number | null;
+  /** The subjects of the first dead letters or instances. Absent for an erasure, and from a console before 0.8. */
+  readonly members?: readonly string[];
   readonly filter: JsonObject | null;
   readonly machineId: string | null;
   readonly action: JsonObject | null;
 }
 
 /** The requests that are neither used nor expired, open ones first. */
-export function listApprovals(sql: Sql, withErasures: boolean): Promise<readonly ApprovalView[]> {
-  return sql.query<ApprovalView>("list approvals", LIST, [withErasures]);
+export async function listApprovals(
+  sql: Sql,
+  withErasures: boolean,
+): Promise<readonly ApprovalView[]> {
+  const requests = await sql.query<ApprovalView>("list approvals", LIST, [withErasures]);
+  if (requests.length === 0) return [];
+  const selections = await sql.query<Pick<ApprovalView, "id" | "members" | "dryRunId">>(
+    "describe selections of approvals",
+    DESCRIBE,
+    [requests.map(({ targetId }) => targetId)],
+  );
+  return requests.map((request) => {
+    const found = selections.find(({ id }) => id === request.targetId);
+    return found
+      ? { ...request, members: found.members, dryRunId: request.dryRunId ?? found.dryRunId }
+      : request;
+  });
 }
 
 /** Delete expired requests. The audit log keeps their history. */

@@ -15,8 +15,8 @@ const COPY = `
            ((coalesce(action::jsonb, '{}') - 'answer') || $4::json::jsonb)::json
     FROM origin RETURNING no, id
   ), items AS (
-    INSERT INTO sagascope.letter_selection_item (selection_no, ordinal, letter_id, lane, turn)
-    SELECT made.no, i.ordinal, i.letter_id, i.lane, i.turn
+    INSERT INTO sagascope.letter_selection_item (selection_no, ordinal, letter_id, lane, turn, evidence)
+    SELECT made.no, i.ordinal, i.letter_id, i.lane, i.turn, i.evidence
     FROM made, sagascope.letter_selection_item i WHERE i.selection_no = (SELECT no FROM origin)
   )
   SELECT id FROM made`;

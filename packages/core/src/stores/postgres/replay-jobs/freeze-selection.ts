@@ -21,7 +21,8 @@ import { wouldSucceedIn } from "./would-succeed.ts";
  */
 const FREEZE = `
   WITH found AS MATERIALIZED (
-    SELECT id, subject, source, reason, captured_at, CASE WHEN source = 'external' AND subject = '' THEN id END AS alone
+    SELECT id, subject, source, reason, captured_at, CASE WHEN source = 'external' AND subject = '' THEN id END AS alone,
+           CASE WHEN $13::text = 'resolve' THEN ${LETTER_EVIDENCE} END AS evidence
     FROM sagascope.dead_letter
     WHERE project = $2 AND captured_at <= statement_timestamp()
       AND CASE $13::text WHEN 'archive' THEN resolved_at IS NOT NULL AND archived_at IS NULL
@@ -38,7 +39,7 @@ const FREEZE = `
         WHERE i.job_no = (SELECT no FROM sagascope.replay_job WHERE id = $16)
           AND (i.state IN ('failed', 'held') OR i.failed_again_at IS NOT NULL)))
   ), ranked AS MATERIALIZED (
-    SELECT id, reason, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
+    SELECT id, reason, evidence, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
            dense_rank() OVER (ORDER BY subject, alone)::int AS lane,
            row_number() OVER (PARTITION BY subject, alone ORDER BY captured_at, id)::int AS turn
     FROM found WHERE source <> 'state' OR $13 <> 'replay'
@@ -53,8 +54,8 @@ const FREEZE = `
     FROM ranked
     RETURNING no, id, project, purpose, letters, subjects, cut_off_at, hash, left_out
   ), items AS (
-    INSERT INTO sagascope.letter_selection_item (selection_no, ordinal, letter_id, lane, turn)
-    SELECT made.no, ranked.ordinal, ranked.id, ranked.lane, ranked.turn FROM made, ranked
+    INSERT INTO sagascope.letter_selection_item (selection_no, ordinal, letter_id, lane, turn, evidence)
+    SELECT made.no, ranked.ordinal, ranked.id, ranked.lane, ranked.turn, ranked.evidence FROM made, ranked
   )
   SELECT id, project, purpose, letters, subjects, cut_off_at AS "cutOffAt", hash, left_out AS "leftOut",
          (SELECT coalesce(json_object_agg(reason, n), '{}') FROM (SELECT reason, count(*) AS n FROM ranked GROUP BY reason) r) AS reasons

@@ -140,7 +140,7 @@ export interface ReplayJobView extends JobSends {
   /** For a job on instances, where `letters` counts instances: their machine and the masked action. For dead letters, `action` is a `LetterAction`. */
   readonly machineId?: string | null;
   readonly action?: JsonObject | null;
-  /** Set only by `findReplayJob`, for a dry run of dead letters that is no longer running. */
+  /** Set only by `findReplayJob`, for a dry run that is no longer running. */
   readonly summary?: DryRunSummary;
 }
 
@@ -202,7 +202,7 @@ export async function findReplayJob(sql: Sql, id: string): Promise<ReplayJobView
   const [row] = await readWithSends<ReplayJobView>(sql, () =>
     sql.query<ReplayJobView & SendRow>("find replay job", FIND_JOB, [id]),
   );
-  if (!row?.dryRun || row.kind !== "replay" || row.state === "running") return row;
+  if (!row?.dryRun || row.state === "running") return row;
   return { ...row, summary: await summarizeDryRun(sql, id) };
 }
 
