@@ -147,8 +147,10 @@ async function advance(
     if (action === "undo" || (action === "start" && awaited) || isChildErased(call.progress))
       return missingChild(key.machineId);
   }
-  const { correlationId = effect.causeEventId } =
-    child ?? (await lanes.load([effect], [])).instance(effect) ?? {};
+  const correlationId =
+    (child ?? call).correlationId ??
+    (await lanes.load([effect], [])).instance(effect)?.correlationId ??
+    effect.causeEventId;
   const cause = { ...effect, correlationId, traceparent: call.traceparent };
   const parent = linkOf(env, effect);
   let command: EventWrite;

@@ -93,6 +93,7 @@ export function createCallHost(
         subject,
         data,
         causationid,
+        correlationid: call.correlationId,
         machineid: machineId,
         extensions: { [DEPTH_EXTENSION]: depth, ...extensions, traceparent: call.traceparent },
       });

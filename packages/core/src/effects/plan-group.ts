@@ -186,6 +186,7 @@ function itemWrite(
       ...(call.followsRestart && { followsRestart: true }),
       distrustsErrors: call.distrustsErrors,
       pausesOnBugs: call.pausesOnBugs,
+      correlationId: call.correlationId,
       traceparent: call.traceparent,
     },
     idempotencyKey: reusedKey ?? itemKeyOf(idempotencyKey, index),

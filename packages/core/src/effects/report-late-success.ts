@@ -27,6 +27,7 @@ import {
   keyOfStepCall,
 } from "../planner/saga/saga-calls.ts";
 import { compensatedByReplay } from "../planner/saga/saga-events.ts";
+import { correlationIdOf } from "../planner/work-correlation.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
@@ -121,7 +122,7 @@ async function reportOnce(
     effect.call.replays !== undefined &&
     remainingOf(ledger, entry?.step ?? "").every((one) => one === entry);
   const outgoing = compensatedByReplay(runtime, isUndone ? entry?.step : undefined);
-  const cause = { ...effect, correlationId: instance.correlationId };
+  const cause = { ...effect, correlationId: correlationIdOf(effect.call, instance) };
   const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
   await commit({ deadLetters, events });
 }

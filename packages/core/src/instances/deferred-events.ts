@@ -52,12 +52,28 @@ function offerAgain(
     const next = step(machine, result.snapshot, forChart(event));
     if (next.transitions.length === 0) continue;
     const rest = kept.filter((_, other) => other !== at);
-    return offerAgain(machine, joinSteps(result, next), rest, step);
+    return offerAgain(machine, joinSteps(result, causedBy(event, next)), rest, step);
   }
   return withDeferred(result, kept);
 }
 
-function forChart({ envelopeId: _id, ...event }: MachineEvent): MachineEvent {
+/** Attribute a step's work and publications to the deferred event, which may belong to another conversation. */
+function causedBy({ envelopeId, correlationId }: MachineEvent, step: StepResult): StepResult {
+  if (envelopeId === undefined || correlationId === undefined) return step;
+  const deferredCause = { causeEventId: envelopeId, correlationId };
+  return {
+    ...step,
+    effects: step.effects.map((effect) => ({ ...effect, deferredCause })),
+    timers: step.timers.map((timer) => ({ ...timer, deferredCause })),
+    publications: step.publications.map((publication) => ({ ...publication, deferredCause })),
+  };
+}
+
+function forChart({
+  envelopeId: _id,
+  correlationId: _correlationId,
+  ...event
+}: MachineEvent): MachineEvent {
   return event;
 }
 

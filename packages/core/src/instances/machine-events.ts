@@ -17,6 +17,8 @@ export interface MachineEvent {
    * The id of the envelope that carried the event. Set only for charts that defer events, and not visible to the chart.
    */
   readonly envelopeId?: string;
+  /** That envelope's correlation id. Not set for a saga, and not visible to the chart. */
+  readonly correlationId?: string;
   /** How to restore the payload's non-JSON values. Set only together with `address`. */
   readonly revive?: readonly Revival[];
   /** Why the event's data could not be stored, which fails the step. Set only together with `address`. */

@@ -3,6 +3,12 @@ import type { TakenTransition } from "../charts/markers.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { MachineEvent } from "./machine-events.ts";
 
+/** The envelope of a deferred event that a step has handled. */
+export interface DeferredCause {
+  readonly causeEventId: string;
+  readonly correlationId: string;
+}
+
 /** A service call or side effect to be run after the commit. */
 export interface PlannedEffect {
   readonly kind: "invoke" | "action";
@@ -24,6 +30,8 @@ export interface PlannedEffect {
   readonly context?: JsonObject;
   /** Details of the actor call. Set only for XState machines. */
   readonly actor?: ActorCall;
+  /** Set if a deferred event led to it, rather than the event of the step. */
+  readonly deferredCause?: DeferredCause;
 }
 
 /** The {@link PlannedTimer.state} of a timer that no state below the root owns. */
@@ -41,6 +49,8 @@ export interface PlannedTimer {
   readonly label: string;
   /** The path of the state that owns the timer; empty for the root state and for a delayed `raise`. */
   readonly state: string;
+  /** Set if a deferred event led to it, rather than the event of the step. */
+  readonly deferredCause?: DeferredCause;
 }
 
 /** An event to publish. The engine adds the other envelope attributes. */
@@ -50,6 +60,8 @@ export interface Publication {
   /** The context field used as the event's entire data, if the chart names one. */
   readonly dataFrom?: string;
   readonly source: "transition" | "state";
+  /** Set if a deferred event led to it, rather than the event of the step. */
+  readonly deferredCause?: DeferredCause;
 }
 
 /** The result of one step of an instance. Plain JSON, and a pure function of the machine, snapshot and event. */

@@ -3,7 +3,7 @@ import { withCheckedData } from "../envelope/build-envelope.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { endsCancelled, overruledCancellation } from "../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
-import type { StepResult } from "../instances/step-result.ts";
+import type { DeferredCause, StepResult } from "../instances/step-result.ts";
 import { engineNow } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import { type ParentLink, parentOf, wakeParent } from "../ports/child-calls.ts";
@@ -16,6 +16,7 @@ import type {
   InstanceWrite,
   Settlement,
   StepCommit,
+  TimerWrite,
 } from "../ports/step-commit.ts";
 import { outboundTopicOf } from "../projects/define-project.ts";
 import { quotedStates } from "../sagas/saga-labels.ts";
@@ -41,6 +42,7 @@ import { withSkipAnswers } from "./saga/skip-answers.ts";
 import { stopsOfStep } from "./saga/stop-steps.ts";
 import { stateLetter } from "./state-letter.ts";
 import { lateCancellationLetter, unusedEventLetters } from "./unused-events.ts";
+import { storedCorrelationOf } from "./work-correlation.ts";
 
 /** The cause of a step, recorded in its history row and in the causation of the events that it publishes. */
 export interface StepCause {
@@ -90,19 +92,18 @@ export function buildStepCommit(
   const { outgoing, unknown } = tracked;
   const inherited = parentOf(instance?.snapshot) ?? parent;
   refuseInvalidTime(runtime, step, event, inherited);
-  const effects = step.effects.map((effect) =>
-    withQueue(
-      runtime,
-      subject,
-      effectWrite(runtime, subject, tracked, effect, cause, facts, inherited),
-    ),
-  );
+  const correlationId = instance?.correlationId ?? cause.correlationId;
+  const effects = step.effects.map((effect) => {
+    const own = workCauseOf(runtime, correlationId, cause, effect.deferredCause);
+    const write = effectWrite(runtime, subject, tracked, effect, own, facts, inherited);
+    return withQueue(runtime, subject, write);
+  });
   const invoked = trackInvokedSagas(env, runtime, subject, instance, tracked, effects, cause);
   const answered = withSkipAnswers(invoked.snapshot, instance?.snapshot, answers);
   const snapshot = withParent(answered, instance?.snapshot, parent);
   const childStep = stepFailedByChild(runtime, step, cause.errors);
-  const written = instanceWrite(runtime, instance, step, snapshot, cause);
-  const { phase, states, correlationId } = written;
+  const written = instanceWrite(runtime, instance, step, snapshot, correlationId);
+  const { phase, states } = written;
   const position = { subject, revision, states, snapshot, correlationId };
   const pause = requestPauseOf(env, runtime, instance, position, step, causeEventId);
   return {
@@ -137,13 +138,12 @@ export function buildStepCommit(
     events: [...eventsOf(env, runtime, subject, revision, outgoing, cause), ...invoked.events],
     effects,
     cancelledEffects: step.stoppedEffects,
-    timers: timersToSet(runtime, step).map((timer) => ({
+    timers: timersToSet(runtime, step).map(({ deferredCause, ...timer }) => ({
       revision,
       ...timer,
       ...callRefOf(runtime, timer),
-      causeEventId: cause.causeEventId,
+      ...workCauseOf(runtime, correlationId, cause, deferredCause),
       causeDepth: depthAfterTimer(timer.delayMs, cause.causeDepth),
-      ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     })),
     cancelledTimers: step.stoppedTimers,
     deadLetters: [
@@ -183,7 +183,7 @@ function instanceWrite(
   instance: InstanceRecord | undefined,
   step: StepResult,
   snapshot: JsonValue,
-  cause: StepCause,
+  correlationId: string,
 ): InstanceWrite {
   const expectedRevision = instance?.revision ?? 0;
   const isCancelled = endsCancelled(runtime.compiled, step);
@@ -195,7 +195,24 @@ function instanceWrite(
     phase: isCancelled ? "cancelled" : phaseOf(step, instance?.phase),
     states: step.states,
     snapshot,
-    correlationId: instance?.correlationId ?? cause.correlationId,
+    correlationId,
+  };
+}
+
+/** What a call or timer stores about its cause. */
+type WorkCause = Pick<TimerWrite, "causeEventId" | "causeDepth" | "correlationId" | "traceparent">;
+
+function workCauseOf(
+  runtime: MachineRuntime,
+  instanceCorrelationId: string,
+  cause: StepCause,
+  deferred: DeferredCause | undefined,
+): WorkCause {
+  return {
+    causeEventId: (deferred ?? cause).causeEventId,
+    causeDepth: cause.causeDepth,
+    ...storedCorrelationOf(runtime, instanceCorrelationId, deferred ?? cause),
+    ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
   };
 }
 
@@ -204,7 +221,7 @@ function effectWrite(
   subject: string,
   step: StepResult,
   effect: StepResult["effects"][number],
-  cause: StepCause,
+  cause: WorkCause,
   facts: CallFacts,
   parent: ParentLink | undefined,
 ): EffectWrite {
@@ -226,6 +243,7 @@ function effectWrite(
       ...(effect.kind === "invoke" && lookupMarkOf(runtime, effect.ref)),
       ...(parent?.distrustsErrors && { distrustsErrors: true }),
       ...(parent?.pausesOnBugs && { pausesOnBugs: true }),
+      ...(cause.correlationId === undefined ? {} : { correlationId: cause.correlationId }),
       ...(cause.traceparent === undefined ? {} : { traceparent: cause.traceparent }),
     },
     idempotencyKey: facts.repeatedKeys?.get(effect.ref) ?? idempotencyKey,
@@ -248,7 +266,8 @@ export function eventsOf(
   cause: Pick<StepCause, "causeEventId" | "causeDepth" | "correlationId" | "traceparent">,
 ): readonly EventWrite[] {
   const topic = outboundTopicOf(runtime.definition);
-  return outgoing.map(({ type, source, data = null, attributes }) => {
+  return outgoing.map(({ type, source, data = null, attributes, deferredCause }) => {
+    const { causeEventId, correlationId } = deferredCause ?? cause;
     const fitted = source === "state" && isJsonObject(data) ? fitContext(data) : undefined;
     const envelope = createEnvelope({
       id: env.newId(),
@@ -257,8 +276,8 @@ export function eventsOf(
       subject,
       time: env.clock.now().toISOString(),
       data: fitted ? null : data,
-      causationid: cause.causeEventId,
-      correlationid: cause.correlationId,
+      causationid: causeEventId,
+      correlationid: correlationId,
       machineid: runtime.machineId,
       machineversion: runtime.version,
       extensions: {

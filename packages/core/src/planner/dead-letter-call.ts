@@ -25,8 +25,8 @@ export function deadLetterCallPlan(
   const { replays } = effect.call;
   const letter = instanceLetter(env, runtime, {
     subject: effect.subject,
-    correlationId: effect.causeEventId,
     ...(instance && positionOf(instance)),
+    correlationId: effect.call.correlationId ?? instance?.correlationId ?? effect.causeEventId,
     // If a replayed compensation fails, add an occurrence to the dead letter that was replayed instead of creating a
     // new one.
     workKey: replays?.workKey ?? `effect:${effect.id}`,

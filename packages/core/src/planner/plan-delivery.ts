@@ -236,7 +236,18 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     ? undefined
     : env.dataParser?.(delivery.sink, delivery.topic, envelope.type);
   const parsed = parse ? { ...event, payload: parse(event.payload) } : event;
-  const step = takeStep(runtime.compiled, instance, parsed, delivery.subject);
+  // An event from the instance's own actor, or a reply to its request, inherits the instance's correlation id.
+  const isAnswer =
+    event.address !== undefined ||
+    requestsOf(runtime.compiled.chart).some(
+      ({ success, failure }) => event.type === success || event.type === failure,
+    );
+  const correlationId =
+    envelope.correlationid ?? (isAnswer ? instance?.correlationId : undefined) ?? envelope.id;
+  // A saga's early event only waits for its step, so what follows it stays with the step before.
+  const keepsCause = event.envelopeId !== undefined && runtime.saga === undefined;
+  const taken = keepsCause ? { ...parsed, correlationId } : parsed;
+  const step = takeStep(runtime.compiled, instance, taken, delivery.subject);
   if (event.type === CANCEL_EVENT && isIgnoredCancel(runtime, step)) {
     const where = step.states.join("', '");
     const error = new Error(
@@ -244,12 +255,6 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     );
     return refusedPlan(handling, { reason: "unknown_event", error });
   }
-  // An event from the instance's own actor, or a reply to its request, inherits the instance's correlation id.
-  const isAnswer =
-    event.address !== undefined ||
-    requestsOf(runtime.compiled.chart).some(
-      ({ success, failure }) => event.type === success || event.type === failure,
-    );
   const traceparent = work.traceparent ?? envelope.extensions.traceparent;
   const commit = buildStepCommit(
     env,
@@ -264,8 +269,7 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
       event: event.type,
       causeEventId: envelope.id,
       causeDepth: causationDepthOf(envelope),
-      correlationId:
-        envelope.correlationid ?? (isAnswer ? instance?.correlationId : undefined) ?? envelope.id,
+      correlationId,
       ...(typeof traceparent === "string" ? { traceparent } : {}),
     },
     settlements.done,

@@ -20,6 +20,7 @@ import { compensatedByReplay, withoutCompensated } from "./saga/saga-events.ts";
 import { isStoppedBySibling } from "./saga/stop-steps.ts";
 import { leavesNoDoubt, unconfirmedOf } from "./saga/unknown-outcome-letter.ts";
 import { type EffectResultWork, quotableDataOf } from "./work/effect-result-work.ts";
+import { correlationIdOf } from "./work-correlation.ts";
 
 /**
  * Apply a service's result or error to its instance. An error that the chart does not handle leaves the instance
@@ -176,7 +177,7 @@ function causeOf(effect: EffectRecord, instance: InstanceRecord, event: string) 
     event,
     causeEventId: effect.causeEventId,
     causeDepth: effect.causeDepth,
-    correlationId: instance.correlationId,
+    correlationId: correlationIdOf(effect.call, instance),
     ...(effect.call.traceparent === undefined ? {} : { traceparent: effect.call.traceparent }),
   };
 }

@@ -12,6 +12,7 @@ import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { correlationIdOf } from "./work-correlation.ts";
 
 /**
  * Fire a due timer. A timer whose instance is finished or deleted is dropped. Steps are pure, so one that throws would
@@ -42,7 +43,7 @@ export function planTimer(
       event: timer.label,
       causeEventId: timer.causeEventId,
       causeDepth: timer.causeDepth,
-      correlationId: instance.correlationId,
+      correlationId: correlationIdOf(timer, instance),
       ...(timer.traceparent === undefined ? {} : { traceparent: timer.traceparent }),
     };
     const commit = buildStepCommit(env, runtime, timer.subject, instance, step, cause, settlements);
@@ -96,6 +97,7 @@ function deadLetterTimer(
 ): Plan {
   const letter = instanceLetter(env, runtime, {
     ...positionOf(instance),
+    correlationId: correlationIdOf(timer, instance),
     workKey: `timer:${timer.machineId}/${timer.subject}/${timer.ref}/${timer.revision}`,
     source: "state",
     reason: "max_attempts",

@@ -59,7 +59,7 @@ function eventLetter(
   env: PlanEnvironment,
   runtime: LetterMachine,
   position: LetterPosition,
-  { type, payload, envelopeId }: MachineEvent,
+  { type, payload, envelopeId, correlationId = position.correlationId }: MachineEvent,
   {
     identity,
     reason,
@@ -76,11 +76,12 @@ function eventLetter(
     subject: position.subject,
     time: at,
     causationid: envelopeId,
-    correlationid: position.correlationId,
+    correlationid: correlationId,
     data: payload,
   });
   return instanceLetter(env, runtime, {
     ...position,
+    correlationId,
     workKey: envelopeWorkKey({ id, source: UNUSED_EVENT_SOURCE }),
     source: "envelope",
     reason,

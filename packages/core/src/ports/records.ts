@@ -112,6 +112,8 @@ export interface TimerRecord {
   readonly label: string;
   readonly causeEventId: string;
   readonly causeDepth: number;
+  /** The correlation id of its cause. If absent, the instance's applies. */
+  readonly correlationId?: string;
   /** The timer's trace, as a W3C `traceparent`. */
   readonly traceparent?: string;
   /**

@@ -294,6 +294,8 @@ export interface EffectCall {
     /** With `isAfterSuccess`: how many of the step's late responses preceded this key. Release 0.6 did not store it. */
     readonly lateResponseCount?: number;
   };
+  /** The correlation id of its cause. If absent, the instance's applies. */
+  readonly correlationId?: string;
   /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */
   readonly traceparent?: string;
 }
@@ -313,6 +315,8 @@ export interface TimerWrite {
   readonly causeEventId: string;
   /** The length of the causation chain up to `causeEventId`. */
   readonly causeDepth: number;
+  /** The correlation id of its cause. If absent, the instance's applies. */
+  readonly correlationId?: string;
   /** The trace of the step that sets the timer, as a W3C `traceparent`. Firing the timer joins that trace. */
   readonly traceparent?: string;
 }

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import type { StoresRequest } from "../testing/fixtures/contract-stores.ts";
 import { openPostgresContracts } from "../testing/fixtures/postgres-contract-stores.ts";
+import { correlationContract } from "./correlation.contract.ts";
 import { handleContract } from "./handle-envelope.contract.ts";
 
 describe("the one-shot runner with Postgres stores", () => {
@@ -11,4 +12,5 @@ describe("the one-shot runner with Postgres stores", () => {
   afterAll(() => contracts.close());
 
   handleContract({ makeStores: (request: StoresRequest) => contracts.makeStores(request) });
+  correlationContract({ makeStores: (request: StoresRequest) => contracts.makeStores(request) });
 });

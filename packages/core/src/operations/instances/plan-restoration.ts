@@ -12,6 +12,7 @@ import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { unusedEventLetters } from "../../planner/unused-events.ts";
 import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../../ports/records.ts";
 import type {
+  EffectWrite,
   InstancePhase,
   ReplayOrigin,
   Settlement,
@@ -184,7 +185,7 @@ function commitOf(
     ...(commit.history === undefined ? {} : { history: { ...commit.history, ...known } }),
     effects: commit.effects.map((effect) => ({
       ...effect,
-      ...inheritedFields(starts.get(effect.ref)),
+      ...inheritedFields(effect, starts.get(effect.ref)),
     })),
     deadLetters: [...commit.deadLetters, ...droppedEventLetters(situation, restoration)],
   };
@@ -219,10 +220,16 @@ function droppedEventLetters(
 }
 
 /** The fields that a call inherits from the earlier call that it replaces. */
-function inheritedFields(call: StartedCall | undefined): Partial<StepCommit["effects"][number]> {
+function inheritedFields(effect: EffectWrite, call: StartedCall | undefined): Partial<EffectWrite> {
   if (call?.earlier === undefined) return {};
   const { causeEventId, causeDepth } = call.earlier;
-  return { causeEventId, causeDepth, ...(call.replay && { replay: call.replay }) };
+  const { correlationId } = call.earlier.call;
+  return {
+    causeEventId,
+    causeDepth,
+    ...(correlationId && { call: { ...effect.call, correlationId } }),
+    ...(call.replay && { replay: call.replay }),
+  };
 }
 
 /** Represent the restoration as a step that entered no state. */

@@ -9,6 +9,7 @@ import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated, withoutStepEvent } from "../../planner/saga/saga-events.ts";
 import { answersFor } from "../../planner/saga/skip-answers.ts";
+import { correlationIdOf } from "../../planner/work-correlation.ts";
 import type { EffectRecord, InstanceWork, OpenCall } from "../../ports/records.ts";
 import type { SkipAnswers } from "../../ports/saga-snapshot.ts";
 import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
@@ -172,7 +173,7 @@ interface Skipped {
   readonly runtime: MachineRuntime;
   readonly snapshot: JsonValue;
   readonly call: Pick<EffectRecord, "ref" | "src"> &
-    Partial<Pick<EffectRecord, "causeEventId" | "causeDepth">> & {
+    Partial<Pick<EffectRecord, "causeEventId" | "causeDepth" | "call">> & {
       /** For a request: its success reply. */
       readonly reply?: string | undefined;
     };
@@ -197,7 +198,8 @@ function planResult(
     const { subject } = instance;
     const own = causeOf(situation, call.reply ?? `done.invoke.${call.ref}`);
     const { causeEventId = own.causeEventId, causeDepth = own.causeDepth } = call;
-    const cause = { ...own, causeEventId, causeDepth };
+    const correlationId = correlationIdOf(call.call, instance);
+    const cause = { ...own, causeEventId, causeDepth, correlationId };
     const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements, {
       answers,
     });

@@ -187,7 +187,7 @@ function compensationCall(
 ): EffectWrite {
   const { step, ref, src } = compensation;
   const { subject, revision, lateOutput, causeEventId, causeDepth } = call;
-  const { context, forEach, input } = call.call;
+  const { context, forEach, input, correlationId } = call.call;
   const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
   return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,
@@ -202,6 +202,7 @@ function compensationCall(
         : { input, context, forEach: { ...forEach, result: lateOutput } }),
       ...childFieldOf(runtime, src),
       ...lookupMarkOf(runtime, ref),
+      ...(correlationId && { correlationId }),
       stepIdempotencyKey: call.idempotencyKey,
       replays: {
         workKey: letter.workKey,

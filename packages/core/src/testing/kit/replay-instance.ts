@@ -4,6 +4,7 @@ import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { handledEarlyBy } from "../../instances/actors/sent-events.ts";
 import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
+import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import {
   type EngineEvent,
   type SentEvent,
@@ -127,7 +128,10 @@ export async function assertReplayConsistent(
   throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
 }
 
-/** Remove a saga's calls, run and answers, the links to its parent or children, and the error masks, which the planner adds to the snapshot after the step. */
+/**
+ * Remove what the planner adds to a snapshot: a saga's calls, run and answers, the links to its parent or children, the
+ * error masks, and the correlation ids of deferred events.
+ */
 function withoutStepCalls(snapshot: JsonValue): JsonValue {
   const {
     stepCalls: _calls,
@@ -138,7 +142,10 @@ function withoutStepCalls(snapshot: JsonValue): JsonValue {
     sagas: _sagas,
     ...stepped
   } = snapshot as JsonObject;
-  return stepped;
+  const deferred = deferredEventsOf(snapshot).map(({ correlationId: _id, ...event }) => event);
+  return deferred.length === 0
+    ? stepped
+    : { ...stepped, deferred: deferred as unknown as JsonValue };
 }
 
 /** Take the step of an operator's command again; undefined if that is not possible. */

@@ -3,7 +3,7 @@ import type { TimerRow } from "../rows.ts";
 
 export function toTimerRecord(row: TimerRow): TimerRecord {
   const { machineId, subject, ref, revision, event, label, causeEventId, causeDepth } = row;
-  const { traceparent, deliveries, attempts } = row;
+  const { correlationId, traceparent, deliveries, attempts } = row;
   return {
     machineId,
     subject,
@@ -13,6 +13,7 @@ export function toTimerRecord(row: TimerRow): TimerRecord {
     label,
     causeEventId,
     causeDepth,
+    ...(correlationId === undefined ? {} : { correlationId }),
     ...(traceparent === undefined ? {} : { traceparent }),
     deliveries,
     attempts,

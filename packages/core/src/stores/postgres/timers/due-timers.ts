@@ -13,7 +13,7 @@ import {
 import { UNPUBLISHED, waitsForEvent } from "./timer-order.ts";
 
 export const TIMER_COLUMNS =
-  "machine_id, subject, ref, revision, event, label, cause_event_id, cause_depth, traceparent, deliveries, attempts";
+  "machine_id, subject, ref, revision, event, label, cause_event_id, cause_depth, correlation_id, traceparent, deliveries, attempts";
 
 const IN_ORDER = "due_at, machine_id, subject, ref";
 
@@ -83,6 +83,7 @@ export interface TimerRow {
   readonly label: string;
   readonly cause_event_id: string;
   readonly cause_depth: number;
+  readonly correlation_id: string | null;
   readonly traceparent: string | null;
   readonly deliveries: number;
   readonly attempts: number;
@@ -150,6 +151,7 @@ export function toTimer(row: TimerRow): TimerRecord {
     label: row.label,
     causeEventId: row.cause_event_id,
     causeDepth: row.cause_depth,
+    ...(row.correlation_id === null ? {} : { correlationId: row.correlation_id }),
     ...(row.traceparent === null ? {} : { traceparent: row.traceparent }),
     deliveries: row.deliveries,
     attempts: row.attempts,
