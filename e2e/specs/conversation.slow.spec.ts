@@ -16,6 +16,7 @@ test.describe("the conversation of an order", () => {
     await expect(page).toHaveURL(`/conversations/${placed.correlationid}`);
 
     await expect(conversation.boxes).toHaveCount(CHAIN.length);
+    await expect(conversation.dockTitle, "it opens on the newest").toHaveText("order.completed");
     const lefts = await Promise.all(CHAIN.map((type) => conversation.leftOf(type)));
     expect(lefts, "each is drawn to the right of what caused it").toEqual(
       lefts.toSorted((a, b) => a - b),

@@ -53,7 +53,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     page,
     conversation,
   }) => {
-    await conversation.open(LARGE);
+    await conversation.open(LARGE, `?view=graph&event=${LARGE}-0`);
     await conversation.more.first().click();
     await expect(page).toHaveURL(/open=/);
     const named = `${LARGE}-7777`;

@@ -21,6 +21,7 @@ import {
   type SkeletonPage,
   summaryOf,
 } from "./conversation.ts";
+import { openingEnvelopeOf } from "./opening-envelope.ts";
 import { useEnvelopeActivity } from "./use-envelope-activity.ts";
 import { useSkeleton } from "./use-skeleton.ts";
 
@@ -118,12 +119,21 @@ function useGraph({ conversation, skeleton, readAt }: ChainProps) {
   return { drawn, setDrawn, activity, source };
 }
 
+/** Chosen once, so that new envelopes do not replace the details that the user is reading. */
+function useOpeningEnvelope({ conversation, skeleton }: ChainProps): string | undefined {
+  const [chosen, setChosen] = useState<string>();
+  const opening = chosen ?? openingEnvelopeOf(skeleton.data ?? [], conversation.letters);
+  if (opening !== chosen) setChosen(opening);
+  return opening;
+}
+
 function Chain(props: ChainProps) {
   const { conversation, skeleton, renderGraph } = props;
   const { correlationId } = conversation;
   const url = useUrlParams();
   const { drawn, setDrawn, activity, source } = useGraph(props);
-  const selected = url.get("event") ?? skeleton.data?.[0]?.ids[0];
+  const opening = useOpeningEnvelope(props);
+  const selected = url.get("event") ?? opening;
   const onSelect = (id: string) => url.set({ event: id });
   return (
     <>

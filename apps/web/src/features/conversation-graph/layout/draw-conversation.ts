@@ -10,8 +10,13 @@ import { shortHash } from "./short-hash.ts";
 
 export type ConversationViewName = "graph" | "sequence" | "time";
 
+/** How many services, and how many columns of the graph, a laptop's screen shows. */
+const FITTING_LANES_MAX = 4;
+const FITTING_HOPS_MAX = 6;
+
 export interface DrawingOptions {
-  readonly view: ConversationViewName;
+  /** By default, the view that fits the conversation. */
+  readonly view: ConversationViewName | undefined;
   readonly folding: Folding;
   /** How the drawn envelopes were published and processed. May be incomplete while loading. */
   readonly activity: readonly DrawnActivity[];
@@ -64,12 +69,18 @@ export function drawConversation(causation: Causation, options: DrawingOptions):
 function layoutOf(
   causation: Causation,
   items: readonly GraphItem[],
-  { view, activity }: DrawingOptions,
+  { view = fittingViewOf(items), activity }: DrawingOptions,
 ): Drawing["layout"] {
   const bySeq = new Map(activity.map((one) => [one.seq, one]));
   if (view === "graph") return { view, ...layoutConversation(items, causation) };
   if (view === "sequence") return { view, ...layoutSequence(items, causation, bySeq) };
   return { view, ...layoutTime(items, causation, bySeq) };
+}
+
+/** The graph needs room for hops and services, and the sequence for services. The time view only grows downwards. */
+function fittingViewOf(items: readonly GraphItem[]): ConversationViewName {
+  if (new Set(items.map(({ lane }) => lane)).size > FITTING_LANES_MAX) return "time";
+  return items.every(({ hop }) => hop < FITTING_HOPS_MAX) ? "graph" : "sequence";
 }
 
 function countsOf(causation: Causation, items: readonly GraphItem[]): DrawingCounts {

@@ -117,9 +117,11 @@ export function laneOf({
   return machineId ?? service ?? (source.replace(/^\/+/, "") || source);
 }
 
-/** Splits a type at its last dot: `card.charge.declined` becomes `card.charge` and `declined`. */
+const VERSION_SUFFIX = /(?:\.(?:v\d[a-z\d]*|\d+)){1,3}$/i;
+
+/** Splits a type before its last word, which keeps a version: `card.charge.declined.v1` gives `card.charge` and `declined.v1`. */
 export function typeParts(type: string): { readonly prefix: string; readonly word: string } {
-  const dot = type.lastIndexOf(".");
+  const dot = type.replace(VERSION_SUFFIX, "").lastIndexOf(".");
   return dot <= 0 || dot === type.length - 1
     ? { prefix: "", word: type }
     : { prefix: type.slice(0, dot), word: type.slice(dot + 1) };

@@ -38,6 +38,20 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
+  it.each(["type", "lane", "none"] as const)(
+    "keeps failures out of a healthy stack when grouping by %s",
+    (by) => {
+      const failures: Record<number, Partial<EnvelopeFacts>> = {
+        73: { status: "dead-letter" },
+        80: { laterFailure: ["stock: a later call failed", "503"] },
+      };
+      const fanOut = many(100, "placed").map((one, at) => ({ ...one, ...failures[at] }));
+      const items = fold([envelope("placed"), ...fanOut], { by });
+      expect(items.slice(1, 3).map(({ id }) => id)).toEqual(["placed-73", "placed-80"]);
+      expect(items.at(-1)).toMatchObject({ kind: "stack", deadCount: 0, laterFailure: undefined });
+    },
+  );
+
   it("shows six envelopes with the same type and cause individually", () => {
     const items = fold([envelope("placed"), ...many(6, "placed")]);
     expect(items.filter(({ kind }) => kind === "stack")).toEqual([]);

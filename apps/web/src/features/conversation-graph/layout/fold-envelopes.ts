@@ -148,7 +148,16 @@ function itemsOf(
   reveal: ReadonlySet<string>,
 ): readonly MadeItem[] {
   const foldAbove = by === "none" ? PAGE : FOLD_ABOVE;
-  return [...groupsOf(envelopes, by, foldAbove)].flatMap(([name, members]): MadeItem[] => {
+  const groupsWhere = (isFailed: boolean) =>
+    groupsOf(
+      envelopes.filter((one) => hasFailed(one) === isFailed),
+      by,
+      foldAbove,
+    );
+  const failed = [...groupsWhere(true)].map(
+    ([name, members]) => [`failed: ${name}`, members] as const,
+  );
+  return [...failed, ...groupsWhere(false)].flatMap(([name, members]): MadeItem[] => {
     const id = `stack ${cause?.id ?? "first"} > ${name}`;
     const group = shortHash(id);
     const one = (each: EnvelopeFacts) => makeItem(causation, each.id, "envelope", [each], cause);
@@ -159,6 +168,11 @@ function itemsOf(
     if (rest.length <= 1) return members.map(one);
     return [...single.map(one), makeItem(causation, id, "stack", rest, cause, group)];
   });
+}
+
+/** Such an envelope never shares a stack with healthy ones. */
+function hasFailed({ status, laterFailure }: EnvelopeFacts): boolean {
+  return status === "dead-letter" || laterFailure !== undefined;
 }
 
 /** Groups by type and lane if that fits `SIBLINGS_MAX`, else by lane, else into a single group. */
@@ -259,6 +273,7 @@ function gapItem(
     count: ids.length,
     deadCount: 0,
     dead: undefined,
+    laterFailure: undefined,
     attempts: 1,
     toMs: item.fromMs,
     rank: item.rank - 0.5, // the gap sorts before the envelopes that it caused

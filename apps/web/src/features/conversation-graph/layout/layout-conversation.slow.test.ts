@@ -91,21 +91,41 @@ describe("layoutConversation", () => {
     }
   });
 
-  it("marks a group of envelopes as a dead letter when it contains one", () => {
-    const stack = draw([
-      envelope("placed"),
-      ...many(9, "placed"),
-      envelope("bad", "placed", {
-        type: "stock.level.changed",
-        status: "dead-letter",
-        error: "no sku",
-        consumers: ["stock"],
-      }),
-    ]).layout.items.find(({ item }) => item.kind === "stack");
-    expect(stack).toMatchObject({
-      item: { status: "dead-letter", deadCount: 1 },
-      captions: ["stock: 1 dead letter", "no sku"],
-    });
+  it("stacks many dead letters apart from the healthy envelopes of their type", () => {
+    const failure = { status: "dead-letter", error: "no sku", consumers: ["stock"] } as const;
+    const mixed = many(17, "placed").map((one, at) => (at < 9 ? one : { ...one, ...failure }));
+    const { items } = draw([envelope("placed"), ...mixed]).layout;
+    expect(items.filter(({ item }) => item.kind === "stack")).toMatchObject([
+      {
+        item: { status: "dead-letter", count: 8, first: { id: "placed-9" } },
+        captions: ["stock: 8 dead letters", "no sku"],
+      },
+      { item: { status: "recorded", count: 9 }, captions: [] },
+    ]);
+  });
+
+  it.each([
+    ["com.example.entry.posted.v1", "com.example.entry", "posted.v1"],
+    ["order.paid.v2beta1", "order", "paid.v2beta1"],
+    ["order.paid.1.0", "order", "paid.1.0"],
+    ["paid.v1", "", "paid.v1"],
+    ["order.voided", "order", "voided"],
+  ])("names %s by its last word, with any version", (type, prefix, word) => {
+    expect(draw([envelope("a", undefined, { type })]).layout.items).toMatchObject([
+      { prefix, word },
+    ]);
+  });
+
+  it.each([
+    [6, 4, "graph"],
+    [7, 4, "sequence"],
+    [6, 5, "time"],
+  ])("opens a chain of %i envelopes from %i services in the %s view", (length, services, view) => {
+    const chain = Array.from({ length }, (_, at) =>
+      envelope(`${at}`, at === 0 ? undefined : `${at - 1}`, { source: `/${at % services}` }),
+    );
+    const options = { view: undefined, folding: DEFAULT_FOLDING, activity: [] };
+    expect(drawConversation(readCausation(chain), options).layout.view).toBe(view);
   });
 
   it("captions a dead letter with its error, and an envelope that has not arrived yet with 'expected next'", () => {

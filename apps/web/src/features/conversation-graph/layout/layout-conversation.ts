@@ -14,7 +14,9 @@ import { type PlacedRow, placeRows } from "./place-rows.ts";
 import type { Causation } from "./read-causation.ts";
 
 const WIDTH_MIN = 110;
-const WIDTH_MAX = 176;
+/** A long namespace is cut early. Only the last word, which distinguishes the types, widens the boxes further. */
+const PREFIX_WIDTH_MAX = 158;
+const WIDTH_MAX = 340;
 const BOX_PADDING = 18;
 const LEFT = 14;
 /** The space between columns, for arrows and a collapsed box's marker. */
@@ -103,7 +105,7 @@ function boxWidth(described: readonly Omit<PlacedItem, "item" | "box">[]): numbe
     ({ prefix, word, seconds }) =>
       BOX_PADDING +
       Math.max(
-        textWidth(prefix, "mono", 10.5),
+        Math.min(PREFIX_WIDTH_MAX, textWidth(prefix, "mono", 10.5)),
         textWidth(word, "name", 12) + textWidth(seconds, "label", 10) + 4,
       ),
   );

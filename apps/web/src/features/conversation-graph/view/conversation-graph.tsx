@@ -63,12 +63,15 @@ export function ConversationGraph(props: ConversationGraphProps) {
   } = props;
   const url = useUrlParams();
   const state = useViewState(url.get);
-  const { view, folding, showPath } = state;
+  // The first drawing's view is kept, so that it does not change while the conversation grows.
+  const [openingView, setOpeningView] = useState<ConversationViewName>();
+  const { view = openingView, folding, showPath } = state;
   const options = useMemo(
     () => ({ view, folding: { ...folding, reveal: selected }, activity, expected }),
     [view, folding, selected, activity, expected],
   );
   const { drawing, error } = useDrawing(source, options);
+  if (view === undefined && drawing) setOpeningView(drawing.layout.view);
   useEffect(() => {
     if (drawing) onDrawn?.(drawnOf(drawing));
   }, [drawing, onDrawn]);
@@ -84,8 +87,7 @@ export function ConversationGraph(props: ConversationGraphProps) {
     // If collapsing would hide the selected envelope, select the collapsed box instead.
     if (!item.isCollapsed && item.first && path.has(item.id)) onSelect(item.first.id);
   };
-  const onView = (next: ConversationViewName) =>
-    change({ view: next === "graph" ? undefined : next });
+  const onView = (next: ConversationViewName) => change({ view: next });
   const focusedItem = () => {
     const id = (document.activeElement as HTMLElement | null)?.dataset.box;
     return drawing?.items.find((item) => item.id === id);
@@ -120,7 +122,7 @@ export function ConversationGraph(props: ConversationGraphProps) {
   return (
     <div className={cx("flex min-h-0 min-w-0 flex-1 flex-col", className)}>
       <ConversationBar
-        view={view}
+        view={view ?? "graph"}
         onView={onView}
         counts={drawing?.counts}
         by={folding.by}

@@ -10,6 +10,7 @@ import type { PlacedItem } from "../layout/conversation-layout.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
+import { TypeText } from "./type-text.tsx";
 import type { ItemProps } from "./use-canvas.ts";
 
 interface BoxProps extends ItemProps {
@@ -54,9 +55,9 @@ export const EnvelopeBox = memo(function EnvelopeBox(props: BoxProps) {
           <GapLabel id={word} count={item.count} />
         ) : (
           <>
-            <span className="w-full truncate font-mono text-10 leading-4 tracking-[-.02em] text-ink-2">
+            <TypeText className="w-full font-mono text-10 leading-4 tracking-[-.02em] text-ink-2">
               {prefix || "\u00a0"}
-            </span>{" "}
+            </TypeText>{" "}
             <span className="flex w-full items-baseline gap-1">
               <b
                 className={cx(

@@ -16,7 +16,7 @@ export function itemAccessibleName(item: GraphItem, written: string, beside = it
     written,
     kind === "stack" && formatPlural(count, "envelope"),
     beside,
-    status !== "recorded" && status,
+    status === "dead-letter" ? "dead letter" : status !== "recorded" && status,
     status !== "dead-letter" && attempts > 1 && `${attempts} attempts`,
     kind === "stack" && deadCount > 0 && formatPlural(deadCount, "dead letter"),
     dead?.consumers?.[0] && `consumer ${dead.consumers[0]}`,

@@ -55,9 +55,10 @@ const STATUS_GLYPHS = {
   expected: { name: "st-possible", hue: "text-blue" },
 } as const;
 
-/** A row's status icon. The normal status has none. */
+/** A row's status icon. The normal status has none, unless work that followed the envelope has failed. */
 export function StatusGlyph({ item }: { readonly item: GraphItem }) {
-  if (item.status === "recorded") return null;
+  if (item.status === "recorded")
+    return item.laterFailure ? <Glyph name="st-dead" size="sm" className="text-amber" /> : null;
   const { name, hue } = STATUS_GLYPHS[item.status];
   return <Glyph name={name} size="sm" className={hue} />;
 }

@@ -8,6 +8,7 @@ import { CanvasSurface } from "./canvas-surface.tsx";
 import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
 import { RowPills, StatusGlyph } from "./row-pills.tsx";
+import { TypeText } from "./type-text.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 import { isInView } from "./use-view.ts";
 
@@ -105,16 +106,16 @@ function Message(props: ItemProps & { readonly row: MessageRow }) {
           className="flex h-[19px] min-w-0 items-center gap-1 rounded-1! bg-surface px-1 hover:bg-surface-2"
         >
           <StatusGlyph item={item} />
-          <span
+          <TypeText
             className={cx(
-              "min-w-0 truncate font-mono text-11",
+              "font-mono text-11",
               item.status === "dead-letter" && "text-red",
               item.status === "gap" && "text-ink-3",
               onPath && "font-strong",
             )}
           >
             {words}
-          </span>
+          </TypeText>
         </ItemButton>
         <RowPills item={item} onUnfold={props.onUnfold} onToggle={props.onToggle} />
       </span>

@@ -15,6 +15,7 @@ import { CanvasSurface } from "./canvas-surface.tsx";
 import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
 import { RowPills, StatusGlyph } from "./row-pills.tsx";
+import { TypeText } from "./type-text.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 
 const AXIS_HEIGHT = 30;
@@ -72,9 +73,9 @@ export function TimeCanvas(props: CanvasProps & { readonly layout: TimeLayout })
   );
 }
 
-/** The name column takes a third of the width, up to 340 px. */
-const NAMES = "w-[min(340px,34cqw)]";
-const BESIDE_NAMES = "left-[min(340px,34cqw)]";
+/** The name column takes nearly half of the width, up to 520 px. */
+const NAMES = "w-[min(520px,46cqw)]";
+const BESIDE_NAMES = "left-[min(520px,46cqw)]";
 
 function Axis({ ticks }: Pick<TimeLayout, "ticks">) {
   return (
@@ -202,7 +203,12 @@ function Name(props: RowProps) {
         className="flex h-[22px] min-w-0 items-center gap-1.5 rounded-1! px-1 text-left hover:bg-surface-2"
       >
         <StatusGlyph item={item} />
-        <span className={cx("min-w-0 truncate text-12", onPath && "font-strong")}>
+        <span
+          className={cx(
+            "flex min-w-0 items-baseline gap-1 text-12 whitespace-nowrap",
+            onPath && "font-strong",
+          )}
+        >
           {item.kind === "gap" ? <GapLabel item={item} /> : <TypeLabel item={item} {...parts} />}
         </span>
       </ItemButton>
@@ -238,19 +244,19 @@ function TypeLabel(props: {
       {item.types > 1 ? (
         `${item.types} types`
       ) : (
-        <>
+        <TypeText>
           <span className="font-mono text-11 text-ink-2">{prefix && `${prefix}.`}</span>
           <span className="font-strong">{word}</span>
-        </>
+        </TypeText>
       )}
-      <span className="text-ink-3"> {item.lane}</span>
+      <span className="min-w-0 shrink-[1000] truncate text-ink-3"> {item.lane}</span>
     </>
   );
 }
 
 function GapLabel({ item }: { readonly item: GraphItem }) {
   return (
-    <span className="text-ink-3">
+    <span className="truncate text-ink-3">
       not recorded{" "}
       <span className="font-mono text-11">
         {item.count === 1 ? item.type.slice(0, 8) : `${item.count} causes`}

@@ -5,6 +5,7 @@ import type { Box } from "../../../lib/geometry.ts";
 import type { Drawing } from "../layout/draw-conversation.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import { useRoving } from "./use-roving.ts";
+import { useSelectionInView } from "./use-selection-in-view.ts";
 import { useView } from "./use-view.ts";
 
 /** The props that all three views share. */
@@ -42,6 +43,7 @@ export function useCanvas(props: CanvasProps, zoom: number): Canvas {
   const { scroller, drawing, path, selected, onSelect, onUnfold, onToggle } = props;
   const view = useView(scroller, zoom);
   const { inTabOrder, onFocus, onKeyDown } = useRoving(scroller, drawing, selected);
+  useSelectionInView(scroller, selected, drawing, view?.height);
   return {
     view,
     onKeyDown,

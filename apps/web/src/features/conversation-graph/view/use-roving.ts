@@ -1,6 +1,6 @@
 "use client";
 
-import { type KeyboardEvent, type RefObject, useEffect, useState } from "react";
+import { type KeyboardEvent, type RefObject, useState } from "react";
 import type { Drawing } from "../layout/draw-conversation.ts";
 import { type MoveKey, nextBox, nextRow } from "../layout/next-box.ts";
 
@@ -25,9 +25,6 @@ export function useRoving(
 ): Roving {
   const [focused, setFocused] = useState<string>();
   const isThere = focused !== undefined && items.some(({ id }) => id === focused);
-  useEffect(() => {
-    if (selected !== undefined) showBox(scroller.current, selected);
-  }, [selected, scroller]);
   return {
     inTabOrder: isThere ? focused : (selected ?? items[0]?.id),
     onFocus: setFocused,
@@ -47,14 +44,11 @@ export function useRoving(
 }
 
 function focusBox(root: HTMLElement | null, id: string) {
-  boxIn(root, id)?.focus({ preventScroll: true });
-  showBox(root, id);
+  const box = boxIn(root, id);
+  box?.focus({ preventScroll: true });
+  box?.scrollIntoView({ block: "nearest", inline: "nearest" });
 }
 
-function boxIn(root: HTMLElement | null, id: string): HTMLElement | null | undefined {
+export function boxIn(root: HTMLElement | null, id: string): HTMLElement | null | undefined {
   return root?.querySelector<HTMLElement>(`[data-box="${CSS.escape(id)}"]`);
-}
-
-function showBox(root: HTMLElement | null, id: string) {
-  boxIn(root, id)?.scrollIntoView({ block: "nearest", inline: "nearest" });
 }

@@ -10,12 +10,13 @@ if (!item) throw new Error("no item");
 const shut: GraphItem = { ...item, isCollapsed: true };
 
 describe("a conversation's view state in the URL", () => {
-  it("defaults to the graph view, and reads the parameters that are set", () => {
+  it("leaves the view open, and reads the parameters that are set", () => {
     expect(stateOf({})).toEqual({
-      view: "graph",
+      view: undefined,
       folding: { by: "type", opened: {}, shut: [] },
       showPath: true,
     });
+    expect(stateOf({ view: "graph" }).view).toBe("graph");
     const params = { view: "time", group: "lane", open: "a1~3.b2", shut: "c3", path: "off" };
     expect(stateOf(params)).toEqual({
       view: "time",

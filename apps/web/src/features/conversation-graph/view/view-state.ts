@@ -4,7 +4,8 @@ import type { Folding, GraphItem, Grouping } from "../layout/fold-envelopes.ts";
 
 /** The user's view choices, all of which are stored in the URL. */
 export interface ViewState {
-  readonly view: ConversationViewName;
+  /** Undefined until the user chooses one. */
+  readonly view: ConversationViewName | undefined;
   readonly folding: Omit<Folding, "reveal">;
   readonly showPath: boolean;
 }
@@ -12,7 +13,7 @@ export interface ViewState {
 /** URL parameters to set. */
 export type ViewChange = Readonly<Record<string, string | undefined>>;
 
-const VIEWS: readonly string[] = ["sequence", "time"] satisfies ConversationViewName[];
+const VIEWS: readonly string[] = ["graph", "sequence", "time"] satisfies ConversationViewName[];
 const GROUPINGS: readonly string[] = ["lane", "none"] satisfies Grouping[];
 /** The most box keys stored per URL parameter, which keeps the URL under 1,500 characters. */
 const KEYS_MAX = 100;
@@ -24,7 +25,7 @@ export function readViewState(get: UrlParams["get"]): ViewState {
   const view = get("view") ?? "";
   const by = get("group") ?? "";
   return {
-    view: VIEWS.includes(view) ? (view as ConversationViewName) : "graph",
+    view: VIEWS.includes(view) ? (view as ConversationViewName) : undefined,
     folding: {
       by: GROUPINGS.includes(by) ? (by as Grouping) : "type",
       opened: Object.fromEntries(entriesOf(get("open"))),
