@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { silentLogger } from "../kernel/logger.ts";
@@ -61,6 +61,7 @@ export function correlationContract({ makeStores }: EngineContractOptions): void
     };
     return {
       under,
+      commit: vi.spyOn(stores.lanes, "commit"),
       async send(type: string, id: string, correlationid?: string): Promise<void> {
         const fields = { type, id, correlationid, subject: "customer-7", source: "/test" };
         await under.publish("in", [createEnvelope(fields)]);
@@ -82,16 +83,15 @@ export function correlationContract({ makeStores }: EngineContractOptions): void
 
   describe("the correlation id after a call or timer", () => {
     it("is that of the cause, also in a dead letter", async () => {
-      const { under, send, wait, published } = await open();
+      const { under, commit, send, wait, published } = await open();
       await send("PAID", "e-1", "order-1").then(wait);
       await send("PAID", "e-2", "order-2").then(wait);
       await send("PAID", "e-3").then(wait);
       expect(await published()).toEqual(served("e-1 order-1", "e-2 order-2", "e-3 e-3"));
 
       await send("RETURNED", "e-4", "order-2");
-      const [letter] = await under.inspect.letters();
-      const stored = await under.storesOf("worker").commands.findLetter(letter?.id ?? "");
-      expect(stored).toMatchObject({ correlationId: "order-2" });
+      const letters = commit.mock.calls.flatMap(([all]) => all.flatMap((one) => one.deadLetters));
+      expect(letters).toMatchObject([{ correlationId: "order-2" }]);
       expect(await under.inspect.instances()).toMatchObject([{ correlationId: "order-1" }]);
     });
 

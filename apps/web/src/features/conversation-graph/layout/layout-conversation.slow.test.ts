@@ -97,7 +97,7 @@ describe("layoutConversation", () => {
     const { items } = draw([envelope("placed"), ...mixed]).layout;
     expect(items.filter(({ item }) => item.kind === "stack")).toMatchObject([
       {
-        item: { status: "dead-letter", count: 8, first: { id: "placed-9" } },
+        item: { status: "dead-letter", count: 8, first: failure },
         captions: ["stock: 8 dead letters", "no sku"],
       },
       { item: { status: "recorded", count: 9 }, captions: [] },
