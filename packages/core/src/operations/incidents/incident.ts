@@ -1,3 +1,4 @@
+import type { SharedTopicFinding } from "../../choreography/shared-topics.ts";
 import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 
 /** The work that a dead letter is about, by the names that its author declared. */
@@ -58,6 +59,8 @@ export type Part = {
       readonly filter: LetterFilter;
       readonly project: string;
       readonly work: LetterWork;
+      /** Set if the events are unrouted because they were meant for another project. */
+      readonly sharedTopic?: SharedTopicFinding | undefined;
       readonly isInDoubt: boolean;
       readonly hasSucceeded?: true | undefined;
       readonly lookup?: "open" | "found-nothing" | undefined;

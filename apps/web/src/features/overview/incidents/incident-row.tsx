@@ -2,6 +2,7 @@ import { useRef, useState } from "react";
 import { permissionsOf } from "@/components/jobs/job-form.tsx";
 import type { Job } from "@/components/jobs/job-format.ts";
 import { placeText } from "@/components/jobs/job-words.ts";
+import { SharedTopicAdvice } from "@/components/shared-topic-advice.tsx";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { useMe } from "@/trpc/use-me.ts";
@@ -100,6 +101,9 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
                   {part.fold && ` (${formatPlural(part.fold.causeCount, "cause")})`}
                 </span>
               ))}
+              {parts.some((part) => part.kind === "letters" && part.sharedTopic) && (
+                <span>topic shared with another project</span>
+              )}
               {parts.some(isPausedInDoubt) && <span>may have taken effect</span>}
               {isUrgent && firstAt && (
                 <span>
@@ -148,6 +152,11 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
                 </Button>
               )}
             </div>
+            {part.kind === "letters" && part.sharedTopic && (
+              <div className="px-5 pb-3">
+                <SharedTopicAdvice finding={part.sharedTopic} />
+              </div>
+            )}
             <PartCauses part={part} />
             {part.id === partId && isFree(part) && (
               <PartRepair

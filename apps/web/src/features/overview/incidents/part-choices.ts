@@ -92,6 +92,8 @@ export function adviceOf(part: Part): string | undefined {
     const { situation, action } = REASON_TEXTS.foreign_subject.advice;
     return `${sentence(situation)}. ${sentence(action)}.`;
   }
+  if (part.sharedTopic)
+    return "The other projects get their own copy of each event. Deploy that change, then resolve the dead letters that this project does not need.";
   if (failsUnchanged(part))
     return "An unchanged replay fails again. Deploy a fix first, open each one to edit its data, or resolve them.";
   if (filter.evidence === "not_found")

@@ -7,6 +7,7 @@ import { type FoldedRetries, listFoldedRetries } from "../retries/list-retry-gro
 import type { Sql } from "../sql.ts";
 import { type EndedRange, findFailureGroups } from "./find-failure-groups.ts";
 import { findLetterGroups } from "./find-letter-groups.ts";
+import { withSharedTopics } from "./with-shared-topics.ts";
 
 /** A group of retries that is below all of these usually recovers before anyone could act. */
 const RETRYING_MIN = { count: 5, attempt: 3, waitMs: 60_000 };
@@ -40,7 +41,10 @@ export async function readIncidents(
     part.kind === "failed" &&
     letters.findings.some((one) => one.isCompensation && one.name === name);
   const others = [...retryFindings(retries, now), ...failures.filter((one) => !isReported(one))];
-  const findings = [...letters.findings, ...(await withCallErrors(sql, others))];
+  const findings = [
+    ...(await withSharedTopics(sql, letters.findings)),
+    ...(await withCallErrors(sql, others)),
+  ];
   const all = mergeFindings(await withParents(sql, findings), now);
   return {
     incidents: all.filter(({ isUrgent }) => isUrgent),
