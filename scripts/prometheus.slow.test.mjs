@@ -101,6 +101,20 @@ const FAULTS = [
     "Open dead letters of pay: 3.",
   ],
   [
+    "OutcomeUnknown",
+    "outcomes_unknown",
+    { ...SHOP, machine: "pay" },
+    "0x5 2x5 0x80",
+    "Calls of pay with an unknown outcome: 2.",
+  ],
+  [
+    "SagaPaused",
+    "steps_paused",
+    { ...SHOP, machine: "pay" },
+    "0x5 4x5 0x80",
+    "Paused steps of pay: 4.",
+  ],
+  [
     "CompensationStuck",
     "compensations_stuck",
     { machine: "pay" },

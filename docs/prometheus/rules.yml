@@ -53,6 +53,16 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Open dead letters of {{ $labels.consumer }}: {{ $value }}."
+      - alert: SagascopeOutcomeUnknown
+        expr: max by (project, machine) (sagascope_outcomes_unknown) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "Calls of {{ $labels.machine }} with an unknown outcome: {{ $value }}."
+      - alert: SagascopeSagaPaused
+        expr: max by (project, machine) (sagascope_steps_paused) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "Paused steps of {{ $labels.machine }}: {{ $value }}."
       - alert: SagascopeCompensationStuck
         expr: max by (machine) (sagascope_compensations_stuck) > 0
         for: 1m

@@ -3,6 +3,7 @@
 
 export { ALERT_SIGNALS, type QuietHours } from "./alerts/alert-rule.ts";
 export { type DueWork, describeDueWork, isLateWork } from "./alerts/due-work.ts";
+export type { IncidentFacts } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
 export {
@@ -200,6 +201,7 @@ export {
   saveRule,
   testChannel,
 } from "./stores/postgres/alerts/edit-alerts.ts";
+export { notifyOfIncidents, readIncidentCoverage } from "./stores/postgres/alerts/incident-rule.ts";
 export { listDueWork } from "./stores/postgres/alerts/list-due-work.ts";
 export {
   listUndelivered,

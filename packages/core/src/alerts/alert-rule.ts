@@ -1,6 +1,10 @@
+import type { Harm, IncidentFacts } from "./incident-facts.ts";
+import type { IncidentTrace } from "./incident-reading.ts";
+
 /**
  * The signals that a rule can monitor. Each is measured per machine, consumer, project or input:
  *
+ * - `incident`: the sagas or messages of each row of the incident list that needs a person
  * - `new-letter`: a consumer's open dead letters that were created, or recurred, within the last five minutes
  * - `stuck-compensation`: a machine's compensating instances that have no call or timer to advance them
  * - `overdue`: a machine's instances that are older than the sum of their chart's timeouts, or have an overdue timer
@@ -23,6 +27,7 @@ export const ALERT_SIGNALS = [
   "compensation-ratio",
   "source-failing",
   "failed-sagas",
+  "incident",
 ] as const;
 
 export type AlertSignal = (typeof ALERT_SIGNALS)[number];
@@ -52,7 +57,7 @@ export interface AlertRule {
   readonly signal: AlertSignal;
   /** The alert is raised at or above this value. */
   readonly threshold: number;
-  /** Restricts the rule to this machine, consumer or project. */
+  /** Restricts the rule to this consumer or project, or to this machine and its child sagas. */
   readonly machineId: string | undefined;
   /** Channel ids. */
   readonly channels: readonly string[];
@@ -69,6 +74,19 @@ export interface AlertReading {
   readonly owners?: readonly string[];
   /** Replaces the signal's general summary. */
   readonly summary?: string;
+  /** The serious harms among new dead letters. Each notifies, even if the alert is already open. */
+  readonly harms?: readonly Harm[];
+}
+
+/** What the channels of an alert already know. Only the alert of an incident has more than `harms`. */
+export interface Announced {
+  readonly harms: readonly Harm[];
+  /** When they were last notified. */
+  readonly atMs?: number;
+  /** The lowest count of its worst harm since then. */
+  readonly count?: number;
+  /** The incidents that it stands for, as last seen. */
+  readonly rows?: readonly IncidentTrace[];
 }
 
 /** An alert that has not recovered. */
@@ -81,4 +99,8 @@ export interface OpenAlert {
   readonly silentMs: number | undefined;
   /** Whether a dead letter that this alert reported is still open. */
   readonly hasOpenLetters?: boolean;
+  /** The ids of the channels that were added to its rule after it was raised, and have not been notified. */
+  readonly lateChannels?: readonly string[];
+  readonly announced?: Announced | null;
+  readonly incident?: IncidentFacts | null;
 }

@@ -1,5 +1,6 @@
 import type { AlertChannel, AlertMessage } from "./alert-channel.ts";
 import type { AlertReading, AlertRule, OpenAlert } from "./alert-rule.ts";
+import type { IncidentReading } from "./incident-reading.ts";
 import type { AlertChange } from "./plan-alerts.ts";
 
 /** A pending notification, claimed by the process that is sending it. */
@@ -42,7 +43,11 @@ export interface AlertStore {
   /** Release the lease. */
   resign(owner: string): Promise<void>;
   rules(): Promise<readonly AlertRule[]>;
+  /** The readings of every signal but `incident`. */
   readings(): Promise<readonly AlertReading[]>;
+  incidents?(): Promise<readonly IncidentReading[]>;
+  /** For each machine, its project and the machines that run it as a child saga. */
+  owners?(): Promise<ReadonlyMap<string, readonly string[]>>;
   open(): Promise<readonly OpenAlert[]>;
   /**
    * Write alert changes and their notifications in one transaction. An alert that another process has raised in the

@@ -7,6 +7,7 @@ export function summaryOf({ signal, subject, value, summary }: AlertReading): st
 }
 
 const SUMMARIES: Readonly<Record<AlertSignal, (subject: string, value: number) => string>> = {
+  incident: (subject, value) => `${subject}: ${value} affected`,
   "new-letter": (subject, value) => `${subject}: ${plural(value, "new dead letter")}`,
   "stuck-compensation": (subject, value) =>
     `${subject}: ${plural(value, "instance")} stuck while compensating`,

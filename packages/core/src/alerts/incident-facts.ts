@@ -1,7 +1,9 @@
 /** What an incident has done, worst first. */
 export const HARMS = [
   "unknown-outcome",
+  "effect-remains",
   "failed-compensation",
+  "paused-in-doubt",
   "stopped",
   "dead-letter",
   "compensated",
@@ -37,4 +39,6 @@ export interface IncidentFacts {
   readonly path: string;
   /** The number of further incidents that this alert stands for during an outage. */
   readonly otherCount: number;
+  /** Where those are, such as `order › ship`, unless at the same step. */
+  readonly otherPlaces?: readonly string[];
 }

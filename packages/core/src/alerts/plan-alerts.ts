@@ -1,5 +1,6 @@
-import type { AlertReading, AlertRule, OpenAlert } from "./alert-rule.ts";
+import type { AlertReading, AlertRule, Announced, OpenAlert } from "./alert-rule.ts";
 import { summaryOf } from "./alert-summary.ts";
+import type { IncidentFacts } from "./incident-facts.ts";
 
 /**
  * How long a value must stay below the threshold before its alert recovers, so that a flapping signal notifies only
@@ -7,22 +8,29 @@ import { summaryOf } from "./alert-summary.ts";
  */
 export const RECOVER_AFTER_MS = 60_000;
 
+/** What is stored of an open alert. */
+export interface AlertContent {
+  readonly value: number;
+  readonly summary: string;
+  readonly incident?: IncidentFacts;
+  readonly announced?: Announced;
+}
+
 /** A change to the set of open alerts. */
 export type AlertChange =
-  | {
-      readonly kind: "raise";
-      readonly rule: AlertRule;
-      readonly subject: string;
-      readonly value: number;
-      readonly summary: string;
-    }
-  | {
+  | (AlertContent & { readonly kind: "raise"; readonly rule: AlertRule; readonly subject: string })
+  | (AlertContent & {
       readonly kind: "update";
       readonly id: string;
-      readonly value: number;
-      readonly summary: string;
       /** The rule whose channels are notified again. */
       readonly notifies?: AlertRule;
+    })
+  /** Notify these of the rule's channels of an alert that is already open. */
+  | {
+      readonly kind: "announce";
+      readonly id: string;
+      readonly rule: AlertRule;
+      readonly channels: readonly string[];
     }
   /** The value has just dropped below the threshold. */
   | { readonly kind: "silence"; readonly id: string }
@@ -47,22 +55,43 @@ export function planAlerts(
       ({ rule, reading }) =>
         !open.some((alert) => alert.ruleId === rule.id && alert.subject === reading.subject),
     )
-    .map(({ rule, reading }): AlertChange => {
-      const { subject, value } = reading;
-      return { kind: "raise", rule, subject, value, summary: summaryOf(reading) };
-    });
+    .map(
+      ({ rule, reading }): AlertChange => ({
+        kind: "raise",
+        rule,
+        subject: reading.subject,
+        ...contentOf(reading),
+      }),
+    );
   const changed = open.flatMap((alert): readonly AlertChange[] => {
     const rule = watched.find(({ id }) => id === alert.ruleId);
     const still = broken.find(
       (each) => each.rule.id === alert.ruleId && each.reading.subject === alert.subject,
     );
     if (rule === undefined) return [{ kind: "recover", id: alert.id, rule }];
-    if (still !== undefined) return updateOf(alert, rule, still.reading);
-    if (alert.silentMs === undefined) return [{ kind: "silence", id: alert.id }];
-    if (alert.hasOpenLetters) return [];
-    return alert.silentMs >= RECOVER_AFTER_MS ? [{ kind: "recover", id: alert.id, rule }] : [];
+    if (still === undefined) return planRecovery(alert, rule);
+    return [...updateOf(alert, rule, still.reading), ...planLateChannels(alert, rule)];
   });
   return [...raised, ...changed];
+}
+
+/** The next change of an alert whose condition is clear. */
+export function planRecovery(alert: OpenAlert, rule: AlertRule): readonly AlertChange[] {
+  if (alert.silentMs === undefined) return [{ kind: "silence", id: alert.id }];
+  if (alert.hasOpenLetters) return planLateChannels(alert, rule);
+  return alert.silentMs >= RECOVER_AFTER_MS ? [{ kind: "recover", id: alert.id, rule }] : [];
+}
+
+export function planLateChannels(
+  { id, lateChannels: channels = [] }: OpenAlert,
+  rule: AlertRule,
+): readonly AlertChange[] {
+  return channels.length === 0 ? [] : [{ kind: "announce", id, rule, channels }];
+}
+
+function contentOf(reading: AlertReading): AlertContent {
+  const { value, harms } = reading;
+  return { value, summary: summaryOf(reading), ...(harms && { announced: { harms } }) };
 }
 
 /** The highest reading of each subject that breaches the rule. */
@@ -89,10 +118,11 @@ function updateOf(
   rule: AlertRule,
   reading: AlertReading,
 ): readonly AlertChange[] {
-  const { value } = reading;
-  if (alert.silentMs === undefined && alert.value === value) return [];
-  const update = { kind: "update", id: alert.id, value, summary: summaryOf(reading) } as const;
+  const { value, harms = [] } = reading;
+  const isWorse = harms.some((harm) => !alert.announced?.harms.includes(harm));
+  if (alert.silentMs === undefined && alert.value === value && !isWorse) return [];
+  const update = { kind: "update", id: alert.id, ...contentOf(reading) } as const;
   // Otherwise one dead letter that is left open would mute all later ones of its consumer.
   const isNewBreach = alert.hasOpenLetters && (alert.silentMs ?? 0) >= RECOVER_AFTER_MS;
-  return [isNewBreach ? { ...update, notifies: rule } : update];
+  return [isNewBreach || isWorse ? { ...update, notifies: rule } : update];
 }

@@ -17,6 +17,7 @@ export const WORKER_ALIVE_MS = 15_000;
 
 /** How long a condition must hold before its signal reports it. */
 const SIGNAL_DELAYS_MS = {
+  incident: 0,
   "new-letter": 0,
   "stuck-compensation": SETTLE_MS,
   overdue: LATE_MS,

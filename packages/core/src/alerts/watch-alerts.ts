@@ -4,7 +4,7 @@ import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { AlertChannel, AlertMessage } from "./alert-channel.ts";
 import type { AlertStore, ClaimedNotice, NoticeOutcome } from "./alert-store.ts";
-import { planAlerts } from "./plan-alerts.ts";
+import { evaluateRules } from "./evaluate-rules.ts";
 import { LEAD_LEASE_MS } from "./raised-within.ts";
 import { HostNotAllowedError, NoticeRejectedError } from "./sending/errors.ts";
 
@@ -78,18 +78,15 @@ export async function beginAlertEvaluation(
 ): Promise<AlertEvaluation & { readonly sending: Promise<void> }> {
   const { store, owner } = options;
   const leads = await store.lead(owner, LEAD_LEASE_MS);
-  const changes = leads ? await evaluateRules(options, now) : 0;
+  const changes = leads ? await updateAlerts(options, now) : 0;
   // Every process sends, because the leader may lack what a channel needs.
   const notices = await store.claimNotices(NOTICES_MAX, VISIBILITY_TIMEOUT_MS);
   return { leads, changes, notices: notices.length, sending: sendAll(options, notices) };
 }
 
 /** @returns the number of changes */
-async function evaluateRules({ store, owner }: AlertWatchOptions, now: Date): Promise<number> {
-  const rules = await store.rules();
-  const open = await store.open();
-  const readings = rules.some(({ enabled }) => enabled) ? await store.readings() : [];
-  const changes = planAlerts(rules, readings, open);
+async function updateAlerts({ store, owner, logger }: AlertWatchOptions, now: Date): Promise<number> {
+  const changes = await evaluateRules(store, logger, now);
   if (changes.length > 0) await store.apply(owner, changes, now);
   await store.forget(RETENTION_MS);
   return changes.length;

@@ -11,6 +11,11 @@ export type Signal = RuleDraft["signal"];
 
 /** Each signal's label, the unit of its threshold, and its default threshold. */
 export const SIGNALS = {
+  incident: {
+    label: "Incidents",
+    unit: "sagas or messages; a critical incident always notifies",
+    from: 1,
+  },
   "new-letter": { label: "New dead letters", unit: "dead letters per consumer in 5 min", from: 1 },
   "stuck-compensation": { label: "Stuck compensation", unit: "instances per machine", from: 1 },
   overdue: { label: "Overdue", unit: "instances per machine", from: 1 },
@@ -42,6 +47,10 @@ export function isSignal(signal: string): signal is Signal {
 export function formatRuleCondition({ signal, threshold, machineId }: Rule): string {
   if (!isSignal(signal)) return `at least ${threshold}`;
   const only = machineId === undefined ? "" : `, for ${machineId} only`;
+  if (signal === "incident")
+    return threshold <= 1
+      ? `an incident needs a person${only}`
+      : `an incident is critical or affects at least ${formatCount(threshold)}${only}`;
   if (signal === "no-worker") return `no worker is alive${only}`;
   if (signal === "compensation-ratio")
     return `at least ${formatPercent(threshold)} compensated in an hour${only}`;
@@ -51,8 +60,14 @@ export function formatRuleCondition({ signal, threshold, machineId }: Rule): str
 }
 
 /** The page that lists what the alert was raised for. */
-export function alertSubjectPath({ signal, subject }: Pick<Alert, "signal" | "subject">): string {
+export function alertSubjectPath({
+  signal,
+  subject,
+  path,
+}: Pick<Alert, "signal" | "subject" | "path">): string {
   switch (signal) {
+    case "incident":
+      return path ?? paths.overview();
     case "new-letter":
       return paths.deadLetters({ machine: subject });
     case "stuck-compensation":

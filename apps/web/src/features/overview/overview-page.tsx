@@ -13,6 +13,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { ActivityCard } from "./components/activity-card.tsx";
+import { CoverageNote, MissingIncidentNote } from "./incidents/alert-notes.tsx";
 import { IncidentList } from "./incidents/incident-list.tsx";
 import { SiblingList } from "./incidents/sibling-list.tsx";
 import { listRows, type Row } from "./list-rows.ts";
@@ -34,6 +35,7 @@ const QUIET_SHOWN = 2;
 export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "history" }) {
   const url = useUrlParams();
   const machine = url.get("machine");
+  const linkedId = url.get("incident");
   const ended =
     chartRangeOf(url.get("ended"), undefined) ?? (unfolds === "history" ? "all" : undefined);
   const query = useSituation(REFRESH_MS, ended && { ended });
@@ -46,7 +48,10 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
         parts.some(({ filter }) => (machine ?? filter.machine) === filter.machine),
       )
       // Brief retries come and go within seconds.
-      .filter(({ parts }) => unfolds !== undefined || parts.some(({ kind }) => kind !== "retrying"))
+      .filter(
+        ({ id, parts }) =>
+          unfolds !== undefined || id === linkedId || parts.some(({ kind }) => kind !== "retrying"),
+      )
       .map((incident) => ({ id: incident.id, incident }));
   return (
     <>
@@ -70,10 +75,15 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
         }
       />
       <QueryView query={query} what="the incidents" consequence="There may be problems." rows={6}>
-        {({ at, isExample }) => (
+        {({ at, isExample, incidents, quiet, alertCoverage }) => (
           <>
             {isExample && <ExampleTour />}
-            <IncidentList query={query} rowsOf={listRows} shownMax={ROWS_SHOWN}>
+            {linkedId && (
+              <MissingIncidentNote
+                isListed={[...incidents, ...quiet].some(({ id }) => id === linkedId)}
+              />
+            )}
+            <IncidentList query={query} linkedId={linkedId} rowsOf={listRows} shownMax={ROWS_SHOWN}>
               {(rows) => (
                 <Card label="Needs a person" className="overflow-clip">
                   <h2 className="sr-only">Needs a person</h2>
@@ -81,9 +91,11 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
                 </Card>
               )}
             </IncidentList>
+            <CoverageNote coverage={alertCoverage} />
             {siblings.length > 0 && <SiblingList names={siblings} />}
             <IncidentList
               query={query}
+              linkedId={linkedId}
               rowsOf={quietRows}
               shownMax={unfolds ? Number.POSITIVE_INFINITY : QUIET_SHOWN}
             >

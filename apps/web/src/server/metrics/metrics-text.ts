@@ -86,6 +86,18 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       ]),
     },
     {
+      name: "sagascope_outcomes_unknown",
+      help: "Calls that may have taken effect, and wait for an operator's answer",
+      labels: ["project", "machine"],
+      values: facts.stopped.map(({ project, machine, unknown }) => [{ project, machine }, unknown]),
+    },
+    {
+      name: "sagascope_steps_paused",
+      help: "Saga steps and items that are paused until an operator acts",
+      labels: ["project", "machine"],
+      values: facts.stopped.map(({ project, machine, paused }) => [{ project, machine }, paused]),
+    },
+    {
       name: "sagascope_worker_up",
       help: "1 for a live worker, 0 for one that stopped sending heartbeats without deregistering",
       labels: ["project", "worker", "version"],

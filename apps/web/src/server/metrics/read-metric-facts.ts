@@ -15,6 +15,7 @@ import {
   listStalledWork,
   listWorkers,
   measureBacklog,
+  openTalliesSql,
   PENDING_COUNTS,
   postgresAlertStore,
   readTotals,
@@ -56,6 +57,12 @@ export interface MetricFacts {
     readonly subject: string;
     readonly value: number;
   }[];
+  readonly stopped: readonly {
+    readonly project: string;
+    readonly machine: string;
+    readonly unknown: number;
+    readonly paused: number;
+  }[];
   readonly openAlerts: readonly { readonly signal: string; readonly alerts: number }[];
   readonly leasedCalls: readonly { readonly project: string; readonly calls: number }[];
   readonly pendingCalls: readonly {
@@ -67,6 +74,11 @@ export interface MetricFacts {
 
 const OPEN_ALERTS =
   "SELECT signal, count(*)::int AS alerts FROM sagascope.alert WHERE recovered_at IS NULL GROUP BY 1 ORDER BY 1";
+const STOPPED = `
+  SELECT project, consumer AS machine, coalesce(sum(letters) FILTER (WHERE reason = 'unknown_outcome'), 0)::int AS unknown,
+         coalesce(sum(letters) FILTER (WHERE reason = 'paused'), 0)::int AS paused
+  FROM (${openTalliesSql("project, consumer, reason")} UNION ALL SELECT project, machine_id, 'paused', 0 FROM sagascope.machine) tally
+  WHERE reason IN ('unknown_outcome', 'paused') GROUP BY 1, 2 ORDER BY 1, 2`;
 const LEASED_CALLS = `
   SELECT project, count(*)::int AS calls FROM sagascope.effect
   WHERE status = 'pending' AND leased_until > clock_timestamp() GROUP BY 1 ORDER BY 1`;
@@ -106,6 +118,7 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
     statuses: await readRecentStatusCounts(sql.notifier ?? sql, sql),
     vacuumHolder: await findVacuumHolder(sql),
     pendingCalls: await sql.query("count pending calls", PENDING_COUNTS),
+    stopped: await sql.query("count unknown outcomes and pauses", STOPPED),
     limits: await listLimits(sql),
     inputs,
     stalled,

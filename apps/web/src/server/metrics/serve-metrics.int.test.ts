@@ -86,6 +86,20 @@ describe("metrics", () => {
     },
   );
 
+  it("count open unknown outcomes and pauses apart from other dead letters", async () => {
+    for (const [at, reason] of ["unknown_outcome", "paused", "paused"].entries())
+      await seedLetter(database.prisma, {
+        id: `l-${at}`,
+        consumer: "pay",
+        subject: "s",
+        eventType: "t",
+        reason,
+      });
+    text = await (await get(await tokenFor("metrics"))).text();
+    expect(valuesOf("sagascope_outcomes_unknown").filter(Boolean)).toEqual([1]);
+    expect(valuesOf("sagascope_steps_paused").filter(Boolean)).toEqual([2]);
+  });
+
   it("omit the backlog of a dead-letter source that cannot be read, and report a killed worker as down", async () => {
     const scrape = async () => (await get(await tokenFor("metrics"))).text();
     await seedInputs(database.pool, [

@@ -18,6 +18,7 @@ import { checkDueWork } from "./check-due-work.ts";
 import { checkGrowth } from "./check-growth.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
 import { checkNotifications } from "./check-notifications.ts";
+import { checkIncidentAlerts } from "./check-incident-alerts.ts";
 import { checkOldestRelease, checkReleases } from "./check-releases.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
@@ -62,6 +63,7 @@ export async function checkDatabaseState(
       ...(await checkReleases(fromPg(pool))),
       ...(await checkOldestRelease(fromPg(pool))),
       ...(await checkNotifications(fromPg(pool))),
+      await checkIncidentAlerts(fromPg(pool)),
       ...(await checkProgress(pool)),
       ...(await checkDueWork(fromPg(pool))),
       ...(await checkHeldInstances(pool)),

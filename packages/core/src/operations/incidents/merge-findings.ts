@@ -8,7 +8,7 @@ import { patternsOf, titleOf } from "./incident-title.ts";
 const GROWING_MS = 60_000;
 const HOUR_MS = 3_600_000;
 /** The reasons for an event that its instance no longer needed. No instance waits for such a dead letter. */
-const UNUSED_REASONS: readonly string[] = ["unused_event", "instance_done", "too_late"];
+export const UNUSED_REASONS: readonly string[] = ["unused_event", "instance_done", "too_late"];
 
 /** Lower is worse. */
 const RANKS = { harmful: 0, stopped: 1, compensated: 2, retrying: 3, unused: 4 } as const;

@@ -66,7 +66,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
         label={isOver ? "resolved" : "active"}
       />
       <div className="min-w-0 flex-1">
-        <Link href={alertSubjectPath(alert)} className="font-strong hover:underline">
+        <Link href={alertSubjectPath(alert)} className="font-strong wrap-anywhere hover:underline">
           {summary}
         </Link>
         <div className="text-12 text-ink-3">

@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
-import { TextField } from "@/ui/field.tsx";
+import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import type { Channel } from "../alert-format.ts";
 import { useAfterChange } from "../use-after-change.ts";
@@ -73,6 +73,7 @@ function ChannelForm(props: {
     KINDS.find(({ value }) => value === channel?.kind)?.value ?? "webhook",
   );
   const [fields, setFields] = useState<Fields>(fieldsOf(channel));
+  const [notifiesOfIncidents, setNotifiesOfIncidents] = useState(channel === undefined);
   const save = useMutation(trpc.alerts.saveChannel.mutationOptions({ onSuccess }));
   const remove = useMutation(trpc.alerts.deleteChannel.mutationOptions({ onSuccess }));
   return (
@@ -81,7 +82,9 @@ function ChannelForm(props: {
       verb="Save channel"
       mutations={[save, remove]}
       isDisabled={name.trim() === ""}
-      onSubmit={() => save.mutate({ id: channel?.id, name, channel: draftOf(kind, fields) })}
+      onSubmit={() =>
+        save.mutate({ id: channel?.id, name, channel: draftOf(kind, fields), notifiesOfIncidents })
+      }
       secondary={
         channel && { verb: "Delete channel", onClick: () => remove.mutate({ id: channel.id }) }
       }
@@ -107,6 +110,13 @@ function ChannelForm(props: {
           onChange={(event) => setFields({ ...fields, [field]: event.target.value })}
         />
       ))}
+      {channel === undefined && (
+        <Checkbox
+          label="Notify this channel of every incident that needs a person"
+          checked={notifiesOfIncidents}
+          onChange={(event) => setNotifiesOfIncidents(event.target.checked)}
+        />
+      )}
       <p className="text-12 text-ink-3">
         Secrets are kept sealed and never shown again. Private networks are refused, unless
         SAGASCOPE_ALERT_HOSTS allows the host.

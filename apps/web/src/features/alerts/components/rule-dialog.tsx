@@ -95,7 +95,7 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
         />
         <TextField
           label="Limit to"
-          hint="machine, consumer or project; empty for all"
+          hint="project, consumer, or machine with its children; empty for all"
           value={machineId}
           onChange={(event) => setMachineId(event.target.value)}
         />

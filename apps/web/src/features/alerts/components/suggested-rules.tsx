@@ -8,7 +8,7 @@ import { type Rule, SIGNALS, type Signal } from "../alert-format.ts";
 import { useAfterChange } from "../use-after-change.ts";
 
 const SUGGESTIONS: readonly (readonly [Signal, string])[] = [
-  ["new-letter", "A consumer dead-lettered work in the last 5 minutes."],
+  ["incident", "An unknown outcome, a paused saga or another incident needs a person."],
   ["failed-sagas", "A step fails three times as often as in the day before."],
   ["no-worker", "A project has no live worker."],
   ["source-failing", "No worker has been able to read one for 30 seconds."],

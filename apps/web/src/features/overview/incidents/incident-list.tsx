@@ -17,13 +17,15 @@ interface IncidentListProps {
   readonly rowsOf: (situation: Situation) => readonly Row[];
   /** How many rows are shown at first. */
   readonly shownMax: number;
+  /** The row that a notification's link opens. */
+  readonly linkedId?: string | undefined;
   /** Wraps the rows, which are undefined if there are none. */
   readonly children: (rows: ReactNode | undefined) => ReactNode;
 }
 
 /** Rows of which one can be open. They keep their places while one is, so that a repair's result stays in view. */
-export function IncidentList({ query, rowsOf, shownMax, children }: IncidentListProps) {
-  const [openId, setOpenId] = useState<string>();
+export function IncidentList({ query, rowsOf, shownMax, linkedId, children }: IncidentListProps) {
+  const [openId, setOpenId] = useState(linkedId);
   const [showsAll, setShowsAll] = useState(false);
   const { rows, hold } = useHeldList(query, {
     rowsOf,
@@ -46,6 +48,7 @@ export function IncidentList({ query, rowsOf, shownMax, children }: IncidentList
               jobs={query.data?.jobs ?? []}
               isOver={hold.removedIds.has(row.id)}
               isOpen={row.id === openId}
+              isLinked={row.id === linkedId}
               onToggle={(isOpen) => setOpenId(isOpen ? row.id : undefined)}
             />
           ) : (

@@ -1,4 +1,4 @@
-import { useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { permissionsOf } from "@/components/jobs/job-form.tsx";
 import type { Job } from "@/components/jobs/job-format.ts";
 import { placeText } from "@/components/jobs/job-words.ts";
@@ -24,11 +24,20 @@ interface IncidentRowProps {
   /** Whether the incident has ended, and is only shown so that the list stays still. */
   readonly isOver: boolean;
   readonly isOpen: boolean;
+  /** Whether a notification's link leads to it. It then takes the focus, which scrolls it into view. */
+  readonly isLinked?: boolean;
   readonly onToggle: (isOpen: boolean) => void;
 }
 
 /** One cause: what it has stopped, since when, its jobs, and its best action. */
-export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: IncidentRowProps) {
+export function IncidentRow({
+  incident,
+  jobs,
+  isOver,
+  isOpen,
+  isLinked,
+  onToggle,
+}: IncidentRowProps) {
   const { id, error, firstAt, isUrgent, parents = [] } = incident;
   // A dead letter stays open while its call is retried, so the calls of a running replay would be counted twice.
   const isReplaying = incident.parts.some(
@@ -51,6 +60,9 @@ export function IncidentRow({ incident, jobs, isOver, isOpen, onToggle }: Incide
     isFree(part) && choicesOf(part).some((one) => permissions.includes(permissionsOf(one)[0]));
   // A button that opens, closes or confirms a form disappears, so the focus moves to what stays.
   const title = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (isLinked) title.current?.focus();
+  }, [isLinked]);
   const show = (part: Part | undefined): void => {
     title.current?.focus({ preventScroll: true });
     setPartId(part?.id);

@@ -1,3 +1,4 @@
+import type { IncidentFacts } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
 /** A sent or pending notification of an alert to one channel. */
@@ -20,6 +21,8 @@ export interface AlertView {
   readonly signal: string;
   readonly subject: string;
   readonly summary: string;
+  /** The page of its incident. */
+  readonly path?: string | undefined;
   readonly raisedAt: Date;
   readonly silentSince: Date | undefined;
   readonly recoveredAt: Date | undefined;
@@ -57,9 +60,17 @@ export async function listAlerts(prisma: PrismaClient, now: Date): Promise<Alert
     prisma,
     [...open, ...past].map(({ id }) => id),
   );
-  const view = ({ ruleName, ruleId: _rule, value: _value, ...alert }: (typeof open)[number]) => ({
+  const view = ({
+    ruleName,
+    ruleId: _rule,
+    value: _value,
+    announced: _announced,
+    incident,
+    ...alert
+  }: (typeof open)[number]) => ({
     ...alert,
     rule: ruleName,
+    path: (incident as IncidentFacts | null)?.path,
     silentSince: alert.silentSince ?? undefined,
     recoveredAt: alert.recoveredAt ?? undefined,
     notices: notices.get(alert.id) ?? [],

@@ -4,6 +4,7 @@ import {
   deleteChannel,
   deleteRule,
   listUndelivered,
+  notifyOfIncidents,
   saveChannel,
   saveRule,
   testChannel,
@@ -71,12 +72,21 @@ export const alertsRouter = router({
     .query(async ({ ctx, input }) => (await findNotice(ctx.prisma, input.id)) ?? null),
 
   saveChannel: protectedProcedure("administer")
-    .input(z.object({ id: id.optional(), name, channel: channelSchema }))
+    .input(
+      z.object({
+        id: id.optional(),
+        name,
+        channel: channelSchema,
+        notifiesOfIncidents: z.boolean().optional(),
+      }),
+    )
     .mutation(async ({ ctx, input }) => {
       const { SAGASCOPE_SEAL_KEYS } = env();
       const keys = SAGASCOPE_SEAL_KEYS ? parseSealKeys(SAGASCOPE_SEAL_KEYS) : undefined;
       const draft = { id: input.id, name: input.name, channel: input.channel };
       const saved = await saveChannel(fromPgPool(ctx.pool), keys, draft, ctx.actor.email);
+      if (input.notifiesOfIncidents)
+        await notifyOfIncidents(fromPgPool(ctx.pool), saved, ctx.actor.email);
       ctx.reads.clear();
       return { id: saved };
     }),

@@ -4,6 +4,7 @@ import {
   listInputs,
   listStalledWork,
   listUndelivered,
+  readIncidentCoverage,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
@@ -41,6 +42,7 @@ export const incidentsRouter = router({
         jobs: await listJobs(pool, { only: "unfinished", limit: JOBS_MAX }),
         workersAlive: await countWorkersAlive(prisma),
         queue: await share("queue", () => measureQueue(prisma)),
+        ...(!isLimitedRole && { alertCoverage: await readIncidentCoverage(sql) }),
         stalled: await listStalledWork(sql, { exceptHeld: true }),
         held: await listHeldInstances(sql),
         inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
@@ -48,9 +50,10 @@ export const incidentsRouter = router({
         overdueByMachine: await share("overdue", () => countOverdue(prisma)),
         undelivered: isLimitedRole ? [] : await listUndelivered(sql),
         lateWork: await shareLateWork(ctx),
+        // The alert of an incident would only repeat its row.
         activeAlertCount: isLimitedRole
           ? 0
-          : await prisma.alert.count({ where: { recoveredAt: null } }),
+          : await prisma.alert.count({ where: { recoveredAt: null, signal: { not: "incident" } } }),
         isExample: process.env.SAGASCOPE_EXAMPLE === "1",
       };
     }),

@@ -1,33 +1,39 @@
 import type { AlertMessage } from "../../../alerts/alert-channel.ts";
-import type { AlertChange } from "../../../alerts/plan-alerts.ts";
+import type { IncidentFacts } from "../../../alerts/incident-facts.ts";
+import type { AlertChange, AlertContent } from "../../../alerts/plan-alerts.ts";
 import { quietForMs } from "../../../alerts/quiet-hours.ts";
 import { newId } from "../../../kernel/ids.ts";
 import type { Sql } from "../sql.ts";
 
+const FIELDS = `id AS "alertId", rule_name AS "rule", signal, subject, value, summary, incident, raised_at AS "raisedAt"`;
+
 /** Does nothing if a concurrent evaluation has already raised the alert. */
 const RAISE = `
-  INSERT INTO sagascope.alert (id, rule_id, rule_name, signal, subject, value, summary)
-  VALUES ($1, $2, $3, $4, $5, $6, $7)
+  INSERT INTO sagascope.alert (id, rule_id, rule_name, signal, subject, value, summary, incident, announced)
+  VALUES ($1, $2, $3, $4, $5, $6, $7, $8::json, $9::json)
   ON CONFLICT (rule_id, subject) WHERE recovered_at IS NULL DO NOTHING
-  RETURNING raised_at AS "raisedAt"`;
+  RETURNING ${FIELDS}`;
 
 const UPDATE = `
-  UPDATE sagascope.alert SET value = $2, summary = $3, silent_since = NULL WHERE id = $1 AND recovered_at IS NULL
-  RETURNING rule_name AS "rule", signal, subject, value, summary, raised_at AS "raisedAt"`;
+  UPDATE sagascope.alert SET value = $2, summary = $3, incident = $4::json, announced = $5::json, silent_since = NULL
+  WHERE id = $1 AND recovered_at IS NULL RETURNING ${FIELDS}`;
+const FIND_OPEN = `SELECT ${FIELDS} FROM sagascope.alert WHERE id = $1 AND recovered_at IS NULL`;
 const SILENCE =
   "UPDATE sagascope.alert SET silent_since = clock_timestamp() WHERE id = $1 AND recovered_at IS NULL";
 
 const RECOVER = `
   UPDATE sagascope.alert SET recovered_at = clock_timestamp() WHERE id = $1 AND recovered_at IS NULL
-  RETURNING rule_name AS "rule", signal, subject, value, summary, raised_at AS "raisedAt", recovered_at AS "recoveredAt"`;
+  RETURNING ${FIELDS}, recovered_at AS "recoveredAt"`;
 
-/** Skips a channel whose last notification is still waiting, for example for the end of quiet hours. */
+/** A notification that is still waiting, for example for the end of quiet hours, gets the newer message instead. */
 const QUEUE_NOTICES = `
+  WITH waiting AS (
+    UPDATE sagascope.alert_notice SET message = $3::json
+    WHERE alert_id = $1 AND kind = $2 AND channel_id = ANY ($4::text[]) AND ended_at IS NULL AND attempts = 0
+    RETURNING channel_id)
   INSERT INTO sagascope.alert_notice (channel_id, channel_name, alert_id, kind, message, due_at)
   SELECT c.id, c.name, $1, $2, $3::json, clock_timestamp() + $5::float8 * interval '1 ms'
-  FROM sagascope.alert_channel c WHERE c.id = ANY ($4::text[]) AND NOT EXISTS (
-    SELECT FROM sagascope.alert_notice n
-    WHERE n.alert_id = $1 AND n.kind = $2 AND n.channel_id = c.id AND n.ended_at IS NULL AND n.attempts = 0)
+  FROM sagascope.alert_channel c WHERE c.id = ANY ($4::text[]) AND c.id NOT IN (SELECT channel_id FROM waiting)
   ORDER BY c.name`;
 
 /** Cancels "raised" notifications that were never attempted. Those channels need no recovery notification either. */
@@ -38,11 +44,12 @@ const CANCEL_UNSENT = `
 const LIST_RAISED_CHANNELS =
   "SELECT channel_id AS id FROM sagascope.alert_notice WHERE alert_id = $1 AND kind = 'raised' AND attempts > 0";
 
-type Recovered = Required<
-  Pick<AlertMessage, "rule" | "signal" | "subject" | "value" | "summary">
+type AlertRow = Required<
+  Pick<AlertMessage, "alertId" | "rule" | "signal" | "subject" | "value" | "summary">
 > & {
   readonly raisedAt: Date;
-  readonly recoveredAt: Date;
+  readonly recoveredAt?: Date;
+  readonly incident: IncidentFacts | null;
 };
 
 /** Write one alert change and queue its notifications, in the caller's transaction. */
@@ -52,6 +59,8 @@ export async function applyChange(sql: Sql, change: AlertChange, now: Date): Pro
       return raise(sql, change, now);
     case "update":
       return update(sql, change, now);
+    case "announce":
+      return announce(sql, change, now);
     case "silence":
       await sql.query("silence alert", SILENCE, [change.id]);
       return;
@@ -62,42 +71,31 @@ export async function applyChange(sql: Sql, change: AlertChange, now: Date): Pro
 
 async function raise(
   sql: Sql,
-  { rule, subject, value, summary }: Extract<AlertChange, { readonly kind: "raise" }>,
+  { rule, subject, ...content }: Extract<AlertChange, { readonly kind: "raise" }>,
   now: Date,
 ): Promise<void> {
-  const id = newId();
-  const { signal } = rule;
-  const [raised] = await sql.query<{ raisedAt: Date }>("raise alert", RAISE, [
-    ...[id, rule.id, rule.name, signal, subject, value, summary],
-  ]);
-  if (raised === undefined) return;
-  const facts = { alertId: id, rule: rule.name, signal, subject, value, summary };
-  const message: AlertMessage = {
-    kind: "raised",
-    ...facts,
-    raisedAt: raised.raisedAt.toISOString(),
-  };
-  await queueNotices(sql, message, rule.channels, quietForMs(rule.quiet, now));
+  const values = [newId(), rule.id, rule.name, rule.signal, subject, ...columnsOf(content)];
+  const [alert] = await sql.query<AlertRow>("raise alert", RAISE, values);
+  if (alert) await queueNotices(sql, messageOf(alert), rule.channels, quietForMs(rule.quiet, now));
 }
 
 async function update(
   sql: Sql,
-  { id, value, summary, notifies }: Extract<AlertChange, { readonly kind: "update" }>,
+  { id, notifies, ...content }: Extract<AlertChange, { readonly kind: "update" }>,
   now: Date,
 ): Promise<void> {
-  const [alert] = await sql.query<Omit<Recovered, "recoveredAt">>("update alert", UPDATE, [
-    id,
-    value,
-    summary,
-  ]);
+  const [alert] = await sql.query<AlertRow>("update alert", UPDATE, [id, ...columnsOf(content)]);
   if (alert === undefined || notifies === undefined) return;
-  const message: AlertMessage = {
-    kind: "raised",
-    alertId: id,
-    ...alert,
-    raisedAt: alert.raisedAt.toISOString(),
-  };
-  await queueNotices(sql, message, notifies.channels, quietForMs(notifies.quiet, now));
+  await queueNotices(sql, messageOf(alert), notifies.channels, quietForMs(notifies.quiet, now));
+}
+
+async function announce(
+  sql: Sql,
+  { id, rule, channels }: Extract<AlertChange, { readonly kind: "announce" }>,
+  now: Date,
+): Promise<void> {
+  const [alert] = await sql.query<AlertRow>("find open alert", FIND_OPEN, [id]);
+  if (alert) await queueNotices(sql, messageOf(alert), channels, quietForMs(rule.quiet, now));
 }
 
 async function recover(
@@ -105,7 +103,7 @@ async function recover(
   { id, rule }: Extract<AlertChange, { readonly kind: "recover" }>,
   now: Date,
 ): Promise<void> {
-  const [alert] = await sql.query<Recovered>("recover alert", RECOVER, [id]);
+  const [alert] = await sql.query<AlertRow>("recover alert", RECOVER, [id]);
   if (alert === undefined) return;
   await sql.query("cancel unsent notifications", CANCEL_UNSENT, [id]);
   const raisedChannels = await sql.query<{ id: string }>(
@@ -113,20 +111,30 @@ async function recover(
     LIST_RAISED_CHANNELS,
     [id],
   );
-  const { raisedAt, recoveredAt, ...facts } = alert;
-  const message: AlertMessage = {
-    kind: "recovered",
-    alertId: id,
-    ...facts,
-    raisedAt: raisedAt.toISOString(),
-    recoveredAt: recoveredAt.toISOString(),
-  };
   await queueNotices(
     sql,
-    message,
+    messageOf(alert),
     raisedChannels.map((channel) => channel.id),
     quietForMs(rule?.quiet, now),
   );
+}
+
+function columnsOf({ value, summary, incident, announced }: AlertContent): unknown[] {
+  return [
+    value,
+    summary,
+    ...[incident, announced].map((one) => (one ? JSON.stringify(one) : null)),
+  ];
+}
+
+function messageOf({ raisedAt, recoveredAt, incident, ...fields }: AlertRow): AlertMessage {
+  return {
+    kind: recoveredAt ? "recovered" : "raised",
+    ...fields,
+    raisedAt: raisedAt.toISOString(),
+    ...(recoveredAt && { recoveredAt: recoveredAt.toISOString() }),
+    ...(incident && { incident }),
+  };
 }
 
 async function queueNotices(

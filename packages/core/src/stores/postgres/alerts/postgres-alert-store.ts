@@ -4,12 +4,15 @@ import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import type { SqlPool } from "../sql.ts";
 import { applyChange } from "./apply-changes.ts";
 import { createNoticeQueue } from "./notice-queue.ts";
+import { createIncidentReader } from "./read-incident-signal.ts";
+import { createOwnerReader } from "./read-owners.ts";
 import { createSignalReader, NEW_LETTER_MS } from "./read-signals.ts";
 
+/** Takes the lease at once from a release up to 0.7, which does not evaluate incidents. */
 const LEAD = `
   UPDATE sagascope.alert_watch
-  SET owner = $1, leased_until = clock_timestamp() + $2::float8 * interval '1 ms', evaluated_at = clock_timestamp()
-  WHERE owner = $1 OR leased_until IS NULL OR leased_until < clock_timestamp()
+  SET owner = $1, incident_owner = $1, leased_until = clock_timestamp() + $2::float8 * interval '1 ms', evaluated_at = clock_timestamp()
+  WHERE owner = $1 OR owner IS DISTINCT FROM incident_owner OR leased_until IS NULL OR leased_until < clock_timestamp()
   RETURNING owner`;
 const RESIGN = "UPDATE sagascope.alert_watch SET leased_until = NULL WHERE owner = $1";
 /**
@@ -22,13 +25,16 @@ const LIST_RULES = `
   SELECT id, name, signal, threshold, machine_id AS "machineId", channels, quiet, enabled FROM sagascope.alert_rule`;
 
 const LIST_OPEN = `
-  SELECT id, rule_id AS "ruleId", subject, value,
+  SELECT id, rule_id AS "ruleId", subject, value, incident, announced,
+         ARRAY(SELECT c.id FROM sagascope.alert_rule r JOIN sagascope.alert_channel c ON c.id = ANY (r.channels)
+               WHERE r.id = a.rule_id AND NOT EXISTS (
+                 SELECT FROM sagascope.alert_notice n WHERE n.alert_id = a.id AND n.channel_id = c.id)) AS "lateChannels",
          (extract(epoch FROM clock_timestamp() - silent_since) * 1000)::float8 AS "silentMs",
          signal = 'new-letter' AND EXISTS (
            SELECT FROM sagascope.dead_letter l
            WHERE l.consumer = a.subject AND l.resolved_at IS NULL
              AND l.last_seen_at > a.raised_at - ${NEW_LETTER_MS} * interval '1 ms') AS "hasOpenLetters"
-  FROM sagascope.alert a WHERE recovered_at IS NULL`;
+  FROM sagascope.alert a WHERE recovered_at IS NULL ORDER BY raised_at`;
 
 const DELETE_EXPIRED = `
   WITH notices AS (
@@ -51,6 +57,8 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
   const readings = createSignalReader(pool);
   return {
     readings,
+    incidents: createIncidentReader(pool),
+    owners: createOwnerReader(pool),
     lead: async (owner, leaseMs) =>
       (await pool.query("acquire alerts lease", LEAD, [owner, leaseMs])).length > 0,
     resign: async (owner) => {

@@ -1,6 +1,9 @@
 import type { AlertReading } from "../../../alerts/alert-rule.ts";
 import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
+import { summaryOf } from "../../../alerts/alert-summary.ts";
 import { dueWorkReading } from "../../../alerts/due-work.ts";
+import { HARMS, type Harm } from "../../../alerts/incident-facts.ts";
+import { HARM_WORDS } from "../../../alerts/incident-reading.ts";
 import { SETTLE_MS } from "../../../alerts/raised-within.ts";
 import { HAS_NO_PENDING_WORK, lateWorkSql } from "../instances/display-status-sql.ts";
 import { listFailureRises } from "../saga-failures/list-failure-rises.ts";
@@ -16,7 +19,11 @@ const RISE_ONGOING_MINUTES = 5;
 
 /** Dead letters that were recently created or failed again. */
 const NEW_LETTERS = `
-  SELECT 'new-letter' AS signal, consumer AS subject, count(*)::float8 AS value FROM sagascope.dead_letter
+  SELECT 'new-letter' AS signal, consumer AS subject, count(*)::float8 AS value, array_agg(DISTINCT project) AS owners,
+         json_build_object('unknown-outcome', count(*) FILTER (WHERE reason = 'unknown_outcome'),
+                           'failed-compensation', count(*) FILTER (WHERE reason = 'dead_letter_state' AND states = '{compensationFailed}'),
+                           'stopped', count(*) FILTER (WHERE reason = 'paused')) AS counts
+  FROM sagascope.dead_letter
   WHERE resolved_at IS NULL AND last_seen_at > statement_timestamp() - ${NEW_LETTER_MS} * interval '1 ms'
   GROUP BY 2`;
 
@@ -42,7 +49,9 @@ const OVERDUE = `
  * schedules or dead-letter sources.
  */
 const NO_WORKER = `
-  SELECT 'no-worker' AS signal, p.project AS subject, 1::float8 AS value FROM (
+  SELECT 'no-worker' AS signal, p.project AS subject, 1::float8 AS value,
+         ARRAY(SELECT machine_id FROM sagascope.machine m WHERE m.project = p.project) AS owners
+  FROM (
     SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.subscription UNION SELECT project FROM sagascope.feed
     UNION SELECT project FROM sagascope.letter_source UNION SELECT project FROM sagascope.schedule WHERE next_at IS NOT NULL
   ) p
@@ -63,7 +72,7 @@ const COMPENSATION_RATIO = `
  * Re-enables bulk query plans for this transaction. The engine's sessions are tuned for key lookups, but the signal
  * queries scan many rows.
  */
-const ENABLE_BULK_PLANS = `
+export const ENABLE_BULK_PLANS = `
   SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),
          set_config('enable_mergejoin', 'on', true), set_config('plan_cache_mode', 'force_custom_plan', true)`;
 
@@ -79,7 +88,7 @@ export function createSignalReader(pool: SqlPool): () => Promise<readonly AlertR
 async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
   const read = (text: string) => sql.query<AlertReading>("read signals", text);
   return [
-    ...(await read(NEW_LETTERS)),
+    ...(await readNewLetters(sql)),
     ...(await read(STUCK_COMPENSATIONS)),
     ...(await read(OVERDUE)),
     ...(await listDueWork(sql)).map(dueWorkReading),
@@ -90,16 +99,26 @@ async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
   ];
 }
 
-/**
- * How long each source or intake has been failing. Returns one reading per name, even if several projects use that
- * name, because a rule has one alert per subject.
- */
+async function readNewLetters(sql: Sql): Promise<readonly AlertReading[]> {
+  const rows = await sql.query<AlertReading & { counts: Partial<Record<Harm, number>> }>(
+    "read signals",
+    NEW_LETTERS,
+  );
+  return rows.map(({ counts, ...reading }) => {
+    const harms = HARMS.filter((harm) => counts[harm]);
+    if (harms.length === 0) return reading;
+    const named = harms.map((harm) => HARM_WORDS[harm].counted(counts[harm] ?? 0));
+    return { ...reading, harms, summary: `${summaryOf(reading)} (${named.join(", ")})` };
+  });
+}
+
+/** How long each source or intake has been failing. */
 async function readFailingSources(sql: Sql): Promise<readonly AlertReading[]> {
-  const seconds = new Map<string, number>();
-  for (const { name, failingMs } of await listInputs(sql)) {
-    if (failingMs !== null) seconds.set(name, Math.max(failingMs / 1_000, seconds.get(name) ?? 0));
-  }
-  return [...seconds].map(([subject, value]) => ({ signal: "source-failing", subject, value }));
+  return (await listInputs(sql)).flatMap(({ project, name, failingMs }): AlertReading[] =>
+    failingMs === null
+      ? []
+      : [{ signal: "source-failing", subject: name, value: failingMs / 1_000, owners: [project] }],
+  );
 }
 
 async function readFailedSagas(sql: Sql): Promise<readonly AlertReading[]> {

@@ -152,6 +152,17 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: `effect_id IN (SELECT x.id FROM sagascope.effect x WHERE ${OF_INSTANCE})`,
     set: "queue = ''",
   },
+  // An incident's cause is an error's text. The next evaluation rewrites an alert that is still open.
+  {
+    table: "alert",
+    where: `incident IS NOT NULL AND ${mentions("summary, incident")}`,
+    set: `summary = '${ERASED}', incident = jsonb_set(incident::jsonb, '{cause}', '"${ERASED}"')::json`,
+  },
+  {
+    table: "alert_notice",
+    where: `CASE WHEN ${mentions("message")} THEN message -> 'incident' IS NOT NULL END`,
+    set: `message = (jsonb_set(message::jsonb, '{incident,cause}', '"${ERASED}"') || '{"summary":"${ERASED}"}')::json`,
+  },
   { table: "feed_cursor", where: mentions("last_error"), set: "last_error = NULL" },
   { table: "worker", where: mentions("inputs"), set: "inputs = NULL" },
   {
@@ -202,8 +213,6 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   saga_failure: "deleted with its instance",
   erasure: "plans that name the customer are cleared last",
   erased_message: "salted digests that expire",
-  alert: "its subject and summary name a machine, project or source, and a number",
-  alert_notice: "the text of an alert",
   alert_channel: "configuration",
   alert_rule: "configuration",
   alert_watch: "a lease",

@@ -45,13 +45,14 @@ const FOLD_TIMES = `SELECT to_json(captured_at) AS at FROM (${["ASC", "DESC"]
 export async function findLetterGroups(
   sql: Sql,
   share: ShareRead,
+  groupsMax: number = GROUPS_MAX,
 ): Promise<{ readonly findings: readonly Finding[]; readonly unlisted: number }> {
   const all = await countLetterGroups(sql, share);
   const isPaused = ({ causes }: (typeof all)[number]): number =>
     Number(causes[0]?.reason === "paused");
   const groups = all
     .sort((one, other) => isPaused(other) - isPaused(one) || other.count - one.count)
-    .filter(({ causes }, at) => at < GROUPS_MAX || causes.some(mayBeHarmful));
+    .filter(({ causes }, at) => at < groupsMax || causes.some(mayBeHarmful));
   const named = groups.flatMap(({ causes }) => causes.slice(0, NAMED_CAUSES_MAX));
   const unsampled = named.filter(({ sampled }) => sampled === undefined);
   const columns = (["fingerprint", "machine", "reason", "scope"] as const).map((name) =>

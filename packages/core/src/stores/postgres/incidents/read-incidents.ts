@@ -31,9 +31,10 @@ export async function readIncidents(
   ended: EndedRange | undefined,
   now: Date,
   share: ShareRead,
+  groupsMax?: number,
 ): Promise<Incidents> {
   const [letters, retries, failures] = await Promise.all([
-    findLetterGroups(sql, share),
+    findLetterGroups(sql, share, groupsMax),
     listFoldedRetries(sql),
     share(`failures ${ended?.name}`, () => findFailureGroups(sql, ended, now)),
   ]);

@@ -1,0 +1,193 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { AlertMessage } from "../../../alerts/alert-channel.ts";
+import type { AlertSignal } from "../../../alerts/alert-rule.ts";
+import type { AlertStore } from "../../../alerts/alert-store.ts";
+import { evaluateAlerts } from "../../../alerts/watch-alerts.ts";
+import { silentLogger } from "../../../kernel/logger.ts";
+import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
+import { defineProject } from "../../../projects/define-project.ts";
+import { recommendedOptions } from "../../../sagas/recommended-options.ts";
+import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { startTestEngine } from "../../../testing/fixtures/test-engine.ts";
+import { createPostgresClient } from "../client/postgres-client.ts";
+import { planErasure } from "../erasure/plan-erasure.ts";
+import { runErasure } from "../erasure/run-erasure.ts";
+import { fromPgPool, type SqlPool } from "../sql.ts";
+import { deleteRule, saveChannel, saveRule } from "./edit-alerts.ts";
+import { notifyOfIncidents, readIncidentCoverage } from "./incident-rule.ts";
+import { postgresAlertStore } from "./postgres-alert-store.ts";
+
+const PATIENT = { timeout: 60_000, interval: 50 };
+const keys = parseSealKeys(`k1:${generateSealKey()}`);
+let fault: Error | undefined;
+const payment = sagaBuilder("payment", recommendedOptions)
+  .step("charge", {
+    invoke: async () => {
+      if (fault) throw fault;
+    },
+  })
+  .machine();
+const checkout = sagaBuilder("checkout")
+  .step("pay", { invoke: payment, input: () => ({}) })
+  .machine();
+
+let database: TestDatabase;
+let sql: SqlPool;
+let engine: Awaited<ReturnType<typeof startTestEngine>>;
+let client: ReturnType<typeof createPostgresClient>;
+let channelId: string;
+
+const rows = async (text: string) => (await database.pool.query(text)).rows;
+const addChannel = (name: string) =>
+  saveChannel(
+    sql,
+    keys,
+    { id: undefined, name, channel: { kind: "slack", url: `http://127.0.0.1/${name}` } },
+    "mara",
+  );
+const addRule = (signal: AlertSignal, machineId: string) =>
+  saveRule(
+    sql,
+    {
+      ...{ id: "", name: `${signal} ${machineId}`, signal, machineId },
+      ...{ threshold: 1, channels: [channelId], quiet: undefined, enabled: true },
+    },
+    "mara",
+  );
+const addLetters = (reason: string, count: number) =>
+  rows(`
+    INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, states, event_type, attempts,
+      errors, fingerprint, cause_title, redacted_paths)
+    SELECT '${reason}' || n, 'shop', 'bank', '${reason}' || n, 'effect', '${reason}', 's' || n, '{}', 'error.platform.charge', 1, '[]',
+      '${reason}' || n % 500, '${reason} of ' || translate((n % 500)::text, '0123456789', 'ghijklmnop'), '[]'
+    FROM generate_series(1, ${count}) n`);
+
+/** The messages of two evaluations, a minute apart. */
+async function evaluate(over: Partial<AlertStore> = {}): Promise<AlertMessage[]> {
+  const sent: AlertMessage[] = [];
+  const store = { ...postgresAlertStore(sql, keys), ...over };
+  const send = async (_channel: unknown, message: AlertMessage) => void sent.push(message);
+  await evaluateAlerts({ store, send, owner: "one", logger: silentLogger });
+  await rows("UPDATE sagascope.alert SET silent_since = silent_since - interval '1 minute'");
+  await evaluateAlerts({ store, send, owner: "one", logger: silentLogger });
+  return sent;
+}
+
+beforeAll(async () => {
+  database = await createTestDatabase();
+  sql = fromPgPool(database.pool);
+  engine = await startTestEngine(
+    database,
+    defineProject({ name: "shop", machines: [checkout, payment] }),
+  );
+  client = createPostgresClient({ databaseUrl: database.url });
+  channelId = await addChannel("pager");
+});
+afterAll(async () => {
+  await engine.stop(0);
+  await client.close();
+  await database.drop();
+});
+
+it("a paused child is announced once, with its step, masked cause, action and link", async () => {
+  expect(await readIncidentCoverage(sql)).toEqual([]);
+  await notifyOfIncidents(sql, channelId, "mara");
+  expect(await readIncidentCoverage(sql)).toBe("all");
+  fault = new TypeError("order-4711 has no zip for card 4111 1111 1111 1111");
+  await client.start("checkout", "order-4711", {});
+  await expect.poll(() => rows("SELECT FROM sagascope.dead_letter"), PATIENT).toHaveLength(1);
+
+  const sent = await evaluate();
+  expect(sent).toMatchObject([{ kind: "raised", rule: "Incidents", signal: "incident", value: 1 }]);
+  expect(sent[0]?.incident).toMatchObject({
+    ...{ saga: "payment", parents: ["checkout"], step: "charge", count: 1 },
+    cause: expect.stringContaining("order-4711 has no zip"),
+    action: expect.stringContaining("retry the step"),
+    path: `/?incident=${sent[0]?.incident?.id}`,
+  });
+  expect(JSON.stringify(sent)).not.toContain("4111 1111");
+});
+
+it("a rule fires if it is limited to the project or the parent, and not if to another machine", async () => {
+  const ids: string[] = [];
+  for (const signal of ["incident", "new-letter"] as const)
+    for (const name of ["shop", "checkout", "other"]) ids.push(await addRule(signal, name));
+  expect((await evaluate()).map(({ rule }) => rule).sort()).toEqual([
+    "incident checkout",
+    "incident shop",
+    "new-letter checkout",
+    "new-letter shop",
+  ]);
+  for (const id of ids) await deleteRule(sql, id, "mara");
+  await evaluate();
+});
+
+it("incidents that cannot be read are not reported as ended", async () => {
+  expect(await evaluate({ incidents: () => Promise.reject(new Error("timeout")) })).toEqual([]);
+});
+
+it("a release that knows no incidents cannot end their alerts, and loses the lease", async () => {
+  await rows(
+    "UPDATE sagascope.alert_watch SET owner = 'old', leased_until = now() + interval '1 hour'",
+  );
+  expect(
+    await rows(
+      "UPDATE sagascope.alert SET recovered_at = now() WHERE recovered_at IS NULL RETURNING id",
+    ),
+  ).toEqual([]);
+  expect(await postgresAlertStore(sql, keys).lead("one", 1_000)).toBe(true);
+});
+
+it("a saga that stays stopped after its dead letter was resolved is announced as stuck", async () => {
+  await rows("UPDATE sagascope.dead_letter SET resolved_at = now()");
+  expect(await evaluate()).toMatchObject([
+    { kind: "raised", incident: { saga: "payment", impact: "1 instance stuck" } },
+    { kind: "recovered", incident: { step: "charge" } },
+  ]);
+});
+
+it("an erasure removes the customer from the causes in alerts and notifications", async () => {
+  const stored = async () =>
+    JSON.stringify(
+      await rows(
+        "SELECT a::text FROM sagascope.alert a UNION ALL SELECT n::text FROM sagascope.alert_notice n",
+      ),
+    );
+  expect(await stored()).toContain("order-4711");
+  const { id, hash } = await planErasure(sql, { value: "order-4711", endRunning: true }, "mara");
+  await runErasure(sql, { id, hash, actor: "mara", reason: "the customer asked" });
+  expect(await evaluate()).toMatchObject([{ kind: "recovered" }]);
+  expect(await stored()).not.toContain("order-4711");
+});
+
+it("10,000 orders with 500 causes send one message, which mutes no unknown charge for either signal", async () => {
+  await addRule("new-letter", "bank");
+  const summaries = async () => (await evaluate()).map(({ summary }) => summary).sort();
+  await addLetters("paused", 10_000);
+  expect(await summaries()).toEqual([
+    expect.stringContaining("bank › charge: 10000 paused: Several causes"),
+    "bank: 10000 new dead letters (10000 paused)",
+  ]);
+  await addLetters("unknown_outcome", 1);
+  expect(await summaries()).toEqual([
+    expect.stringContaining("bank › charge: 1 unknown outcome"),
+    "bank: 10001 new dead letters (1 unknown outcome, 10000 paused)",
+  ]);
+});
+
+it("a channel that is added late is notified once of what is open", async () => {
+  const late = await addChannel("late");
+  await notifyOfIncidents(sql, late, "mara");
+  await rows(
+    `UPDATE sagascope.alert_rule SET channels = channels || '{${late}}' WHERE signal = 'new-letter'`,
+  );
+  expect((await evaluate()).map(({ rule }) => rule).sort()).toEqual([
+    "Incidents",
+    "Incidents",
+    "new-letter bank",
+  ]);
+  expect(await rows("SELECT FROM sagascope.alert_notice WHERE channel_name = 'late'")).toHaveLength(
+    3,
+  );
+});

@@ -1,0 +1,78 @@
+import {
+  type IncidentReading,
+  incidentReading,
+  stuckReading,
+} from "../../../alerts/incident-reading.ts";
+import { groupBy } from "../../../kernel/group-by.ts";
+import type { ShareRead } from "../../../operations/incidents/incident.ts";
+import { RECENT_MS } from "../incidents/find-failure-groups.ts";
+import { readIncidents } from "../incidents/read-incidents.ts";
+import { readChartTraits } from "../instances/chart-traits.ts";
+import { stuckGroupsSql } from "../instances/stuck-sql.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+import { ENABLE_BULK_PLANS } from "./read-signals.ts";
+
+/** A read that takes `slowMs` or more is reused for `times` its duration, which limits its share of the database's time. */
+const REUSE = { slowMs: 1_000, times: 10, maxMs: 45_000 };
+/** Far more groups of dead letters than the console lists, so that a small one is neither missed nor taken for ended. */
+const GROUPS_MAX = 5_000;
+
+interface StuckGroup {
+  readonly machineId: string;
+  readonly states: readonly string[];
+  readonly unreported: number;
+}
+
+/** Reads the rows of the console's incident list that need a person, on one connection. */
+export function createIncidentReader(pool: SqlPool): () => Promise<readonly IncidentReading[]> {
+  const share = reuseSlowReads();
+  return () =>
+    pool.transaction("read incidents", async (session) => {
+      const sql = inTurn(session);
+      await sql.query("enable bulk query plans", ENABLE_BULK_PLANS);
+      const now = new Date();
+      const ended = { name: "7d", sinceMs: now.getTime() - RECENT_MS } as const;
+      const { incidents } = await readIncidents(sql, ended, now, share, GROUPS_MAX);
+      return [...incidents.map(incidentReading), ...(await share("stuck", () => readStuck(sql)))];
+    });
+}
+
+async function readStuck(sql: Sql): Promise<readonly IncidentReading[]> {
+  const groups = await sql.query<StuckGroup>("count stuck instances", stuckGroupsSql("$1::jsonb"), [
+    await readChartTraits(sql),
+  ]);
+  const byState = groupBy(groups, ({ machineId, states }) => `${machineId} ${states[0]}`);
+  return [...byState.values()].flatMap((alike) => {
+    const count = alike.reduce((total, { unreported }) => total + unreported, 0);
+    return alike[0] && count > 0
+      ? stuckReading(alike[0].machineId, alike[0].states[0] ?? "", count)
+      : [];
+  });
+}
+
+/** Queues concurrent queries. After a failure it sends no more, because the connection is then released. */
+function inTurn(session: Sql): Sql {
+  let last: Promise<unknown> = Promise.resolve();
+  return {
+    query<Row extends object>(...query: Parameters<Sql["query"]>): Promise<Row[]> {
+      const rows = last.then(() => session.query<Row>(...query));
+      last = rows;
+      return rows;
+    },
+  };
+}
+
+function reuseSlowReads(): ShareRead {
+  const results = new Map<string, { readonly value: unknown; readonly untilMs: number }>();
+  return async <T>(name: string, read: () => Promise<T>): Promise<T> => {
+    const startMs = performance.now();
+    for (const [key, { untilMs }] of results) if (untilMs <= startMs) results.delete(key);
+    const recent = results.get(name);
+    if (recent) return recent.value as T;
+    const value = await read();
+    const tookMs = performance.now() - startMs;
+    if (tookMs >= REUSE.slowMs)
+      results.set(name, { value, untilMs: startMs + Math.min(tookMs * REUSE.times, REUSE.maxMs) });
+    return value;
+  };
+}
