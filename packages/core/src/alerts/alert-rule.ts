@@ -76,6 +76,8 @@ export interface AlertReading {
   readonly summary?: string;
   /** The serious harms among new dead letters. Each notifies, even if the alert is already open. */
   readonly harms?: readonly Harm[];
+  /** Their counts, in words. */
+  readonly impact?: string;
 }
 
 /** What the channels of an alert already know. Only the alert of an incident has more than `harms`. */

@@ -122,7 +122,9 @@ function updateOf(
   const isWorse = harms.some((harm) => !alert.announced?.harms.includes(harm));
   if (alert.silentMs === undefined && alert.value === value && !isWorse) return [];
   const update = { kind: "update", id: alert.id, ...contentOf(reading) } as const;
+  if (isWorse)
+    return [{ ...update, summary: `${update.summary} (${reading.impact})`, notifies: rule }];
   // Otherwise one dead letter that is left open would mute all later ones of its consumer.
   const isNewBreach = alert.hasOpenLetters && (alert.silentMs ?? 0) >= RECOVER_AFTER_MS;
-  return [isNewBreach || isWorse ? { ...update, notifies: rule } : update];
+  return [isNewBreach ? { ...update, notifies: rule } : update];
 }

@@ -76,7 +76,7 @@ it.each([1, 20, 500])(
       row(`cause ${n}`, { paused: 20 }, { step: `step${n % steps}` }),
     );
     const sent = [1, 2, 3, 4, 10, 50, 100, 200, 300, 400, 500].flatMap((count, n) =>
-      at(n / 12, ...rows.slice(0, count)),
+      at(n / 15, ...rows.slice(0, count)),
     );
     expect(at(1, ...rows, row("lost", { unknown_outcome: 1 }, { step: "step0" }))).toEqual([
       "order › step0: 1 unknown outcome: lost",

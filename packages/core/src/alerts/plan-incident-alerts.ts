@@ -16,7 +16,7 @@ const OUTAGE_MS = 15 * 60_000;
 /** The most alerts of one harm in an outage, before incidents share an alert per step, and before steps share one. */
 const ALERTS_MAX = { perIncident: 3, perPlace: 5 };
 /** Each alert beyond those waits this much longer than the last, unless it is critical. */
-const BACKOFF_STEP_MS = 60_000;
+const BACKOFF_STEP_MS = 30_000;
 const GROWTH_FACTOR = 10;
 /** After this long, more of the same harm is reported again: if it is critical, or if it had stopped. */
 const REPEAT_MS = 3_600_000;

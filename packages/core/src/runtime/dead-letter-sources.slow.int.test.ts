@@ -190,7 +190,12 @@ describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
     await ops.letters(1);
     expect(await signals()).toEqual([{ signal: "new-letter", subject: name, value: 1 }]);
     await engine.stop();
-    expect(await signals()).toContainEqual({ signal: "no-worker", subject: ops.project, value: 1 });
+    expect(await signals()).toContainEqual({
+      signal: "no-worker",
+      subject: ops.project,
+      value: 1,
+      owners: [],
+    });
   });
 
   it("replays messages without a subject concurrently in a bulk replay", async (context) => {

@@ -64,7 +64,12 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
 
       const signals = await createSignalReader(ops.sql)();
       expect(signals.filter(({ signal }) => signal === "source-failing")).toEqual([
-        { signal: "source-failing", subject: "billing", value: expect.any(Number) },
+        {
+          signal: "source-failing",
+          subject: "billing",
+          value: expect.any(Number),
+          owners: [expect.any(String)],
+        },
       ]);
 
       await cutOff.stop();

@@ -155,7 +155,11 @@ it("an erasure removes the customer from the causes in alerts and notifications"
       ),
     );
   expect(await stored()).toContain("order-4711");
-  const { id, hash } = await planErasure(sql, { value: "order-4711", endRunning: true }, "mara");
+  const { id, hash } = await planErasure(sql, {
+    subjects: ["order-4711"],
+    endRunning: true,
+    actor: "mara",
+  });
   await runErasure(sql, { id, hash, actor: "mara", reason: "the customer asked" });
   expect(await evaluate()).toMatchObject([{ kind: "recovered" }]);
   expect(await stored()).not.toContain("order-4711");
@@ -167,7 +171,7 @@ it("10,000 orders with 500 causes send one message, which mutes no unknown charg
   await addLetters("paused", 10_000);
   expect(await summaries()).toEqual([
     expect.stringContaining("bank › charge: 10000 paused: Several causes"),
-    "bank: 10000 new dead letters (10000 paused)",
+    "bank: 10000 new dead letters",
   ]);
   await addLetters("unknown_outcome", 1);
   expect(await summaries()).toEqual([

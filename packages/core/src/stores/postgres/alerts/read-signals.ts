@@ -1,6 +1,5 @@
 import type { AlertReading } from "../../../alerts/alert-rule.ts";
 import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
-import { summaryOf } from "../../../alerts/alert-summary.ts";
 import { dueWorkReading } from "../../../alerts/due-work.ts";
 import { HARMS, type Harm } from "../../../alerts/incident-facts.ts";
 import { HARM_WORDS } from "../../../alerts/incident-reading.ts";
@@ -108,7 +107,7 @@ async function readNewLetters(sql: Sql): Promise<readonly AlertReading[]> {
     const harms = HARMS.filter((harm) => counts[harm]);
     if (harms.length === 0) return reading;
     const named = harms.map((harm) => HARM_WORDS[harm].counted(counts[harm] ?? 0));
-    return { ...reading, harms, summary: `${summaryOf(reading)} (${named.join(", ")})` };
+    return { ...reading, harms, impact: named.join(", ") };
   });
 }
 
