@@ -17,6 +17,8 @@ export function operationsPages(page: Page) {
     newChannel: async (fields: Readonly<Record<string, string>>) => {
       await page.getByRole("button", { name: "New channel" }).click();
       await fill(fields);
+      // The specs share a database, whose incidents must not be sent to these addresses.
+      await dialog.getByText("Notify this channel of every incident").click();
       await dialog.getByRole("button", { name: "Save channel" }).click();
     },
     newRule: async (fields: Readonly<Record<string, string>>, channel: string) => {

@@ -184,6 +184,7 @@ test.describe("keyboard-only use", () => {
     await keys.write(dialog.getByLabel("Name"), "hook by keys");
     await keys.write(dialog.getByLabel("Address"), "https://hooks.example.com/keys");
     await keys.write(dialog.getByLabel("Signing secret"), "a secret of the keys");
+    await keys.press(dialog.getByRole("checkbox", { name: /every incident/ }), "Space");
     await keys.press(dialog.getByRole("button", { name: "Save channel" }));
     await expect(operations.channel("hook by keys")).toBeVisible();
 

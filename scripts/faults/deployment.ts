@@ -11,7 +11,6 @@ import {
   startWorker,
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { generateSealKey } from "../../packages/core/src/kernel/seal/seal-key-ring.ts";
 import { outboxTableSql } from "../../packages/core/src/stores/postgres/outbox/table/outbox-table-sql.ts";
 import { REFERENCES_SETTING } from "../../packages/core/src/stores/postgres/results/reference-switch.ts";
 import { writeSetting } from "../../packages/core/src/stores/postgres/settings.ts";
@@ -20,6 +19,7 @@ import {
   BROKER_TABLE,
   openCalmPool,
 } from "../../packages/core/src/testing/fixtures/test-outbox-broker.ts";
+import { type OnCall, startOnCall } from "./on-call.ts";
 import type { Fault } from "./plan.ts";
 
 export const LEASE_MS = 3_000;
@@ -29,6 +29,7 @@ const APPLICATION_FILE = new URL("./application.ts", import.meta.url);
 export interface Deployment {
   readonly cluster: OwnCluster;
   readonly pool: pg.Pool;
+  readonly onCall: OnCall;
   /** Where a failed run leaves its evidence. */
   readonly folder: string;
   /** The file to which the callback actors append what they receive. */
@@ -59,8 +60,9 @@ export async function createDeployment(
   const cluster = await createCluster();
   const pool = openCalmPool({ connectionString: cluster.url, max: 2, idleTimeoutMillis: 0 });
   const workers: WorkerProcess[] = [];
+  const onCall = await startOnCall(pool);
   const settings = {
-    SAGASCOPE_SEAL_KEYS: `k1:${generateSealKey()}`,
+    ...onCall.settings,
     SAGASCOPE_LEASE_MS: String(LEASE_MS),
     SAGASCOPE_HEARTBEAT_MS: String(LEASE_MS / 4),
     SAGASCOPE_SESSION_GRACE_MS: "1000",
@@ -72,6 +74,7 @@ export async function createDeployment(
   const deployment: Deployment = {
     cluster,
     pool,
+    onCall,
     folder,
     socketFile,
     workers,
@@ -81,6 +84,7 @@ export async function createDeployment(
       await cluster.start();
       await pool.query(outboxTableSql(BROKER_TABLE));
       await Promise.all([deployment.addWorker(), deployment.addWorker()]);
+      await onCall.subscribe();
       await writeSetting(fromPg(pool), REFERENCES_SETTING, 0); // so that every result becomes a reference
     },
     async addWorker() {
@@ -106,6 +110,7 @@ export async function createDeployment(
     },
     async remove() {
       await Promise.all(workers.map((worker) => worker.kill()));
+      onCall.close();
       await cluster.remove();
       await pool.end();
     },

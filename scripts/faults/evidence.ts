@@ -13,6 +13,8 @@ const TABLES = [
   "delivery",
   "dead_letter",
   "operator_command",
+  "alert",
+  "alert_notice",
   "worker",
   "lane_shard",
   "feed",

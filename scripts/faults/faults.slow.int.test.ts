@@ -21,8 +21,8 @@ import { saveEvidence, saveReports } from "./evidence.ts";
 import { checkFamilies } from "./families.ts";
 import { checkHandOver, throughApplication } from "./hand-over.ts";
 import { INJECT } from "./inject.ts";
-import { FAULTS, type Fault, planFaults, REAL_TICK_MS, type Wave } from "./plan.ts";
-import { awaitProgress, drain, findStalls } from "./progress.ts";
+import { FAULTS, type Fault, HEALTHY_ORDERS, planFaults, REAL_TICK_MS, type Wave } from "./plan.ts";
+import { awaitEvaluation, awaitProgress, drain, findStalls } from "./progress.ts";
 import { type Hold, type Services, startServices } from "./services.ts";
 import { startTraffic } from "./traffic.ts";
 
@@ -50,11 +50,11 @@ interface Run {
 }
 
 it.concurrent.for(SEEDS)(
-  "real workers finish all work after real faults, and report what the providers recorded (seed %i)",
+  "real workers finish all work after real faults, announce what needs a person, and report what the providers recorded (seed %i)",
   { timeout: sized(1_200_000, 7_200_000) },
   async (seed, { onTestFinished }) => {
     const { waves } = planFaults(seed, CHOSEN_FAULTS);
-    const orders = waves.flatMap((wave) => wave.orders);
+    const orders = [...HEALTHY_ORDERS, ...waves.flatMap((wave) => wave.orders)];
     const familyOrders = waves.flatMap((wave) => wave.familyOrders);
     const services = await startServices(seed, orders, familyOrders);
     onTestFinished(services.close);
@@ -101,6 +101,14 @@ async function play({
   await deployment.start();
   const startMs = Date.now();
   const traffic = await startTraffic(world, services.remote, outboxBrokerOn(deployment.pool));
+  const { onCall } = deployment;
+  traffic.add(HEALTHY_ORDERS);
+  await traffic.during(awaitEvaluation(deployment));
+  const falseAlarms = onCall.messages.map(({ summary }) => `a healthy run announced: ${summary}`);
+  const rest = async (): Promise<void> => {
+    await drain(deployment, services, traffic);
+    await awaitProgress(deployment, onCall.listUnannounced);
+  };
   for (const [at, { fault, orders, familyOrders }] of waves.entries()) {
     const dice = createDice(seed, "wave", at);
     const hold = services.hold();
@@ -114,23 +122,18 @@ async function play({
   await traffic.finish();
   const endMs = Date.now();
   note("the faults have stopped");
-  const ofFamilies = await checkFamilies(
-    seed,
-    families,
-    deployment,
-    () => drain(deployment, services, traffic),
-    traffic.sendReplies,
-  );
+  const ofFamilies = await checkFamilies(seed, families, deployment, rest, traffic.sendReplies);
   note("the families are settled");
   const everything = { ...world, orders: [...world.orders, ...families.orders] };
   const otherLetters = new Set<string>(); // collected after each drain, because the repair purges dead letters
   const reports = await repair(world, async () => {
-    await drain(deployment, services, traffic);
+    await rest();
     note("drained");
     for (const violation of await checkOtherLetters(everything)) otherLetters.add(violation);
   });
   saveReports(deployment, reports);
   return [
+    ...falseAlarms,
     ...ofFamilies,
     ...findViolations(reports),
     ...(await checkDestinations(world, deployment, services)),

@@ -139,6 +139,16 @@ function withinWave(order: Order): Order {
   return { ...order, startTick, messages };
 }
 
+/** The orders before the first fault. A declined card is part of a healthy day. */
+export const HEALTHY_ORDERS: readonly Order[] = times(
+  6,
+  (at): Order => ({
+    ...buildProbe(0, at),
+    subject: `healthy-${at}`,
+    script: { charge: [at === 0 ? "declines" : "succeeds"] },
+  }),
+);
+
 function buildProbe(wave: number, at: number): Order {
   return {
     subject: `probe-${wave}-${at}`,

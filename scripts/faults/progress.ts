@@ -52,6 +52,15 @@ export function drain(deployment: Deployment, services: Services, traffic: Traff
   });
 }
 
+/** Wait until the alert rules have been evaluated from start to end, which the start of the next evaluation shows. */
+export function awaitEvaluation({ pool, live }: Pick<Deployment, "pool" | "live">): Promise<void> {
+  const starts = new Set<string>();
+  return awaitProgress({ live }, async () => {
+    const { rows } = await pool.query("SELECT evaluated_at::text AS at FROM sagascope.alert_watch");
+    return starts.add(rows[0].at).size > 2 ? [] : ["an evaluation of the alerts"];
+  });
+}
+
 /** A stalled worker hands its shards to the others, so the work may drain although a dispatcher has frozen. */
 export function findStalls({ workers }: Pick<Deployment, "workers">): readonly string[] {
   return workers.flatMap(

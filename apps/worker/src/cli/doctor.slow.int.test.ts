@@ -53,7 +53,7 @@ async function serve(answer: (address: string, authorization: string | undefined
 }
 
 describe("sagascope doctor", () => {
-  it("passes a healthy setup, and only warns that no worker is running", async () => {
+  it("passes a healthy setup, and only warns that no worker is running and nobody would be notified", async () => {
     const { code, of } = await examine({
       SAGASCOPE_SEAL_KEYS: createSealKeys(),
       BETTER_AUTH_SECRET: "a secret of a test that is long enough",
@@ -70,6 +70,10 @@ describe("sagascope doctor", () => {
     ]) {
       expect(of(what), what).toMatchObject({ state: "ok" });
     }
+    expect(of("incident alerts")).toMatchObject({
+      state: "warning",
+      found: "nobody would be notified of an incident",
+    });
     expect(of("workers")).toMatchObject({
       state: "warning",
       mend: expect.stringContaining("start one"),

@@ -5,6 +5,7 @@ export const HARMS = [
   "failed-compensation",
   "paused-in-doubt",
   "stopped",
+  "lookups",
   "dead-letter",
   "compensated",
   "retrying",

@@ -60,6 +60,11 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
     counted: (count) => `${count} paused`,
     action: "Fix the cause, then retry the step.",
   },
+  lookups: {
+    severity: "error",
+    counted: (count) => plural(count, "pending call"),
+    action: "Check the step's lookup and its credentials. The calls continue once it finds them.",
+  },
   "dead-letter": {
     severity: "error",
     counted: (count) => plural(count, "dead letter"),
@@ -89,7 +94,9 @@ export function incidentReading(incident: Incident): IncidentReading {
     sizeOf(parts.filter((part) => harmOf(part, isCompensation) === harm));
   const harms = HARMS.filter((one) => countOf(one) > 0);
   const [harm = "dead-letter"] = harms;
-  const { severity, action } = HARM_WORDS[harm];
+  const { severity } = HARM_WORDS[harm];
+  const [shared] = parts.flatMap((part) => (part.kind === "letters" && part.sharedTopic) || []);
+  const action = shared ? `${shared.advice} ${shared.line}` : HARM_WORDS[harm].action;
   const parents = [...new Set(incident.parents?.flat())];
   // One line, without the characters that PostgreSQL refuses in a text.
   const cause = [...incident.error.replace(/[\s\p{Cc}\p{Cs}]+/gu, " ")];

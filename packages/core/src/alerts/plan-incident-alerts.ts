@@ -164,6 +164,7 @@ function findNews({ alert, known, rows }: Cover, nowMs: number): Row | undefined
   const countMin =
     isCritical(harm) && sinceMs >= REPEAT_MS ? known.count + 1 : known.count * GROWTH_FACTOR;
   if (harm === alert.incident?.harm && countWorst(rows) >= countMin) return worst;
+  if (sizeOf(rows) <= alert.value) return undefined;
   // A failure after a long pause is a new outage, which a row that was left open must not mute.
   return rows.find(({ trace: { place, lastAtMs = 0 } }) =>
     tracesAt(place).every((old) => lastAtMs - (old.lastAtMs ?? nowMs) >= REPEAT_MS),
@@ -190,7 +191,7 @@ function contentOf(
       ? ` (and ${plural(otherCount, "more incident")}${named && `, including ${named}`})`
       : "";
   return {
-    value: rows.reduce((total, { size }) => total + size, 0),
+    value: sizeOf(rows),
     summary: `${place}: ${facts.impact}: ${facts.cause}${others}`,
     incident: { ...facts, otherCount, otherPlaces },
     announced: {
@@ -200,6 +201,10 @@ function contentOf(
       rows: traces,
     },
   };
+}
+
+function sizeOf(rows: readonly Row[]): number {
+  return rows.reduce((total, { size }) => total + size, 0);
 }
 
 function countWorst(rows: readonly Row[]): number {

@@ -188,7 +188,9 @@ describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
     await service.consume("fail");
     const engine = await ops.start({ name, adapter: service.adapter });
     await ops.letters(1);
-    expect(await signals()).toEqual([{ signal: "new-letter", subject: name, value: 1 }]);
+    expect(await signals()).toEqual([
+      { signal: "new-letter", subject: name, value: 1, owners: [ops.project] },
+    ]);
     await engine.stop();
     expect(await signals()).toContainEqual({
       signal: "no-worker",

@@ -79,13 +79,13 @@ describe("AlertsPage", () => {
     const { callsOf } = renderWithMockServer(<AlertsPage />, {
       "session.me": () => ({ permissions: ["administer"], role: "admin" }),
       "alerts.list": () => ALERTS,
-      "alerts.rules": () => [RULE],
+      "alerts.rules": () => [{ ...RULE, signal: "incident" }],
     });
     fireEvent.click(await screen.findByRole("button", { name: "Add No worker" }));
     await expect
       .poll(() => callsOf("alerts.saveRule"))
       .toMatchObject([{ input: { signal: "no-worker", threshold: 1, enabled: true } }]);
-    expect(screen.queryByRole("button", { name: "Add New dead letters" })).toBeNull();
+    expect(screen.queryByRole("button", { name: "Add Incidents" })).toBeNull();
   });
   it("shows a rule that another user created, without a reload", async () => {
     let rules: readonly object[] = [];

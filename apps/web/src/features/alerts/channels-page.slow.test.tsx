@@ -1,6 +1,8 @@
-import { describe } from "vitest";
+import { fireEvent, screen } from "@testing-library/react";
+import { describe, expect, it } from "vitest";
 import { testForAdmins } from "@/trpc/testing/for-admins.tsx";
 import { type ReadPage, testReadStates } from "@/trpc/testing/read-states.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import type { Channel } from "./alert-format.ts";
 import { ChannelsPage } from "./channels-page.tsx";
 
@@ -24,4 +26,21 @@ const read: ReadPage = {
 describe("ChannelsPage", () => {
   testReadStates(read);
   testForAdmins(read, "alert channels");
+
+  it.each([true, false])(
+    "saves a new channel with the rule for incidents, unless it is deselected (%s)",
+    async (isKept) => {
+      const { callsOf } = renderWithMockServer(<ChannelsPage />, {
+        "session.me": () => ({ permissions: ["administer"], role: "admin" }),
+        "alerts.channels": () => [CHANNEL],
+      });
+      fireEvent.click(await screen.findByRole("button", { name: "New channel" }));
+      fireEvent.change(screen.getByLabelText(/^Name/), { target: { value: "pager" } });
+      if (!isKept) fireEvent.click(screen.getByLabelText(/every incident/));
+      fireEvent.click(screen.getByRole("button", { name: "Save channel" }));
+      await expect
+        .poll(() => callsOf("alerts.saveChannel"))
+        .toMatchObject([{ input: { name: "pager", notifiesOfIncidents: isKept } }]);
+    },
+  );
 });

@@ -59,7 +59,7 @@ const addLetters = (reason: string, count: number) =>
   rows(`
     INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, states, event_type, attempts,
       errors, fingerprint, cause_title, redacted_paths)
-    SELECT '${reason}' || n, 'shop', 'bank', '${reason}' || n, 'effect', '${reason}', 's' || n, '{}', 'error.platform.charge', 1, '[]',
+    SELECT '${reason}' || n, 'shop', 'bank', '${reason}' || n, 'effect', '${reason}', 's' || n, '{}', 'charge', 1, '[]',
       '${reason}' || n % 500, '${reason} of ' || translate((n % 500)::text, '0123456789', 'ghijklmnop'), '[]'
     FROM generate_series(1, ${count}) n`);
 

@@ -8,11 +8,12 @@ import { createIncidentReader } from "./read-incident-signal.ts";
 import { createOwnerReader } from "./read-owners.ts";
 import { createSignalReader, NEW_LETTER_MS } from "./read-signals.ts";
 
-/** Takes the lease at once from a release up to 0.7, which does not evaluate incidents. */
+/** If a rule watches incidents, takes the lease at once from a release up to 0.7, which cannot evaluate it. */
 const LEAD = `
   UPDATE sagascope.alert_watch
   SET owner = $1, incident_owner = $1, leased_until = clock_timestamp() + $2::float8 * interval '1 ms', evaluated_at = clock_timestamp()
-  WHERE owner = $1 OR owner IS DISTINCT FROM incident_owner OR leased_until IS NULL OR leased_until < clock_timestamp()
+  WHERE owner = $1 OR leased_until IS NULL OR leased_until < clock_timestamp()
+     OR (owner IS DISTINCT FROM incident_owner AND EXISTS (SELECT FROM sagascope.alert_rule WHERE signal = 'incident' AND enabled))
   RETURNING owner`;
 const RESIGN = "UPDATE sagascope.alert_watch SET leased_until = NULL WHERE owner = $1";
 /**
