@@ -78,7 +78,7 @@ it.each([1, 20, 500])(
     const sent = [1, 2, 3, 4, 10, 50, 100, 200, 300, 400, 500].flatMap((count, n) =>
       at(n / 15, ...rows.slice(0, count)),
     );
-    expect(at(1, ...rows, row("lost", { unknown_outcome: 1 }, { step: "step0" }))).toEqual([
+    expect(at(0.68, ...rows, row("lost", { unknown_outcome: 1 }, { step: "step0" }))).toEqual([
       "order › step0: 1 unknown outcome: lost",
     ]);
     sent.push(...at(2, ...rows));

@@ -148,13 +148,13 @@ function updateOf(cover: Cover, rule: AlertRule, nowMs: number): readonly AlertC
 
 /** The row whose harm has risen since the last notification. `rows` has the worst first. */
 function findNews({ alert, known, rows }: Cover, nowMs: number): Row | undefined {
-  const tracesAt = (place: string): IncidentTrace[] =>
-    known.rows.filter((old) => old.place === place);
-  const critical = rows.find(({ trace }) => {
-    const before =
-      alert.silentMs === undefined ? tracesAt(trace.place).flatMap(({ harms }) => harms) : [];
-    return trace.harms.some((harm) => isCritical(harm) && !before.includes(harm));
-  });
+  const byPlace = groupBy(known.rows, ({ place }) => place);
+  const tracesAt = (place: string): IncidentTrace[] => byPlace.get(place) ?? [];
+  const isKnown = (place: string, harm: Harm): boolean =>
+    alert.silentMs === undefined && tracesAt(place).some(({ harms }) => harms.includes(harm));
+  const critical = rows.find(({ trace }) =>
+    trace.harms.some((harm) => isCritical(harm) && !isKnown(trace.place, harm)),
+  );
   const [worst] = rows;
   if (critical || worst === undefined) return critical;
   const { harm } = worst.facts;

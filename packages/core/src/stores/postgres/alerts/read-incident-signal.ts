@@ -13,7 +13,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { ENABLE_BULK_PLANS } from "./read-signals.ts";
 
 /** A read that takes `slowMs` or more is reused for `times` its duration, which limits its share of the database's time. */
-const REUSE = { slowMs: 1_000, times: 10, maxMs: 45_000 };
+const REUSE = { slowMs: 500, times: 10, maxMs: 45_000 };
 /** Far more groups of dead letters than the console lists, so that a small one is neither missed nor taken for ended. */
 const GROUPS_MAX = 5_000;
 
