@@ -57,6 +57,7 @@ export function instancePage(page: Page) {
       dialog: page.getByRole("dialog", { name: "Act on this instance" }),
       kind: (name: string) =>
         page.getByRole("group", { name: "Action" }).getByRole("button", { name }),
+      more: page.getByRole("button", { name: "More actions" }),
       answer: page.getByLabel(/^Result/),
       dryRun: page.getByRole("dialog").getByRole("button", { name: "Run again" }),
       step: page.getByLabel("Rewind to after"),

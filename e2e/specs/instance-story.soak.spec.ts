@@ -47,7 +47,7 @@ test.describe("the instance and comparison pages", () => {
     await page.keyboard.press("a");
     const { dialog, outcome, reason, submit, kind } = instance.actions;
     await expect(dialog).toBeVisible();
-    await expect(page).toHaveURL(/[?&]act=send/);
+    await expect(page).toHaveURL(/[?&]act=choose/);
     await kind("Terminate").click();
     await expect(outcome).toContainText("Would succeed");
     await expect(submit).toBeDisabled();
@@ -102,7 +102,7 @@ test.describe("the instance and comparison pages", () => {
     await instance.openStatechart("fulfil", "order-705");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     await page.keyboard.press("a");
-    await expect(instance.actions.dialog.locator("input, select, textarea").first()).toBeFocused();
+    await expect(instance.actions.more).toBeFocused();
     await page.keyboard.press("Escape");
     await expect(instance.actions.dialog).toHaveCount(0);
     await instance.open("fulfil", "order-705", "?rev=1");

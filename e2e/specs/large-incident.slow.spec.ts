@@ -114,7 +114,7 @@ test("an unknown charge is looked up and refunded by keyboard alone, and the foc
   await keys.press(row.getByRole("button", { name: "Ask the provider about 1 charge call" }));
   await confirm("Ask the provider about 1 charge call");
   await expect(row).toContainText("1 call found in effect");
-  await keys.press(row.getByRole("button", { name: "Settle 1 call" }));
+  await keys.press(row.getByRole("button", { name: "Settle 1 call found in effect" }));
   await keys.press(row.getByLabel("Undo it"), "Space");
   await expect(row.getByRole("region", { name: "Dry run" })).toContainText("would be undone1");
   await expect(row.getByLabel("Undo it")).toBeFocused();

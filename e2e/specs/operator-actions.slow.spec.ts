@@ -22,6 +22,7 @@ async function act(
 ) {
   const { dialog, kind, dryRun, outcome, reason, submit } = instance.actions;
   await keys.press(instance.act);
+  if (name === "Rewind") await keys.press(instance.actions.more);
   await keys.press(kind(name));
   await fillIn();
   await keys.press(dryRun);

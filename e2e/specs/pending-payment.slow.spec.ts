@@ -26,7 +26,7 @@ test("a pending payment says what it waits for, can be asked about, and ends aft
   await expect(instances.row(ORDER)).toContainText("charge");
   await capture("list");
 
-  const askNow = instance.diagnosis.getByRole("link", { name: "Ask now" });
+  const askNow = instance.diagnosis.getByRole("button", { name: "Ask now" });
   await database.withRole("viewer", async () => {
     await instance.openStatechart("purchase", ORDER);
     await expect(instance.timeline).toContainText("pending at its provider");
@@ -44,31 +44,16 @@ test("a pending payment says what it waits for, can be asked about, and ends aft
   const otherTab = instancePage(await page.context().newPage());
   await otherTab.open("purchase", ORDER);
   await page.bringToFront();
-  const { dialog, dryRun, outcome, reason } = instance.actions;
   await askNow.click();
-  // The command and its dry run are refused while a scheduled lookup is running.
-  await expect(async () => {
-    if (await outcome.getByText("already running or due").count()) await dryRun.click();
-    await expect(outcome).toContainText("Would ask the provider", { timeout: 5_000 });
-  }).toPass();
-  await expect(dialog).not.toContainText("Retry now");
-  await reason.fill("the customer says that she has paid");
-  await capture("form");
-  await expect(async () => {
-    await dryRun.click();
-    await dialog
-      .locator("footer")
-      .getByRole("button", { name: "Ask now" })
-      .click({ timeout: 5_000 });
-    await expect(outcome).toContainText("Asked the provider", { timeout: 10_000 });
-  }).toPass();
+  await expect(instance.diagnosis).toContainText("The provider has not finished the call yet.");
+  await expect(instance.diagnosis).toContainText(
+    /The last lookup, at .+, found the call still pending/,
+  );
   await capture("asked");
   await expect(otherTab.row("charge")).toContainText("Pending");
 
   await world.confirmPayment(ORDER);
   await expect(otherTab.diagnosis).toContainText("purchase completed");
-  await expect(dialog).not.toContainText("Retry now");
-  await page.keyboard.press("Escape");
   await expect(instance.row("charge")).toContainText("Done");
   await capture("completed");
   const calls = await world.calls(ORDER);

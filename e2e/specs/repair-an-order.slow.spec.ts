@@ -172,7 +172,7 @@ test("of two unknown transfers, the one that arrived is kept", async () => {
 });
 
 for (const [fault, choice, verb, ending, expected] of [
-  ["lost", "Not sure: retry with the same key", "Retry the step", "order completed", ALL],
+  ["lost", "No, or not sure: retry with the same key", "Retry the step", "order completed", ALL],
   ["lost", "Yes, continue with its result", "Continue with its result", "order completed", ALL],
   ["dropped", "No, cancel and compensate", "Cancel and compensate", "order was cancelled", []],
 ] as const) {

@@ -133,12 +133,14 @@ export { isLimitQueue } from "./ports/call-limits.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
+export { type LastLookup, maskLastLookup } from "./ports/last-lookup.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";
 export {
-  awaitsDecision,
   DISPOSITIONS,
   type Disposition,
   dispositionOf,
+  isKnownInEffect,
+  isNotSent,
   leavesOf,
   remainsInEffect,
   standingOf,
@@ -322,6 +324,7 @@ export {
   type VacuumHolder,
 } from "./stores/postgres/growth/find-vacuum-holder.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
+export { FAILING_LOOKUPS } from "./stores/postgres/incidents/find-lookup-groups.ts";
 export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-incidents.ts";
 export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
@@ -353,7 +356,9 @@ export {
 } from "./stores/postgres/instances/list-instances.ts";
 export {
   HAS_PENDING_CALL,
+  HAS_PENDING_IN_FAMILY,
   PENDING_COUNTS,
+  PENDING_FAMILY_KEYS,
   PENDING_KEYS,
 } from "./stores/postgres/instances/pending-sql.ts";
 export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";
@@ -364,6 +369,13 @@ export {
   findShownInstance,
   type ShownInstance,
 } from "./stores/postgres/instances/show-instance.ts";
+export {
+  ABOVE_TROUBLED_CHILDREN,
+  STOP_OF_CHILD,
+  shownAsSql,
+  stopKeysSql,
+  stopSql,
+} from "./stores/postgres/instances/stop-sql.ts";
 export {
   LATE_INSTANCES,
   OVERDUE_CANDIDATES,

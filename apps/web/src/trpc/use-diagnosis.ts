@@ -23,6 +23,15 @@ export function useDiagnosis(subject: string, machineId?: string) {
     machineId === undefined
       ? SUBJECT_CHANGES
       : { instances: [`${machineId}/${subject}`], deadLetters: true },
-    SUBJECT_PACE,
+    {
+      ...SUBJECT_PACE,
+      // No notification announces a repeated lookup, or a change in a child that the role cannot see.
+      pollWhile: ({ instances }) =>
+        instances.some(({ diagnosis }) =>
+          diagnosis.causes.some(({ problem }) =>
+            ["pending", "awaits-child"].includes(problem.kind),
+          ),
+        ),
+    },
   );
 }

@@ -15,7 +15,7 @@ export interface Segment<Value extends string> {
 /** A segmented control, for a few options that are all visible. */
 export function Segmented<Value extends string>(props: {
   readonly label: string;
-  readonly value: Value;
+  readonly value: Value | undefined;
   readonly options: readonly Segment<Value>[];
   readonly onChange: (value: Value) => void;
   readonly fill?: boolean;

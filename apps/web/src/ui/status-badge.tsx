@@ -3,6 +3,7 @@ import {
   type Remains,
   type Retry,
   SHOWN_STATUS_TEXTS,
+  type ShownAs,
   type ShownStatus,
   shownStatusOf,
 } from "@sagascope/core/internal/status";
@@ -14,6 +15,8 @@ import type { Tone } from "./state-table.ts";
 export const STATUS_STYLES = {
   held: { tone: "amber", glyph: "lock" },
   stuck: { tone: "amber", glyph: "st-stuck" },
+  paused: { tone: "amber", glyph: "st-stuck" },
+  needs_decision: { tone: "red", glyph: "alert" },
   outcome_unknown: { tone: "red", glyph: "st-dead" },
   failed: { tone: "red", glyph: "st-failed" },
   overdue: { tone: "amber", glyph: "st-overdue" },
@@ -34,6 +37,7 @@ export function StatusBadge(props: {
   readonly status: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
   readonly className?: string;
 }) {
   const status = shownStatusOf({ ...props, displayStatus: props.status });

@@ -1,4 +1,5 @@
 import type { Answer, LedgerEntry } from "@sagascope/core";
+import { effectText } from "@sagascope/core/internal/words";
 import { tableText, timeText } from "./table-text.ts";
 
 const ROWS_MAX = 100;
@@ -54,7 +55,7 @@ function mostImportant(ledger: readonly LedgerEntry[]): readonly LedgerEntry[] {
 
 function rowOf({ entry, depth }: Row): string[] {
   const { step, item, state, declared, attempts, key = "-", error, compensation, pending } = entry;
-  const effect = pending ? "pending" : state;
+  const effect = effectText(entry);
   // The error of a step that ran a child quotes the child's, which has its own row.
   const isExplained = entry.child?.ledger.some((one) => one.error ?? one.compensation?.error);
   const notes = [
@@ -65,7 +66,7 @@ function rowOf({ entry, depth }: Row): string[] {
     compensation?.source === "lookup" && "compensation found by lookup",
     pending
       ? `${compensation ? "compensation " : ""}at its provider until ${timeText(new Date(pending.until))}`
-      : entry.isPending && "pending",
+      : entry.isPending && openNote(entry),
     entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",
   ].filter(Boolean);
@@ -80,4 +81,9 @@ function rowOf({ entry, depth }: Row): string[] {
         ? `compensation: ${compensation.error.message}`
         : (error?.message ?? "-"),
   ];
+}
+
+function openNote({ isUnsent, compensation }: LedgerEntry): string {
+  if (!isUnsent) return "pending";
+  return compensation ? "compensation queued" : "queued";
 }

@@ -107,7 +107,10 @@ function nextSteps(
   names: StepNames,
   cause: DiagnosedCause | undefined,
 ): readonly Field[] {
-  const advice = adviceOf(letter.reason, letter.inDoubt);
+  const tookEffect = cause?.problem?.kind === "unknown-outcome" && cause.problem.hasSucceeded;
+  const advice = tookEffect
+    ? { situation: "the step took effect", action: "undo it or keep it" }
+    : adviceOf(letter.reason, letter.inDoubt);
   const { replay } = reasonTextsOf(letter.reason);
   if (letter.resolvedAt !== null || advice === null) return [];
   const commands = cause?.actions?.map(suggestionText) ?? commandsOfReason(letter);

@@ -23,7 +23,8 @@ export interface Question {
 /** What a lookup has found, and the outcome that this gives the attempt. */
 export type Reply =
   | { readonly found: "nothing" }
-  | { readonly found: Exclude<Found, "nothing"> | "failure"; readonly outcome: EffectOutcome };
+  | { readonly found: Exclude<Found, "nothing">; readonly outcome: EffectOutcome }
+  | { readonly found: "failure"; readonly outcome: EffectOutcome; readonly thrown: unknown };
 
 const FINDINGS: readonly unknown[] = ["applied", "refused", "pending", "nothing"] satisfies Found[];
 
@@ -62,10 +63,8 @@ export async function askProvider(
   if (!isAnswered) {
     const error = outcome.kind === "failed" ? outcome.error : undefined;
     const retryAfterMs = retryAfterMsOf(error, env.clock.now());
-    return failed(
-      "failure",
-      withBug(new LookupFailedError(effect.src, error, retryAfterMs), error),
-    );
+    const failure = withBug(new LookupFailedError(effect.src, error, retryAfterMs), error);
+    return { found: "failure", outcome: { kind: "failed", error: failure }, thrown: error };
   }
   if (found === "applied") return { found, outcome };
   if (found === "refused") return failed(found, new LookupRefusedError(effect.src));
@@ -98,6 +97,6 @@ export async function recordReply(
     await whenAvailable(signal, async () => store.recordKeyNote?.(id, note));
 }
 
-function failed(found: "refused" | "pending" | "failure", error: Error): Reply {
+function failed(found: "refused" | "pending", error: Error): Reply {
   return { found, outcome: { kind: "failed", error } };
 }

@@ -49,7 +49,7 @@ export async function continueFollowUp(
   if (calls.some(({ pending }) => pending)) return ended("pending");
   if (policy && calls.some(({ status }) => status === "pending"))
     return (effect.pending?.ageMs ?? 0) < policy.limitMs
-      ? { kind: "pending", policy }
+      ? { kind: "pending", policy, reply }
       : ended("pending");
   if (reply.found === "refused") {
     await recordReply(deps, accepted, reply, { after: effect.call.asks?.errorCount ?? 0 }, control);

@@ -82,8 +82,9 @@ export async function attemptWithKey(
   const outcome = settled ?? (await sendAndAsk(deps, attempt, control));
   if (outcome.kind !== "failed" || policy === undefined) return outcome;
   const { error } = outcome;
-  const isAccepted = isPendingError(error) || error instanceof LookupPendingError;
-  return isAccepted ? { kind: "pending", policy, data: error.data } : outcome;
+  if (error instanceof LookupPendingError)
+    return { kind: "pending", policy, data: error.data, reply: { found: "pending", outcome } };
+  return isPendingError(error) ? { kind: "pending", policy, data: error.data } : outcome;
 }
 
 async function sendAndAsk(
@@ -162,7 +163,7 @@ export function waitOrExpire(
   }
   if (error instanceof LookupFailedError && reason === undefined)
     log.stillPending(effect, "lookup", effectError(env, effect, error));
-  return { kind: "pending", policy, data: error?.data };
+  return { kind: "pending", policy, data: error?.data, reply };
 }
 
 /** @param after - see {@link KeyNote} */

@@ -1,6 +1,7 @@
 // Follows a call that its provider has accepted: aborts it, and parks it between its lookups.
 
 import type { PendingPolicy } from "../charts/logic.ts";
+import { errorChainText } from "../dead-letters/error-chain.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { concluded, resolved } from "../planner/conclude-call.ts";
@@ -9,10 +10,11 @@ import { versionOf } from "../planner/machines/machine-runtime.ts";
 import { mustStop } from "../planner/saga/stop-steps.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
 import { CommitConflictError } from "../ports/errors.ts";
+import { type LastLookup, nextLastLookup } from "../ports/last-lookup.ts";
 import type { PendingSettlement } from "../ports/pending-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import type { Question } from "./ask-provider.ts";
+import type { Question, Reply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
 import { storableProgress } from "./call-progress.ts";
 import { callService } from "./call-service.ts";
@@ -27,6 +29,8 @@ export interface StillPending {
   readonly kind: "pending";
   readonly policy: PendingPolicy;
   readonly data?: unknown;
+  /** Undefined if no lookup ran. */
+  readonly reply?: Reply | undefined;
 }
 
 /**
@@ -80,7 +84,7 @@ function isMarkedAsStopped(effect: EffectRecord): boolean {
 export async function parkCall(
   deps: CallRunDependencies,
   effect: EffectRecord,
-  { policy, data }: StillPending,
+  { policy, data, reply }: StillPending,
   { signal }: CallControl,
 ): Promise<boolean> {
   const { id: effectId, token, errors, pending, call } = effect;
@@ -89,6 +93,8 @@ export async function parkCall(
     stored !== undefined && JSON.stringify(stored) !== JSON.stringify(call.progress);
   const delayMs = nextLookupInMs(policy, pending);
   const at = deps.env.clock.now().toISOString();
+  const lastLookup = lastLookupAfter(deps, effect, reply, at);
+  const hasNewFinding = lastLookup?.found !== pending?.lastLookup?.found;
   const parking: PendingSettlement = {
     kind: "effect-parked",
     effectId,
@@ -96,10 +102,11 @@ export async function parkCall(
     delayMs,
     limitMs: policy.limitMs,
     data: hasChanged ? stored : undefined,
+    lastLookup,
     acceptance: { kind: "accepted", after: errors.length, at },
     isStopping: isMarkedAsStopped(effect),
     groupId: effect.kind === "invoke" ? call.forEach?.groupId : undefined,
-    isNews: hasChanged || (pending?.quietMs ?? 0) < LOOKUP_DELAY_MIN_MS,
+    isNews: hasChanged || hasNewFinding || (pending?.quietMs ?? 0) < LOOKUP_DELAY_MIN_MS,
   };
   const commit = settleOnly(effect, [parking, ...(pending ? [] : endOfRepair(effect))]);
   try {
@@ -111,6 +118,23 @@ export async function parkCall(
   deps.onRescheduled(delayMs);
   if (parking.isNews) deps.onParked?.(commit);
   return true;
+}
+
+function lastLookupAfter(
+  { env }: CallRunDependencies,
+  effect: EffectRecord,
+  reply: Reply | undefined,
+  at: string,
+): LastLookup | undefined {
+  const previous = effect.pending?.lastLookup ?? undefined;
+  if (reply === undefined) return previous;
+  if (reply.found === "failure") {
+    const error = errorChainText(effectError(env, effect, reply.thrown), String);
+    return nextLastLookup(previous, { at, found: "failure", error });
+  }
+  // A follow-up that has found a decision leaves it to a running attempt of its key.
+  if (reply.found === "applied" || reply.found === "refused") return undefined;
+  return nextLastLookup(previous, { at, found: reply.found });
 }
 
 /**

@@ -93,6 +93,12 @@ export interface Retry {
  */
 export type Remains = "in-doubt" | "in-effect";
 
+/** Why an active instance cannot finish without an operator: it is paused, or waits for a child that is paused or stuck. */
+export type Stop = "paused" | "stuck";
+
+/** A status that is shown in place of an instance's {@link DisplayStatus}, which programs rely on. */
+export type ShownAs = Stop | "needs_decision";
+
 /** The statuses that people filter by. */
 export const FILTER_STATUSES = [
   ...DISPLAY_STATUSES,
@@ -100,17 +106,31 @@ export const FILTER_STATUSES = [
   "pending",
   "in_doubt",
   "effect_remains",
+  "paused",
+  "needs_decision",
 ] as const;
 
 /** See {@link FILTER_STATUSES}. */
 export type FilterStatus = (typeof FILTER_STATUSES)[number];
 
-/** The statuses that people see. JSON keeps the {@link DisplayStatus}, and adds `retries` or `remains`. */
+/** The statuses that people see. JSON keeps the {@link DisplayStatus}, and adds `retries`, `remains` or `shownAs`. */
 export type ShownStatus = FilterStatus;
 
 /** {@link STATUS_TEXTS} for every shown status. */
 export const SHOWN_STATUS_TEXTS = {
   ...STATUS_TEXTS,
+  stuck: {
+    label: STATUS_TEXTS.stuck.label,
+    meaning: "It, or a child saga that it waits for, cannot move without an operator.",
+  },
+  paused: {
+    label: "Paused",
+    meaning: "A step of it or of a child saga has failed, and waits for an operator.",
+  },
+  needs_decision: {
+    label: "Needs decision",
+    meaning: "It ended without the result of a call that took effect. Undo that call, or keep it.",
+  },
   retrying: { label: "Retrying", meaning: "A call has failed, and its retries have not ended." },
   pending: {
     label: "Pending",
@@ -131,10 +151,17 @@ export interface StatusFacts {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
 }
 
 /** The status to show for an instance. A more urgent status takes precedence over its `retries` and `remains`. */
-export function shownStatusOf({ displayStatus, retries = [], remains }: StatusFacts): ShownStatus {
+export function shownStatusOf({
+  displayStatus,
+  retries = [],
+  remains,
+  shownAs,
+}: StatusFacts): ShownStatus {
+  if (shownAs !== undefined) return shownAs;
   if (displayStatus === "active" || displayStatus === "compensating")
     return retries.length > 0 ? "retrying" : displayStatus;
   if (remains === undefined || !["compensated", "cancelled", "completed"].includes(displayStatus))
@@ -149,6 +176,15 @@ export function mostUrgentRemains(
   return (["in-doubt", "in-effect"] as const).find((each) =>
     instances.some(({ remains }) => remains === each),
   );
+}
+
+/** The statuses that decide between a `shownAs` and another instance's status, most urgent first. */
+const PRECEDENCE = ["held", "stuck", "paused", "outcome_unknown", "needs_decision"] as const;
+
+/** The `shownAs` of a subject or a conversation: that of its most urgent instance. */
+export function mostUrgentShownAs(instances: readonly StatusFacts[]): ShownAs | undefined {
+  return PRECEDENCE.flatMap((each) => instances.filter((one) => shownStatusOf(one) === each))[0]
+    ?.shownAs;
 }
 
 /** What is retried: `charge`, or `the compensation of charge`. */

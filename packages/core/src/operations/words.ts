@@ -3,6 +3,9 @@
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import type { Answer } from "../ports/answer.ts";
+import type { LastLookup } from "../ports/last-lookup.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import { isKnownInEffect, isNotSent } from "../ports/ledger-standing.ts";
 import type { SelectionPurpose } from "../ports/replay-jobs.ts";
 import type { InstanceAction } from "./instances/instance-action.ts";
 import type { ReplayOutcome } from "./letters/replay-report.ts";
@@ -36,6 +39,7 @@ const ACTIONS = {
   "ask-now": {
     label: "Ask now",
     description: "Runs the lookup of each pending call now. The call is not sent again.",
+    inBulk: ["Ask now about {saga}", "looked up"],
   },
   resume: {
     label: "Resume",
@@ -213,6 +217,14 @@ export function stepPhrases(
   return [fill(onStep[0]), fill(onStep[1])];
 }
 
+/** What a pending call's lookup found or threw, as a predicate: `failed (access was revoked)`. */
+export function lastLookupText({ found, error, misses }: LastLookup): string {
+  if (found === "pending") return "found the call still pending";
+  const result = found === "nothing" ? "found no such call" : `failed (${error})`;
+  const count = misses?.count ?? 0;
+  return count > 1 ? `${result}; ${count} lookups in a row have not found it` : result;
+}
+
 /** What the replay of a dead letter does. */
 export function replayActionOf(letter: {
   readonly source?: string | null;
@@ -324,4 +336,11 @@ export function parameterFields(
     "moves states": moves.join(", "),
     forced: force === true ? "yes, even if a step runs again" : "",
   }).filter(([, value]) => value !== "");
+}
+
+/** A ledger entry's state for people. Its stored `unknown` also covers cases that leave no doubt. */
+export function effectText(entry: LedgerEntry): string {
+  if (entry.pending) return "pending";
+  if (isNotSent(entry)) return "not sent";
+  return isKnownInEffect(entry) ? "took effect" : entry.state;
 }

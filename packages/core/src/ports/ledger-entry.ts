@@ -78,6 +78,8 @@ export interface LedgerEntry {
   readonly deadLetterId?: string;
   /** Set while the step or its compensation is queued, in flight, paused or waiting for a retry. */
   readonly isPending?: true;
+  /** Set while the step, or else its compensation, waits for a worker or a limit and has never been sent. */
+  readonly isUnsent?: true;
   /** Set while the provider has accepted the step or its compensation, and has not finished it. */
   readonly pending?: PendingTimes;
   /** Set if the saga no longer uses this key, because of a restart, a rewind or an attempt with another key. */

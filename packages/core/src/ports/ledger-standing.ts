@@ -103,6 +103,26 @@ export function awaitsDecision({ state, hasSucceeded, compensation, error }: Led
   return state === "unknown" && hasSucceeded === true && !compensation && !error;
 }
 
+/**
+ * Whether an `unknown` entry is in effect beyond doubt: it awaits a decision, its saga has stopped on its result, or its
+ * compensation has not been sent yet.
+ */
+export function isKnownInEffect(entry: LedgerEntry): boolean {
+  const { state, hasSucceeded, isPending, isUnsent, compensation, child } = entry;
+  if (state !== "unknown") return false;
+  if (child !== undefined) {
+    const open = child.ledger.filter((one) => one.state === "unknown");
+    return !isPending && open.length > 0 && open.every(isKnownInEffect);
+  }
+  const isUntouched = compensation === undefined ? isPending : isUnsent;
+  return awaitsDecision(entry) || Boolean(hasSucceeded && isUntouched);
+}
+
+/** Whether an `unknown` entry has had no effect so far, because its step has never been sent. */
+export function isNotSent({ state, isUnsent, compensation, child }: LedgerEntry): boolean {
+  return state === "unknown" && isUnsent === true && !compensation && !child;
+}
+
 /** Whether an entry is, or may be, in effect. */
 export function remainsInEffect(entry: Judged): boolean {
   const standing = standingOf(entry);

@@ -2,6 +2,7 @@
 
 import type { JsonValue } from "../kernel/json.ts";
 import type { KeyNote } from "./key-notes.ts";
+import type { LastLookup } from "./last-lookup.ts";
 
 /** A hint starts no lookup sooner than this after the previous one began, so that a flood of hints causes few lookups. */
 export const HINT_GAP_MS = 500;
@@ -14,6 +15,7 @@ export interface PendingState {
   readonly ageMs: number;
   /** The time since its acceptance or its latest hint, whichever is later. */
   readonly quietMs: number;
+  readonly lastLookup?: LastLookup | null;
 }
 
 /** The times of a pending call, in ISO 8601. */
@@ -44,6 +46,8 @@ export interface PendingSettlement {
   readonly limitMs: number;
   /** Replaces the call's progress, unless it is undefined. */
   readonly data: JsonValue | undefined;
+  /** Undefined until a lookup has run. */
+  readonly lastLookup?: LastLookup | undefined;
   /** Stored unless the call was pending already. */
   readonly acceptance: KeyNote;
   /** Whether the attempt knew that its saga no longer needs the call. */

@@ -135,7 +135,14 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
         return `${name} is waiting for a free worker slot to run ${what}${progressText(problem)}`;
       return `${name} is ${problem.error ? "retrying" : "running"} ${what}${error}${progressText(problem)}`;
     case "pending":
+      if (problem.lastLookup?.isFailing)
+        return `${name} cannot find out whether the provider has finished ${what}${progressText(problem)}`;
       return `${name} is waiting for the provider to finish ${what}${progressText(problem)}`;
+    case "awaits-child":
+      return (
+        problem.stop &&
+        `${name} is ${problem.stop} at ${what}, in a child saga that your role cannot see`
+      );
     case "sleeping":
       return `${name} is sleeping at step ${at.steps?.[0]}`;
     case "awaits-timer":

@@ -368,3 +368,34 @@ it.each([
     );
   },
 );
+
+it.each([
+  ["after", 1, /The lookup failed/],
+  ["before", -1, /Asking the provider/],
+])(
+  "Ask now takes one click, and knows whether a lookup from %s it is its answer",
+  async (_, ms, text) => {
+    const at = new Date(ms).toISOString();
+    const lastLookup = { at, found: "failure", error: MARKUP };
+    const problem = { kind: "pending", step: "pay", since: at, until: at, lastLookup };
+    const cause = {
+      root: "call 1",
+      links: [],
+      at: AT,
+      path: [AT],
+      problem,
+      actions: [{ kind: "ask-now", request: { kind: "instance" } }],
+    };
+    const diagnosis = { ...DIAGNOSIS, status: "waiting", causes: [cause] } as unknown as Diagnosis;
+    const { callsOf } = renderWithMockServer(<DiagnosisPanel diagnosis={diagnosis} />, {
+      "session.me": () => ({ role: "tester", permissions: ["operate"] }),
+      "operations.retry": () => answer(false),
+    });
+    fireEvent.click(await screen.findByRole("button", { name: "Ask now" }));
+    await screen.findByText(text);
+    expect(document.body.textContent).toContain(`failed (${MARKUP})`);
+    expect(callsOf("operations.retry")).toMatchObject([
+      { input: { subject: "p-1", dryRun: false, reason: expect.any(String) } },
+    ]);
+  },
+);

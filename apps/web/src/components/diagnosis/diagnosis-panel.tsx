@@ -10,6 +10,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { Link } from "@/ui/link.tsx";
 import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
+import { AskNow } from "../command/ask-now.tsx";
 import { PendingTimes } from "../saga/pending-times.tsx";
 import { AttemptsList } from "./attempts-list.tsx";
 import {
@@ -190,7 +191,9 @@ function appearanceOf({ status, causes }: Diagnosis): {
   if (status === "finished" && causes.some(({ isFailedSaga }) => isFailedSaga)) return SAGA_FAILED;
   const isStuck =
     status === "blocked" &&
-    causes.every(({ problem }) => ["stopped", "stuck", "held"].includes(problem.kind));
+    causes.every(({ problem }) =>
+      ["stopped", "stuck", "held", "awaits-child"].includes(problem.kind),
+    );
   return APPEARANCES[isStuck ? "unknown" : status];
 }
 
@@ -250,14 +253,11 @@ function CauseRow(
           Retry now
         </ButtonLink>
       )}
-      {props.mayOperate && actions.some(({ kind }) => kind === "ask-now") && (
-        <ButtonLink
-          glyph="search"
-          href={paths.instance(cause.at.machineId, cause.at.subject, { act: "retry" })}
-        >
-          Ask now
-        </ButtonLink>
-      )}
+      {props.mayOperate &&
+        cause.problem.kind === "pending" &&
+        actions.some(({ kind }) => kind === "ask-now") && (
+          <AskNow {...cause.at} lastLookup={cause.problem.lastLookup} />
+        )}
       {actions.map(
         ({ kind, request }) =>
           kind === "restart" &&

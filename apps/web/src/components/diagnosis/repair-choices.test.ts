@@ -60,7 +60,7 @@ it.each([
     [
       "Yes, continue with its result",
       "No, continue without it",
-      "Not sure: retry with the same key",
+      "No, or not sure: retry with the same key",
     ],
     true,
   ],

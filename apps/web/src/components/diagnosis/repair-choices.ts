@@ -223,7 +223,7 @@ function wordsOf(
     case "resume":
       return [
         problem.isCompensation ? "retry-undo" : "retry-step",
-        isQuestion && "Not sure: retry with the same key",
+        isQuestion && "No, or not sure: retry with the same key",
       ];
     default:
       kind satisfies "restart" | "retry" | "ask-now" | "send" | "pass-over";

@@ -42,6 +42,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   failure: "group of step failures",
   endedBy: "ended by",
   retrying: "group of retries",
+  lookups: "with failing lookups of",
   succeededIn: "would succeed in dry run",
   failedStep: "failed at",
   failedCompensation: "failed while compensating",
@@ -53,6 +54,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
 /** Describes the filter that selected a job's instances. */
 export function describeInstanceJobFilter(filter: Job["filter"]): string {
   return Object.entries(filter)
+    .filter(([name]) => name !== "children")
     .filter(
       ([name]) => !["failure", "retrying", "cause"].includes(name) || !("failedWith" in filter),
     )

@@ -29,6 +29,7 @@ export function actionOf(job: Omit<Worded, "letters">): OperatorAction {
   const { work, answer } = parametersOf(job);
   if (job.kind === "resolve" && answer !== undefined) return "answer";
   if (job.kind === "resume" && job.filter?.failedCompensation !== undefined) return "retry-undo";
+  if (job.kind === "retry" && job.filter?.lookups !== undefined) return "ask-now";
   if (job.kind !== "replay" || work?.source !== "effect") return job.kind;
   return work.step?.isCompensation ? "retry-undo" : replayActionOf(work);
 }

@@ -1,14 +1,24 @@
+import type { LastLookup } from "@sagascope/core/internal";
+import { lastLookupText } from "@sagascope/core/internal/words";
+import { cx } from "@/lib/cx.ts";
 import { Time } from "@/ui/time.tsx";
 
-/** Since when a call has been pending, and its deadline. */
+/** Since when a call has been pending, its deadline and its last lookup. */
 export function PendingTimes(props: {
   readonly since: Date | string;
   readonly until: Date | string;
+  readonly lastLookup?: LastLookup | undefined;
 }) {
+  const { lastLookup: last } = props;
   return (
     <span>
       Pending at its provider since <Time at={new Date(props.since)} show="clock" />, until{" "}
-      <Time at={new Date(props.until)} show="clock" /> at the latest
+      <Time at={new Date(props.until)} show="clock" /> at the latest{" "}
+      {last && (
+        <span className={cx("block wrap-anywhere", last.misses && "text-red")}>
+          The last lookup, at <Time at={new Date(last.at)} show="clock" />, {lastLookupText(last)}
+        </span>
+      )}
     </span>
   );
 }

@@ -22,6 +22,7 @@ const STATUSES: Record<StepStatus, Style> = {
   accepted: { label: "Pending", tone: "teal", glyph: "st-waiting" },
   retrying: { label: "Retrying", tone: "amber", glyph: "replay" },
   paused: { label: "Paused", tone: "amber", glyph: "st-stuck" },
+  stuck: { label: "Stuck", tone: "amber", glyph: "st-stuck" },
   done: { label: "Done", tone: "green", glyph: "st-done" },
   failed: { label: "Failed", tone: "red", glyph: "st-failed" },
   stopped: { label: "Stopped", tone: "plain", glyph: "st-unreachable" },
@@ -51,7 +52,7 @@ const EFFECTS: Record<Effect, EffectStyle> = {
   confirmed: {
     label: "Took effect",
     tone: "red",
-    meaning: "It took effect, but the saga did not use its result. Undo it or keep it.",
+    meaning: "It took effect, but the saga has not used its result.",
   },
   "child-missing": {
     label: "Child not visible",
@@ -69,6 +70,7 @@ const EFFECTS: Record<Effect, EffectStyle> = {
     tone: "teal",
     meaning: "Its provider has accepted the step or its compensation, and has not finished it.",
   },
+  unsent: { label: "Not sent", tone: "faint", meaning: "It waits for a worker or a limit." },
   "step-skipped": {
     label: "Declared done",
     tone: "amber",

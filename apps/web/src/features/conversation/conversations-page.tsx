@@ -111,7 +111,12 @@ function ConversationCells({ row }: { readonly row: Row }) {
       </Td>
       <Td>{row.machines.join(", ")}</Td>
       <Td>
-        <StatusBadge status={row.displayStatus} retries={row.retries} remains={row.remains} />
+        <StatusBadge
+          status={row.displayStatus}
+          retries={row.retries}
+          remains={row.remains}
+          shownAs={row.shownAs}
+        />
       </Td>
       <Td end>{formatCount(row.envelopes)}</Td>
       <Td className="text-red">

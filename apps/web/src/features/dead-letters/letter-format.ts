@@ -1,7 +1,13 @@
 import { reasonTextsOf } from "@sagascope/core/internal/reasons";
 import { sentence } from "@/lib/sentence.ts";
 
-export function deadLetterReasonLabel(reason: string): string {
+/** @param last - the dead letter's last error, which may report that its call succeeded */
+export function deadLetterReasonLabel(
+  reason: string,
+  last?: { readonly name: string; readonly isAfterSuccess?: boolean | undefined },
+): string {
+  if (last?.isAfterSuccess) return "the call succeeded, but the transition after it failed";
+  if (reason === "unknown_outcome" && last?.name === "LateSuccess") return "the step took effect";
   return reasonTextsOf(reason).label;
 }
 

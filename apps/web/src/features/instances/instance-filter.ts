@@ -90,6 +90,7 @@ export const FILTER_PARAMS = [
   "preview",
   "failure",
   "retrying",
+  "lookups",
 ] as const satisfies readonly (keyof InstanceFilter)[];
 
 /** Parse the filter from the URL, ignoring unknown values. */
@@ -113,6 +114,7 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     preview: url.get("preview"),
     failure: url.get("failure"),
     retrying: url.get("retrying"),
+    lookups: url.get("lookups"),
   };
 }
 
@@ -135,6 +137,7 @@ export function describeInstanceListFilter(filter: InstanceFilter): string {
     if (name === "failure") return ["one group of step failures"];
     if (name === "endedBy") return ["one failed compensation"];
     if (name === "retrying") return ["one group of retries"];
+    if (name === "lookups") return ["one group of failing lookups"];
     if (name === "preview") return ["the saved deploy preview"];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
     if (name === "age" || name === "ended") return labelsOf([...AGES, ...ENDED], value);

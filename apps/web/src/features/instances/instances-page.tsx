@@ -86,7 +86,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
         actions={
           <>
             <BulkActionButton
-              filter={filter}
+              filter={filter.is ? listed : filter}
               count={count}
               chosen={shownTicks}
               hiddenCount={checked.length - shownTicks.length}

@@ -21,6 +21,7 @@ export function listAttentionItems(overview: Situation): AttentionItem[] {
     ...undeliveredItems(overview),
     ...heldItems(overview),
     ...backlog,
+    ...hiddenItems(overview),
     ...stuckItems(overview),
     ...lateAttentionItems(overview, backlog.length > 0),
     ...moreCausesItems(overview),
@@ -181,6 +182,22 @@ function stuckItems({ stuckGroups }: Situation): AttentionItem[] {
       detail: `${count === 1 ? "is" : "are"} stuck in ${stateLabels[0]}: ${whyStuck(first)}`,
       since: oldestAt,
       action: { label: "List", href: paths.instances({ is: "stuck", machine: machineId, state }) },
+    };
+  });
+}
+
+function hiddenItems({ hiddenProblems = [] }: Situation): AttentionItem[] {
+  return hiddenProblems.map(({ machineId, stop, count, example }) => {
+    const [are, have] = count === 1 ? ["is", "has"] : ["are", "have"];
+    return {
+      key: `hidden ${machineId} ${stop}`,
+      state: "stuck",
+      what: `${formatPlural(count, "instance")} of ${machineId}`,
+      detail: `${stop ? `${are} ${stop}` : `${have} an open problem`} in a child saga that your role cannot see. Ask an operator who can see it.`,
+      since: undefined,
+      action: stop
+        ? { label: "List", href: paths.instances({ is: stop, machine: machineId }) }
+        : { label: count === 1 ? "Open" : "Open one", href: paths.instance(machineId, example) },
     };
   });
 }

@@ -50,6 +50,7 @@ export function listRows(situation: Situation): readonly Row[] {
 export function jobsOf(part: Part, jobs: readonly Job[]): readonly Job[] {
   return jobs.filter(({ filter, action, machineId }) => {
     if ((machineId ?? part.filter.machine) !== part.filter.machine) return false;
+    if (part.kind === "lookups") return filter.lookups === part.filter.lookups;
     if (part.kind === "retrying") return isSameCause(filter.retrying, part.filter.retrying);
     if (part.kind !== "letters") return isSameCause(filter.failure, part.filter.failure);
     const { work, evidence } = parametersOf({ action });

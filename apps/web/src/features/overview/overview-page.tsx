@@ -40,7 +40,8 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
     chartRangeOf(url.get("ended"), undefined) ?? (unfolds === "history" ? "all" : undefined);
   const query = useSituation(REFRESH_MS, ended && { ended });
   const siblings = useQuery(useTRPC().search.siblings.queryOptions()).data ?? [];
-  const emptyTitle = `Nothing needs a person${siblings.length > 0 ? " in this database" : ""}.`;
+  const visible = query.data?.isLimitedRole ? ", as far as your role can see" : "";
+  const emptyTitle = `Nothing needs a person${siblings.length > 0 ? " in this database" : ""}${visible}.`;
   const unfinished = query.data?.jobs.length ?? 0;
   const quietRows = ({ quiet }: Situation): readonly Row[] =>
     quiet

@@ -1,4 +1,4 @@
-import type { Remains } from "@sagascope/core/internal/status";
+import type { Remains, ShownAs } from "@sagascope/core/internal/status";
 import {
   type DisplayStatus,
   type Retry,
@@ -42,7 +42,7 @@ function noteOf({ kind, hits, more }: Group): string | undefined {
 }
 
 function toItem(hit: Hit): PaletteItem {
-  const { title, subtitle, href, displayStatus, retries, remains } = hit;
+  const { title, subtitle, href, displayStatus, retries, remains, shownAs } = hit;
   return {
     id: `${hit.kind} ${hit.id}`,
     title,
@@ -50,7 +50,8 @@ function toItem(hit: Hit): PaletteItem {
     href,
     ...searchHitIcon(hit),
     aside:
-      displayStatus && SHOWN_STATUS_TEXTS[shownStatusOf({ displayStatus, retries, remains })].label,
+      displayStatus &&
+      SHOWN_STATUS_TEXTS[shownStatusOf({ displayStatus, retries, remains, shownAs })].label,
   };
 }
 
@@ -60,10 +61,11 @@ export function searchHitIcon(hit: {
   readonly displayStatus?: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
 }): { readonly glyph: GlyphName; readonly tone?: Tone } {
-  const { kind, displayStatus, retries, remains } = hit;
+  const { kind, displayStatus, retries, remains, shownAs } = hit;
   if (displayStatus !== undefined)
-    return STATUS_STYLES[shownStatusOf({ displayStatus, retries, remains })];
+    return STATUS_STYLES[shownStatusOf({ displayStatus, retries, remains, shownAs })];
   return kind === "letter"
     ? { glyph: GROUPS.letter.glyph, tone: "red" }
     : { glyph: GROUPS[kind].glyph };

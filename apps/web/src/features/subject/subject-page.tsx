@@ -1,6 +1,6 @@
 "use client";
 
-import { mostUrgentRemains } from "@sagascope/core/internal/status";
+import { mostUrgentRemains, mostUrgentShownAs } from "@sagascope/core/internal/status";
 import { type ReactNode, useState } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
@@ -44,6 +44,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
             status={displayStatus}
             retries={instances.flatMap(({ retries = [] }) => retries)}
             remains={mostUrgentRemains(instances)}
+            shownAs={mostUrgentShownAs(instances)}
           />
         )}
         <StatusCaveat instance={instances.find((one) => one.displayStatus === displayStatus)} />

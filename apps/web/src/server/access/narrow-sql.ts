@@ -1,4 +1,9 @@
-import { isCauseOfStep, isEventOfLetter } from "@sagascope/core/internal";
+import {
+  ABOVE_TROUBLED_CHILDREN,
+  isCauseOfStep,
+  isEventOfLetter,
+  STOP_OF_CHILD,
+} from "@sagascope/core/internal";
 import pg from "pg";
 import { sourcesAmong } from "../../lib/role-scope.ts";
 import { NotByMachineError } from "./errors.ts";
@@ -89,6 +94,19 @@ const SAFE_FUNCTIONS: ReadonlySet<string> = new Set([
   "whole",
 ]);
 
+/**
+ * The only fragments that read other machines' rows, matched by their whole text. They say that one of the role's own sagas
+ * has a child that needs a person, and return nothing of that child but its machine.
+ */
+const ACROSS_MACHINES = [
+  { text: STOP_OF_CHILD, narrowed: () => STOP_OF_CHILD },
+  {
+    text: ABOVE_TROUBLED_CHILDREN,
+    narrowed: (machines: readonly string[]) =>
+      `SELECT * FROM (${ABOVE_TROUBLED_CHILDREN}) ancestors WHERE machine_id = ANY(${arrayOf(machines)})`,
+  },
+];
+
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE $OWN";
 /** SQL for the role's selections of instances. Each such selection belongs to one machine. */
 const SELECTIONS = "SELECT no FROM sagascope.letter_selection WHERE machine_id = ANY($M)";
@@ -111,14 +129,22 @@ const TRANSACTION = /^\s*(BEGIN|COMMIT|ROLLBACK|SET TRANSACTION)\b/i;
 export function narrowSql(text: string, machines: readonly string[]): string {
   if (TRANSACTION.test(text)) return text;
   const tables = new Set<string>();
-  const unqualified = text.replace(QUALIFIED, (all, quoted?: string, plain?: string) => {
-    const table = quoted ?? plain ?? "";
-    if (SAFE_FUNCTIONS.has(table)) return all;
-    if (!Object.hasOwn(ROWS_BY_TABLE, table)) throw new NotByMachineError(table);
-    tables.add(table);
-    return `"${table}"`;
-  });
-  const rest = unqualified.trimStart();
+  const unqualify = (part: string): string =>
+    part.replace(QUALIFIED, (all, quoted?: string, plain?: string) => {
+      const table = quoted ?? plain ?? "";
+      if (SAFE_FUNCTIONS.has(table)) return all;
+      if (!Object.hasOwn(ROWS_BY_TABLE, table)) throw new NotByMachineError(table);
+      tables.add(table);
+      return `"${table}"`;
+    });
+  const narrow = (part: string, [kept, ...others] = ACROSS_MACHINES): string =>
+    kept
+      ? part
+          .split(kept.text)
+          .map((one) => narrow(one, others))
+          .join(kept.narrowed(machines))
+      : unqualify(part);
+  const rest = narrow(text).trimStart();
   if (!/^(WITH|SELECT)\b/i.test(rest)) throw new NotByMachineError("a change");
   if (tables.size === 0) return rest;
   const expressions = [...tables].map((table) => expressionOf(table, machines)).join(", ");

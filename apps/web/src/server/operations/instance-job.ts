@@ -98,7 +98,9 @@ async function listTargets(
     ? Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`
     : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
   const retrying =
-    action.kind === "retry" ? Prisma.sql`AND ${isAmong(Prisma.raw(RETRYING_KEYS))}` : Prisma.empty;
+    action.kind === "retry" && filter.lookups === undefined
+      ? Prisma.sql`AND ${isAmong(Prisma.raw(RETRYING_KEYS))}`
+      : Prisma.empty;
   const ofCause =
     cause === undefined
       ? Prisma.empty

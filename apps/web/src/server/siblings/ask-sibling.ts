@@ -29,6 +29,7 @@ const hit = z.object({
   href: z.string().startsWith("/"),
   exact: z.boolean(),
   displayStatus: z.enum(DISPLAY_STATUSES).optional().catch(undefined),
+  shownAs: z.enum(["paused", "stuck", "needs_decision"]).optional().catch(undefined),
   remains: z.enum(["in-doubt", "in-effect"]).optional().catch(undefined),
   phase: z.string().optional(),
   attention: z.enum(["letters", "stuck", "overdue"]).optional().catch(undefined),

@@ -3,6 +3,7 @@ import type { Sibling, SiblingFailure } from "@sagascope/core/internal/siblings"
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import type { DatabaseHandles } from "../access/narrow-database.ts";
+import { listHiddenProblems } from "../reads/attention/list-hidden-problems.ts";
 import { listIncidents } from "../reads/incidents/list-incidents.ts";
 import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
 import { callForUser } from "./call-for-user.ts";
@@ -26,13 +27,13 @@ export type SiblingIncidents = (IncidentSummary & { readonly href: string }) | S
 /** Count the open incidents, and what stops work without causing one. */
 export async function summarizeIncidents(
   db: DatabaseHandles,
-  isLimitedRole: boolean,
+  machines: readonly string[] | undefined,
 ): Promise<IncidentSummary> {
   const sql = fromPg(db.pool);
   const { incidents, unlisted } = await listIncidents(db, "7d", new Date());
-  const inputs = await listInputs(sql, { declaredOnly: isLimitedRole });
+  const inputs = await listInputs(sql, { declaredOnly: machines !== undefined });
   return {
-    incidents: incidents.length + unlisted,
+    incidents: incidents.length + unlisted + (await listHiddenProblems(db.prisma, machines)).length,
     failingInputs: inputs.filter(({ failingMs }) => failingMs !== null).length,
     isStalled: (await listStalledWork(sql)).length > 0,
     hasWorker: (await countWorkersAlive(db.prisma)) > 0,

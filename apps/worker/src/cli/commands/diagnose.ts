@@ -2,6 +2,7 @@ import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import {
   mostUrgentRemains,
+  mostUrgentShownAs,
   type StatusFacts,
   shownStatusOf,
 } from "@sagascope/core/internal/status";
@@ -33,7 +34,7 @@ export const diagnose = defineCommand({
     const { displayStatus } = found;
     const retries = found.instances.flatMap((one) => one.retries ?? []);
     const status = displayStatus
-      ? `${shownStatusOf({ displayStatus, retries, remains: mostUrgentRemains(found.instances) })}: `
+      ? `${shownStatusOf({ displayStatus, retries, remains: mostUrgentRemains(found.instances), shownAs: mostUrgentShownAs(found.instances) })}: `
       : "";
     invocation.output.result(
       found,

@@ -105,6 +105,7 @@ function toSummary(instance: ListedInstance) {
     displayStatus: instance.displayStatus,
     retries: instance.retries,
     remains: instance.remains,
+    shownAs: instance.shownAs,
     status,
     phase,
     revision,
@@ -121,7 +122,8 @@ function toShown(
     displayStatus,
     retries,
     remains,
-  }: Partial<Pick<ListedInstance, "displayStatus" | "retries" | "remains">> = {},
+    shownAs,
+  }: Partial<Pick<ListedInstance, "displayStatus" | "retries" | "remains" | "shownAs">> = {},
 ) {
   return {
     machine: instance.machineId,
@@ -130,6 +132,7 @@ function toShown(
     displayStatus,
     retries,
     remains,
+    shownAs,
     status: instance.status,
     revision: instance.revision,
     context: instance.context,

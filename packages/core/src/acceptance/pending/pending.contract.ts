@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { uuidOfKey } from "../../kernel/key-uuid.ts";
 import { PendingError } from "../../kernel/pending-error.ts";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
+import { effectText } from "../../operations/words.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
@@ -76,6 +77,50 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
         expect(await shop.entry()).not.toHaveProperty("pending");
       },
     );
+
+    it("shows its last lookup, and needs a person while its lookups keep missing", async () => {
+      const { bank, backend, ...shop } = await openOrder();
+      const lastAfter = async (answer: () => Promise<unknown>, ms = 5_000) => {
+        bank.onLookup = answer;
+        await shop.pass(ms);
+        await shop.wake();
+        return Object((await backend.diagnose("o-1")).diagnosis?.causes[0]?.problem).lastLookup;
+      };
+      const nothing = async () => ({ found: "nothing" });
+      const revoked = () =>
+        Promise.reject(new Error("revoked: password=hunter2", { cause: new Error("a\0b") }));
+      await shop.start();
+
+      await lastAfter(nothing);
+      const lagging = await lastAfter(nothing);
+      expect([lagging.found, lagging.misses.count, lagging.isFailing]).toEqual([
+        "nothing",
+        4,
+        undefined,
+      ]);
+      expect(await lastAfter(nothing, MINUTE_MS)).toHaveProperty("isFailing", true);
+
+      const recovered = await lastAfter(async () => undefined);
+      expect(recovered).toEqual({ found: "pending", at: backend.clock.now().toISOString() });
+
+      expect(await lastAfter(revoked)).not.toHaveProperty("isFailing");
+      const error = expect.stringMatching(/^revoked: password=\*{3}: a.*b$/);
+      expect(await lastAfter(revoked)).toMatchObject({ found: "failure", error, isFailing: true });
+    });
+
+    it("is told apart from a call that was never sent", async () => {
+      const { client, pass } = await openOrder({ limit: { rate: { limit: 1, perMs: DAY_MS } } });
+      const effects = [];
+      for (const subject of ["o-1", "o-2"]) {
+        await client.start("order", subject, {});
+        await pass();
+        effects.push((await client.get("order", subject))?.ledger?.map(effectText));
+      }
+      expect(effects).toEqual([
+        ["applied", "pending"],
+        ["applied", "not sent"],
+      ]);
+    });
 
     it("holds no permit", async () => {
       const { bank, client, pass } = await openOrder({ limit: { concurrency: 1 } });

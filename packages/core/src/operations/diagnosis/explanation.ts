@@ -1,7 +1,8 @@
 // The facts of a diagnosis, which each interface words for itself. Errors are masked. Steps have their declared names.
 
-import type { Retry } from "../../kernel/display-status.ts";
+import type { Retry, Stop } from "../../kernel/display-status.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { PathLevel, Position, StepPlace } from "./place.ts";
@@ -176,7 +177,11 @@ export type Problem = ProblemBase &
         readonly isUnsent?: true;
       }
     /** The provider has accepted a call, and will finish it later. */
-    | ({ readonly kind: "pending"; readonly src: string } & PendingTimes)
+    | ({
+        readonly kind: "pending";
+        readonly src: string;
+        readonly lastLookup?: LastLookup | undefined;
+      } & PendingTimes)
     /** A `forEach` has no open item. */
     | { readonly kind: "items" }
     | { readonly kind: "retries"; readonly retries: readonly RetryInProgress[] }
@@ -186,7 +191,7 @@ export type Problem = ProblemBase &
         readonly event: string | undefined;
         readonly waitingTimer?: string | undefined;
       }
-    | { readonly kind: "awaits-child"; readonly child: Position }
+    | { readonly kind: "awaits-child"; readonly child: Position; readonly stop?: Stop }
     | { readonly kind: "child-missing"; readonly child: Position; readonly ref: string | undefined }
     | { readonly kind: "sleeping"; readonly until: string }
     | {

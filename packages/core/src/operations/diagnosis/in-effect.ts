@@ -1,9 +1,10 @@
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
-  awaitsDecision,
   type Disposition,
   dispositionOf,
+  isKnownInEffect,
+  isNotSent,
   leavesOf,
   remainsInEffect,
   type Standing,
@@ -21,7 +22,7 @@ export interface RemainingEffect extends Position {
   /** `in-effect`, `in-doubt` or `unanswered`. */
   readonly standing: Standing;
   readonly disposition: Disposition;
-  /** Set if its disposition is `unknown` only until an operator undoes or keeps it. */
+  /** Set if its disposition is `unknown`, but its service has reported that it took effect. */
   readonly isConfirmed?: true;
   readonly declared?: LedgerEntry["declared"];
   readonly answer?: Answer | undefined;
@@ -38,7 +39,7 @@ export function remainingEffectsOf(
   ledger: readonly LedgerEntry[],
 ): readonly RemainingEffect[] {
   return leavesOf(ledger)
-    .filter(({ entry }) => remainsInEffect(entry))
+    .filter(({ entry }) => remainsInEffect(entry) && !isNotSent(entry))
     .map(({ entry, path: above }) => {
       const ownerAt = (depth: number): Position => {
         const { machineId, subject } = above[depth - 1]?.child ?? root;
@@ -57,7 +58,7 @@ export function remainingEffectsOf(
         key,
         standing: standingOf(entry),
         disposition: dispositionOf(entry),
-        ...(awaitsDecision(entry) && { isConfirmed: true as const }),
+        ...(isKnownInEffect(entry) && { isConfirmed: true as const }),
         declared,
         answer,
         isIrreversible,

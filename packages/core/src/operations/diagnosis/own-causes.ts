@@ -143,7 +143,10 @@ function withRetries(at: Situation, instance: InstanceFacts, causes: FoundCause[
     },
     root: `retries ${machineId} ${subject}`,
   });
-  return [retrying, ...causes.filter(({ status }) => status !== "retrying")];
+  return [
+    retrying,
+    ...causes.filter(({ status, problem }) => status !== "retrying" || problem.kind === "pending"),
+  ];
 }
 
 function withDelays(retry: Retry, calls: readonly CallFacts[]): RetryInProgress {
@@ -175,6 +178,11 @@ function childCauses(
   if (open.length > 0) return open.map((cause) => throughChild(at, place, cause));
   if (call.isDead) return [locate(at, pausedAtChild(facts, parent, call, instance))];
   const root = `child ${child.subject}`;
+  if (facts.isPartial && instance === undefined && call.childStop) {
+    const problem = { kind: "awaits-child", ...place, child, stop: call.childStop } as const;
+    // One cause stands for all items of a step, because the reader can repair none of them.
+    return [locate(at, { status: "blocked", root: `hidden ${at.subject} ${place.step}`, problem })];
+  }
   return [
     locate(
       at,
@@ -243,8 +251,9 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
   const { id, ref, src, isDead, attempts, error, waiting: limits } = call;
   const place = placeOfCall(instance.chart, ref);
   if (call.pending !== undefined) {
-    const problem = { kind: "pending", ...place, src, ...call.pending } as const;
-    return { status: "waiting", problem, root: `call ${id}` };
+    const { lastLookup } = call;
+    const problem = { kind: "pending", ...place, src, ...call.pending, lastLookup } as const;
+    return { status: lastLookup?.isFailing ? "retrying" : "waiting", problem, root: `call ${id}` };
   }
   if (!isDead) {
     const idle = limits === undefined ? "running" : "waiting";

@@ -4,6 +4,7 @@ import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
+import { lastLookupText } from "../words.ts";
 import { awaitedLimits, retryClause } from "./call-waits.ts";
 import type { Problem, ProblemOf, Situation } from "./explanation.ts";
 import type { StepPlace } from "./place.ts";
@@ -85,7 +86,7 @@ export function clauseOf(problem: Problem): string {
     case "call":
       return callClause(problem);
     case "pending":
-      return `the provider accepted ${callName(problem.src, problem)} at ${problem.since} and has not finished it; its lookup is asked until ${problem.until}`;
+      return `the provider accepted ${callName(problem.src, problem)} at ${problem.since} and has not finished it; its lookup is asked until ${problem.until}${lookupNote(problem)}`;
     case "items":
       return progressText(problem.progress ?? {});
     case "retries":
@@ -101,7 +102,7 @@ export function clauseOf(problem: Problem): string {
     case "child-missing": {
       const waits = `it waits for its child saga ${problem.child.machineId} (${problem.child.subject})`;
       return problem.kind === "awaits-child"
-        ? waits
+        ? waits + (problem.stop ? `, which is ${problem.stop}` : "")
         : `${waits}, which no longer exists. Skip the call, or terminate the instance`;
     }
     case "sleeping":
@@ -114,6 +115,10 @@ export function clauseOf(problem: Problem): string {
     default:
       return problem.error ?? problem.kind;
   }
+}
+
+function lookupNote({ lastLookup: last }: ProblemOf<"pending">): string {
+  return last ? `. The last lookup, at ${last.at}, ${lastLookupText(last)}` : "";
 }
 
 function replyNote(problem: Extract<Problem, { readonly service: string }>): string {

@@ -1,7 +1,8 @@
 import type { Chart } from "../../charts/chart.ts";
-import type { Retry } from "../../kernel/display-status.ts";
+import type { Retry, Stop } from "../../kernel/display-status.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
+import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
@@ -108,6 +109,9 @@ export interface CallFacts {
   readonly waiting?: LimitFacts | undefined;
   /** Set while the call waits for its provider to finish it. */
   readonly pending?: PendingTimes | undefined;
+  readonly lastLookup?: LastLookup | undefined;
+  /** Set if the child that the call waits for has stopped, even if the reader cannot see that child. */
+  readonly childStop?: Stop | undefined;
   /** The child saga that the call runs or undoes. */
   readonly child?: Position | undefined;
   /** The progress of a `forEach`. Has a `total` if this call represents the whole group of items. */

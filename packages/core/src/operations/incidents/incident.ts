@@ -26,6 +26,7 @@ export interface SagaFilter {
   readonly is?: "failed" | "compensated";
   readonly failure?: string;
   readonly retrying?: string;
+  readonly lookups?: string;
   readonly ended?: "15m" | "1h" | "24h" | "7d" | undefined;
 }
 
@@ -66,8 +67,8 @@ export type Part = {
       readonly lookup?: "open" | "found-nothing" | undefined;
     }
   | {
-      /** `failed`: a compensation has failed, and the reader sees no dead letter for it. */
-      readonly kind: "retrying" | "compensated" | "failed";
+      /** `failed`: a compensation has failed, and the reader sees no dead letter for it. `lookups`: those of pending calls keep missing. */
+      readonly kind: "retrying" | "compensated" | "failed" | "lookups";
       readonly filter: SagaFilter;
       /** One of the instances. */
       readonly subject: string;

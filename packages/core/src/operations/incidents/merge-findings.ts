@@ -59,11 +59,14 @@ export function mergeFindings(findings: readonly Finding[], now: Date): readonly
 
 /** The stored fingerprints cannot be compared, because each includes its group's reason. */
 function idOf({ consumer, name, isCompensation, samples, part }: Finding): string {
-  const key = [consumer, name, isCompensation, part.fold ? null : patternsOf(samples).toSorted()];
+  const causes = part.fold ? null : patternsOf(samples).toSorted();
+  // A step's lookups stay one incident while their errors change.
+  const key = [consumer, name, isCompensation, part.kind === "lookups" ? part.kind : causes];
   return createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16);
 }
 
 function rankOf({ part, isCompensation }: Pick<Finding, "part" | "isCompensation">): number {
+  if (part.kind === "lookups") return RANKS.stopped;
   if (part.kind !== "letters") return RANKS[part.kind === "failed" ? "harmful" : part.kind];
   if (isCompensation || part.work.reason === "unknown_outcome") return RANKS.harmful;
   return UNUSED_REASONS.includes(part.work.reason) ? RANKS.unused : RANKS.stopped;

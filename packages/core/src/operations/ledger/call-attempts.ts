@@ -37,6 +37,7 @@ export function attemptsOfCalls(stored: readonly PastCall[], isPassed: boolean):
     error: outcome === "succeeded" || pending ? undefined : error,
     ...(pending && { pending: pendingTimesOf(pending) }),
     isPending: calls.some(({ status }) => status === "pending" || status === "dead"),
+    ...(calls.at(-1)?.status === "pending" && calls.every(wasNeverSent) && { isUnsent: true }),
   };
 }
 
@@ -74,11 +75,16 @@ function isFoundRefused(calls: readonly PastCall[]): boolean {
   return last?.status !== "pending" && last?.errors.at(-1)?.found === "refused";
 }
 
+/** The call of a restarted child saga also stands for that child's earlier runs. */
+function wasNeverSent({ attempts, deaths, errors, startedAtMs, child }: PastCall): boolean {
+  return (
+    startedAtMs === undefined && attempts + deaths + errors.length === 0 && child === undefined
+  );
+}
+
 function mayHaveTakenEffect(call: PastCall): boolean {
-  const { status, attempts, deaths, errors, startedAtMs } = call;
-  const wasNeverSent = startedAtMs === undefined && attempts + deaths + errors.length === 0;
-  // The call of a restarted child saga also stands for that child's earlier runs.
-  if (status === "cancelled" && wasNeverSent && call.child === undefined) return false;
+  const { status, deaths, errors } = call;
+  if (status === "cancelled" && wasNeverSent(call)) return false;
   // A call is also dead-lettered if it succeeded and the saga's next transition threw.
   const last = errors.at(-1);
   const hasFailed = status === "failed" || (status === "dead" && last && refusalOf(last));

@@ -7,6 +7,7 @@ import type { SagaFailure } from "../../sagas/saga-types.ts";
 export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "source" | "pending"> {
   readonly outcome: "succeeded" | "skipped" | "refused" | "assumed" | "unknown";
   readonly isPending?: boolean;
+  readonly isUnsent?: true;
 }
 
 /** Everything that is stored about one key, in the same form for calls, items, requests and waits. */

@@ -142,6 +142,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...((step.isPending || compensation?.isPending) && { isPending: true }),
     ...(pending && { pending }),
+    ...((compensation ?? step).isUnsent && { isUnsent: true }),
     ...(!isCurrent && { isSuperseded: true }),
     ...(records.step?.isReadOnly
       ? { isReadOnly: true }

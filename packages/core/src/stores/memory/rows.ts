@@ -5,6 +5,7 @@ import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Found, KeyNote } from "../../ports/key-notes.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
+import type { PendingState } from "../../ports/pending-calls.ts";
 import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
 import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
@@ -143,7 +144,7 @@ export interface EffectRow extends Omit<EffectWrite, "call" | "commandId" | "rep
   readonly found?: Found;
   readonly notes?: readonly KeyNote[] | undefined;
   /** Set once the call's provider has accepted it. */
-  readonly accepted?: { readonly sinceMs: number; readonly untilMs: number } | undefined;
+  readonly accepted?: Pick<PendingState, "sinceMs" | "untilMs" | "lastLookup"> | undefined;
   readonly claimedAtMs?: number | undefined;
   readonly wokenAtMs?: number | undefined;
   /** Whether the call has received a hint since it was last claimed. */

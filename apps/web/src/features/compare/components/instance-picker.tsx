@@ -75,6 +75,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                             status={row.displayStatus}
                             retries={row.retries}
                             remains={row.remains}
+                            shownAs={row.shownAs}
                           />
                         </Td>
                         <Td className="mono">{row.stateLabels.join(", ")}</Td>

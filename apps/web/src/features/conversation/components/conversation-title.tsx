@@ -1,5 +1,5 @@
 import { withoutListeners } from "@sagascope/core/internal/sagas";
-import { mostUrgentStatus } from "@sagascope/core/internal/status";
+import { mostUrgentShownAs, mostUrgentStatus } from "@sagascope/core/internal/status";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -58,7 +58,7 @@ export function ConversationTitle(props: {
           </>
         }
       >
-        {status && <StatusBadge status={status} />}
+        {status && <StatusBadge status={status} shownAs={mostUrgentShownAs(participants)} />}
         <StatusCaveat instance={participants.find((one) => one.displayStatus === status)} />
         <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
         <span className="text-13 text-ink-2">

@@ -92,7 +92,7 @@ function factsOf(letter: Letter, labels: Labels): (readonly [string, ReactNode])
   const machine = letterMachineLabel(letter);
   return [
     [letter.source === "external" ? "source" : "machine", machine + versionSuffix(machineVersion)],
-    ["reason", deadLetterReasonLabel(letter.reason)],
+    ["reason", deadLetterReasonLabel(letter.reason, letter.errors.at(-1))],
     ["attempts", String(attempts)],
     ...(letter.states.length > 0
       ? [

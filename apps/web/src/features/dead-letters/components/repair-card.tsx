@@ -23,6 +23,7 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
   const { letter, family } = props;
   const repair = useRepair();
   const [isGeneral, setIsGeneral] = useState(false);
+  const [wantsOther, setWantsOther] = useState(false);
   const reopenings = useLateReopenings(letter);
   const { causes = [], inEffect = [], hiddenMachines } = family.diagnosis ?? {};
   const hasDraft = repair.draft.read !== undefined;
@@ -35,7 +36,8 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
   const isWaiting = letter.sagaStep !== undefined && family.isLoading;
   // The general form stays once it is shown, because it may hold a reason or a result.
   if (!isGeneral && !isWaiting && !isInUse && !hidden) setIsGeneral(true);
-  if (isGeneral) return <ReplayCard key={reopenings} {...props} />;
+  if (isGeneral || wantsOther)
+    return <ReplayCard key={reopenings} {...props} isUnadvised={wantsOther} />;
   return (
     <Card
       label="What to do"
@@ -43,7 +45,7 @@ export function RepairCard(props: LetterCardProps & { readonly family: LetterFam
     >
       <CardHeader title="What to do">
         {(cause || hasDraft) && !hidden && letter.resolvedAt === null && !repair.isBusy && (
-          <Button size="sm" kind="ghost" onClick={() => setIsGeneral(true)}>
+          <Button size="sm" kind="ghost" onClick={() => setWantsOther(true)}>
             Other actions
           </Button>
         )}

@@ -87,6 +87,9 @@ describe("ReplayCard", () => {
           answer({ report: report({ outcome: "retrying", checks, effects }) }),
       },
     );
+    expect(screen.queryByRole("button", { pressed: true })).toBeNull();
+    expect(screen.getByRole<HTMLButtonElement>("button", { name: "Confirm" }).disabled).toBe(true);
+    fireEvent.click(screen.getByRole("button", { name: "Undo the step" }));
     await screen.findByText("Would undo the step");
     expect(screen.getAllByRole("button", { name: "Undo the step" }).at(-1)).toBeDefined();
     expect(document.body.textContent).not.toContain("same idempotency key");

@@ -36,7 +36,16 @@ export interface LetterCardProps {
 }
 
 /** Any action on a dead letter. That of a chart state has no envelope to replay, so its instance is resumed instead. */
-export function ReplayCard({ letter, permissions, roleName, family }: LetterCardProps) {
+export function ReplayCard({
+  letter,
+  permissions,
+  roleName,
+  family,
+  isUnadvised,
+}: LetterCardProps & {
+  /** Whether the operator has turned down the advised repair. */
+  readonly isUnadvised?: boolean;
+}) {
   const may = (permission: string): boolean => permissions?.includes(permission) ?? false;
   const { id, subject, source, reason, instance, resolvedAt } = letter;
   const machineId = letter.machineId ?? letter.consumer;
@@ -45,7 +54,10 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
   const actions: readonly OperatorAction[] =
     source === "external" ? [main, "resolve", "put-back"] : [main, "resolve"];
   const [chosen, setAction] = useState<OperatorAction>();
-  const action = chosen ?? (reason === "too_late" && may("resolve") ? "resolve" : main);
+  // An undo may refund a charge that never happened.
+  const mustChoose = isUnadvised || main === "undo";
+  const usual = reason === "too_late" && may("resolve") ? "resolve" : main;
+  const action = chosen ?? (mustChoose ? undefined : usual);
   const [force, setForce] = useState(false);
   const [found, setFound] = useState<Answer>();
   const [revisionText, setRevisionText] = useState("");
@@ -60,7 +72,8 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
   const other: Order =
     action === "resolve" ? { kind: action, id, answer: found } : { kind: "put-back", id };
   const chart = useLetterChart(letter);
-  const command = useOperatorCommand(action === main ? again : other, { chart });
+  const wanted = action === main ? again : other;
+  const command = useOperatorCommand(action ? wanted : "Choose an action.", { chart });
   const report = command.dry.answer?.report;
   const { order, answer } = command.real;
   // A prediction from before the dead letter was resolved no longer applies.
@@ -76,6 +89,7 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
   const warning = action === "resolve" && !isAnswering && resolutionWarning(reason);
   const mayDryRun = may(isState ? "operate" : "dryRun");
   const mayConfirm = may(isState ? "operate" : "replay");
+  const predictsMain = mayDryRun && (action === main || !mustChoose || !mayConfirm || !isOpen);
   const canSkip =
     isState && chart && sagaModelOf(chart) && instance && hasFailedToCompensate(instance);
   return (
@@ -110,7 +124,7 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
         <CommandForm
           command={command}
           action={action}
-          predicted={isAnswering ? other : mayDryRun ? again : undefined}
+          predicted={isAnswering ? other : predictsMain ? again : undefined}
           predictedLabel={action === main || isAnswering ? undefined : actionWords(main).label}
           waiting={letter.waiting}
           isClosed={!isOpen}
@@ -126,11 +140,14 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
         >
           {isOpen && mayConfirm && (
             <>
-              {may("resolve") && (
+              {(may("resolve") || mustChoose) && (
                 <Segmented
                   label="Action"
                   value={action}
-                  options={actions.map((value) => ({ value, ...actionWords(value) }))}
+                  options={(may("resolve") ? actions : [main]).map((value) => ({
+                    value,
+                    ...actionWords(value),
+                  }))}
                   onChange={(next) => {
                     command.clear();
                     setAction(next);
@@ -138,7 +155,7 @@ export function ReplayCard({ letter, permissions, roleName, family }: LetterCard
                   fill
                 />
               )}
-              <p className="text-12 text-ink-2">{actionWords(action).description}</p>
+              {action && <p className="text-12 text-ink-2">{actionWords(action).description}</p>}
               {action === "resume" && (
                 <TextField
                   label="From revision"

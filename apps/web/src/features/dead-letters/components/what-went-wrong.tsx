@@ -38,10 +38,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
             >
               {reason}
             </Link>
-            :{" "}
-            {last?.isAfterSuccess
-              ? "the call succeeded, but the transition after it failed"
-              : deadLetterReasonLabel(reason)}
+            : {deadLetterReasonLabel(reason, last)}
           </>
         }
       >

@@ -21,9 +21,9 @@ const button = <ActButton moment={makeMoment()} renderPreview={() => null} />;
 describe("ActButton", () => {
   it.each([
     [1, "?act=rewind"],
-    [undefined, "?act=send"],
+    [undefined, "?act=choose"],
   ])(
-    "opens rewind for a past step and send otherwise (past revision: %s, URL query: %s)",
+    "opens rewind for a past step and no action for a running saga (past revision: %s, URL query: %s)",
     (pastRevision, search) => {
       renderWithMockServer(
         <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,

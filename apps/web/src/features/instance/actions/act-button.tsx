@@ -12,6 +12,8 @@ import { ActionDialog } from "./action-dialog.tsx";
 import { defaultActionKind } from "./action-kinds.ts";
 
 const PARAM = "act";
+/** Opens the dialog without an action. */
+const UNCHOSEN = "choose";
 
 /**
  * Opens the action dialog; the selected action is stored in the URL. Users without the `operate` permission get an
@@ -27,8 +29,11 @@ export function ActButton(props: {
   const url = useUrlParams();
   const me = useMe();
   const kind = ACTION_KINDS.find((one) => one === url.get(PARAM));
+  const isOpen = kind !== undefined || url.get(PARAM) === UNCHOSEN;
   const open = () =>
-    url.set({ [PARAM]: defaultActionKind({ ...moment, isLive: pastRevision === undefined }) });
+    url.set({
+      [PARAM]: defaultActionKind({ ...moment, isLive: pastRevision === undefined }) ?? UNCHOSEN,
+    });
   const close = () => url.set({ [PARAM]: undefined, call: undefined });
   useKeys([{ keys: "a", label: "act on the instance", group: "Instance", run: open }]);
   const mayOperate = me.data?.permissions.includes("operate");
@@ -37,7 +42,7 @@ export function ActButton(props: {
       <Button glyph="send" onClick={open}>
         Act…
       </Button>
-      {kind !== undefined && mayOperate === true && (
+      {isOpen && mayOperate === true && (
         <ActionDialog
           moment={moment}
           pastRevision={pastRevision}
@@ -48,7 +53,7 @@ export function ActButton(props: {
           renderPreview={renderPreview}
         />
       )}
-      {kind !== undefined && mayOperate === undefined && (
+      {isOpen && mayOperate === undefined && (
         <Dialog open onClose={close} label="Act on the instance">
           <div className="px-5 py-4">
             <QueryView
@@ -62,7 +67,7 @@ export function ActButton(props: {
           </div>
         </Dialog>
       )}
-      {kind !== undefined && mayOperate === false && (
+      {isOpen && mayOperate === false && (
         <NotAllowed roleName={me.data?.role ?? "none"} onClose={close} />
       )}
     </>

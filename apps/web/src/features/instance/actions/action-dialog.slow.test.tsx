@@ -99,6 +99,17 @@ async function sendPayEvent() {
 }
 
 describe("ActionDialog", () => {
+  it("lists the actions that apply, and the others on request", () => {
+    renderDialog();
+    const offered = () =>
+      within(screen.getByRole("group", { name: "Action" }))
+        .getAllByRole("button")
+        .map(({ textContent }) => textContent);
+    expect(offered()).toEqual(["Send event", "Terminate"]);
+    fireEvent.click(button("More actions"));
+    expect(offered()).toHaveLength(9);
+  });
+
   it("offers to force a refused migration, and withdraws the force when the mapping changes", async () => {
     const detail = "step 'charge' is pending";
     const checks = [{ name: "Step", ok: false, detail, forcible: true }];

@@ -1,12 +1,15 @@
 import { hasFailedToCompensate, hasRolledBack, sagaModelOf } from "@sagascope/core/internal/sagas";
-import type { ActionKind } from "@/components/command/actions.ts";
+import { ACTION_KINDS, type ActionKind } from "@/components/command/actions.ts";
+import { CANCEL_EVENT } from "@/lib/event-words.ts";
 import {
   callNameOf,
   hasUnstorableResult,
   type Instance,
   lastErrorOf,
   type Moment,
+  pivotOf,
 } from "../instance.ts";
+import { eventChoices } from "./event-choices.ts";
 
 /** Whether a saga has stopped at a failed compensation, which a resume retries and a skip passes over. */
 export function hasFailedCompensation({
@@ -54,24 +57,38 @@ export function resumableFailures(
   return [...calls, ...letters];
 }
 
-/** The action to preselect: the one that the user most likely wants, given the instance's state and the viewed step. */
-export function defaultActionKind({
-  instance,
-  chart,
-  isLive,
-}: Pick<Moment, "instance" | "chart" | "isLive">): ActionKind {
-  if (!isLive) return "rewind";
-  if (instance.phase === "compensated" && hasRolledBack(instance)) return "restart";
-  if (hasFailedCompensation({ instance, chart })) return "resume";
-  if (openCalls(instance).some(hasUnstorableResult)) return "skip";
-  if (openCalls(instance).some(({ status }) => status === "dead")) return "resume";
-  if (
-    instance.letters.some(
-      ({ own, reason, resolvedAt }) => own && reason === "paused" && !resolvedAt,
-    )
-  )
-    return "resume";
-  return isRetrying(instance) || hasPendingCall(instance) ? "retry" : "send";
+/** The actions that suit an instance as it is, in display order. Only a dry run says whether one is allowed. */
+export function applicableKinds(moment: Moment): readonly ActionKind[] {
+  const { instance, chart, isLive } = moment;
+  const isActive = instance.status === "active";
+  const isSaga = sagaModelOf(chart) !== undefined;
+  const hasStopped =
+    isActive && (instance.shownAs !== undefined || resumableFailures(instance).length > 0);
+  const events = eventChoices(moment);
+  const applies: Record<ActionKind, boolean> = {
+    send: isActive && (events.now.some((event) => event !== CANCEL_EVENT) || events.any),
+    retry: isRetrying(instance) || hasPendingCall(instance),
+    resume: hasStopped || instance.phase === "failed" || hasFailedCompensation(moment),
+    skip:
+      hasFailedCompensation(moment) ||
+      openCalls(instance).some(({ child, status }) => child === undefined || status === "dead"),
+    compensate:
+      instance.phase === "running" &&
+      (isSaga ? pivotOf(moment)?.position !== "passed" : events.now.includes(CANCEL_EVENT)),
+    cancel: isActive,
+    restart: isSaga && instance.phase === "compensated" && hasRolledBack(instance),
+    rewind: !isLive || (!isSaga && instance.displayStatus === "stuck"),
+    migrate: isActive && instance.newerVersion !== undefined,
+  };
+  return ACTION_KINDS.filter((kind) => applies[kind]);
+}
+
+/** The action to preselect. None that calls a service as it stands, because that call may move money. */
+export function defaultActionKind(moment: Moment): ActionKind | undefined {
+  if (!moment.isLive) return "rewind";
+  const kinds = applicableKinds(moment);
+  if (kinds.includes("resume") || isRetrying(moment.instance)) return undefined;
+  return (["retry", "send"] as const).find((kind) => kinds.includes(kind));
 }
 
 export function isRetrying({ retries }: Pick<Instance, "retries">): boolean {

@@ -51,7 +51,12 @@ export function InstanceTitle(props: {
         {machineId}
         {versionSuffix(version)}
       </Chip>
-      <StatusBadge status={displayStatus} retries={instance.retries} remains={instance.remains} />
+      <StatusBadge
+        status={displayStatus}
+        retries={instance.retries}
+        remains={instance.remains}
+        shownAs={instance.shownAs}
+      />
       <StatusCaveat instance={instance} />
     </PageTitle>
   );

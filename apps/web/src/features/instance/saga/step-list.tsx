@@ -236,7 +236,11 @@ function Child(props: {
           <Glyph name={isOpen ? "down" : "right"} size="xs" className="text-ink-3" />
           <span className="sr-only">Steps of</span> {name}
         </button>
-        <StatusBadge status={instance.displayStatus} remains={instance.remains} />
+        <StatusBadge
+          status={instance.displayStatus}
+          remains={instance.remains}
+          shownAs={instance.shownAs}
+        />
         <Link
           href={paths.instance(machineId, subject)}
           className="link"

@@ -1,4 +1,4 @@
-import { SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
+import { type FilterStatus, SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
 import { useState } from "react";
 import { FAMILY_STATUSES, selectsChildren } from "@/lib/child-filter.ts";
 import { cx } from "@/lib/cx.ts";
@@ -96,7 +96,7 @@ export function FilterBar(props: {
           value={filter.is}
           facets={facets?.displayStatuses}
           choices={choices?.displayStatuses}
-          words={STATUS_CHOICES}
+          words={STATUS_CHOICES.map(({ value }) => ({ value, label: labelOf(value, choices) }))}
           onChange={(is) => change({ is })}
         />
         {filter.status && (
@@ -166,14 +166,22 @@ export function FilterBar(props: {
         )}
       </div>
       <UrgentStatuses filter={filter} facets={facets} choices={choices} onChange={change} />
-      {(filter.failure || filter.retrying || filter.endedBy) && (
+      {(filter.failure || filter.retrying || filter.endedBy || filter.lookups) && (
         <Button
           size="sm"
           after="x"
           title="Remove this filter"
-          onClick={() => change({ failure: undefined, retrying: undefined, endedBy: undefined })}
+          onClick={() =>
+            change({
+              failure: undefined,
+              retrying: undefined,
+              lookups: undefined,
+              endedBy: undefined,
+            })
+          }
         >
-          One group of {filter.retrying ? "retries" : "step failures"}
+          One group of{" "}
+          {filter.retrying ? "retries" : filter.lookups ? "failing lookups" : "step failures"}
         </Button>
       )}
       {isNarrowed(filter) && (
@@ -189,7 +197,9 @@ export function FilterBar(props: {
 const URGENT = [
   "held",
   "stuck",
+  "paused",
   "outcome_unknown",
+  "needs_decision",
   "in_doubt",
   "failed",
   "overdue",
@@ -197,7 +207,25 @@ const URGENT = [
   "effect_remains",
 ] as const;
 
-/** A shortcut to each urgent status that has instances, or is selected. */
+/** The statuses whose filter also lists a more specific one, as released links and saved views expect. */
+const INCLUDED: Partial<Record<FilterStatus, FilterStatus>> = {
+  stuck: "paused",
+  outcome_unknown: "needs_decision",
+};
+
+function sizeOf(status: FilterStatus | undefined, facets: Facets | undefined): number | undefined {
+  return facets?.displayStatuses.find(({ value }) => value === status)?.count;
+}
+
+function labelOf(status: FilterStatus, facets: Facets | undefined): string {
+  const { label } = SHOWN_STATUS_TEXTS[status];
+  const included = INCLUDED[status];
+  return included && sizeOf(included, facets)
+    ? `${label} or ${SHOWN_STATUS_TEXTS[included].label.toLowerCase()}`
+    : label;
+}
+
+/** A shortcut to each urgent status that has instances of its own, or is selected. */
 function UrgentStatuses(props: {
   readonly filter: InstanceFilter;
   readonly facets: Facets | undefined;
@@ -207,7 +235,8 @@ function UrgentStatuses(props: {
   const { filter, facets, choices, onChange } = props;
   const offered = URGENT.filter(
     (status) =>
-      status === filter.is || choices?.displayStatuses.some(({ value }) => value === status),
+      status === filter.is ||
+      (sizeOf(status, choices) ?? -1) > (sizeOf(INCLUDED[status], choices) ?? -1),
   );
   return offered.map((status) => (
     <Button
@@ -218,7 +247,7 @@ function UrgentStatuses(props: {
       aria-pressed={status === filter.is}
       onClick={() => onChange({ is: status === filter.is ? undefined : status })}
     >
-      {SHOWN_STATUS_TEXTS[status].label} {facets && countOf(facets.displayStatuses, status)}
+      {labelOf(status, choices)} {facets && countOf(facets.displayStatuses, status)}
     </Button>
   ));
 }

@@ -126,7 +126,12 @@ function InstanceCell(props: {
     case "is":
       return (
         <Td>
-          <StatusBadge status={row.displayStatus} retries={row.retries} remains={row.remains} />
+          <StatusBadge
+            status={row.displayStatus}
+            retries={row.retries}
+            remains={row.remains}
+            shownAs={row.shownAs}
+          />
         </Td>
       );
     case "state":

@@ -28,6 +28,12 @@ export function describePart(
   cause?: string,
 ): { state: StateName; text: string; href: string } {
   const count = formatCount(part.count);
+  if (part.kind === "lookups")
+    return {
+      state: "retrying",
+      text: `${formatPlural(part.count, "saga")} pending`,
+      href: paths.instances({ ...part.filter }),
+    };
   if (part.kind !== "letters") {
     const isRetrying = part.kind === "retrying";
     const size = part.isLowerBound
@@ -84,6 +90,8 @@ function failsUnchanged(part: Part): boolean {
 
 /** What to know before choosing, beyond what each action's description says. */
 export function adviceOf(part: Part): string | undefined {
+  if (part.kind === "lookups")
+    return "The provider may have finished these calls. Fix the lookup or its credentials. Each saga then goes on at its next lookup, within an hour.";
   if (part.kind !== "letters") return undefined;
   const { work, filter, isInDoubt, lookup } = part;
   if (UNREPLAYABLE.includes(work.reason))
@@ -115,6 +123,8 @@ export function choicesOf(part: Part): readonly Choice[] {
     return { value: kind, label: actionTitle(worded), ...worded };
   };
   if (part.kind === "failed") return [];
+  if (part.kind === "lookups")
+    return [choice("retry", { filter: { lookups: part.filter.lookups ?? "" } })];
   if (part.kind !== "letters") return [choice(part.kind === "retrying" ? "retry" : "restart")];
   const { work, lookup } = part;
   const { reason, source, step, name } = work;
@@ -148,6 +158,9 @@ export function choicesOf(part: Part): readonly Choice[] {
 export function buttonText(part: Part): string | undefined {
   const [first] = choicesOf(part);
   if (failsUnchanged(part)) return `Review ${formatPlural(part.count, "dead letter")}`;
-  const noun = asksForFinding(part) ? "outcome" : "call";
-  return first?.isFinal ? `Settle ${formatPlural(part.count, noun)}` : first?.label;
+  if (!first?.isFinal) return first?.label;
+  const evidence = part.kind === "letters" ? part.filter.evidence : undefined;
+  // One incident has a part for each evidence, so the button says which it means.
+  if (evidence && evidence !== "not_asked") return `Settle ${describePart(part).text}`;
+  return `Settle ${formatPlural(part.count, asksForFinding(part) ? "outcome" : "call")}`;
 }

@@ -66,7 +66,12 @@ function Head({ instance }: { readonly instance: Instance }) {
           {versionSuffix(version)}, started <Time at={startedAt} />
         </span>
       </div>
-      <StatusBadge status={displayStatus} retries={instance.retries} remains={instance.remains} />
+      <StatusBadge
+        status={displayStatus}
+        retries={instance.retries}
+        remains={instance.remains}
+        shownAs={instance.shownAs}
+      />
     </div>
   );
 }

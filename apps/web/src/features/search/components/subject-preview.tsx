@@ -1,4 +1,4 @@
-import { mostUrgentRemains } from "@sagascope/core/internal/status";
+import { mostUrgentRemains, mostUrgentShownAs } from "@sagascope/core/internal/status";
 import { useQuery } from "@tanstack/react-query";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -20,6 +20,7 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
                 status={displayStatus}
                 retries={instances.flatMap(({ retries = [] }) => retries)}
                 remains={mostUrgentRemains(instances)}
+                shownAs={mostUrgentShownAs(instances)}
               />
             )}
           </div>

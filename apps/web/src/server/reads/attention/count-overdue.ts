@@ -1,7 +1,7 @@
 import { OVERDUE_CANDIDATES } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
-import { readStatusSql } from "../instances/status-sql.ts";
+import { readFamilyStatusSql } from "../instances/status-sql.ts";
 
 /** A machine's active instances that should already have progressed. */
 export interface OverdueCount {
@@ -17,7 +17,7 @@ export async function countOverdue(prisma: PrismaClient): Promise<OverdueCount[]
     SELECT i.machine_id AS "machineId", count(*)::int AS count,
       (extract(epoch FROM clock_timestamp() - min(due_at)) * 1000)::float8 AS "byMs"
     FROM (${Prisma.raw(OVERDUE_CANDIDATES)}) AS k ${INSTANCE_OF_KEY}
-    WHERE ${await readStatusSql(prisma)} = 'overdue'
+    WHERE ${await readFamilyStatusSql(prisma)} = 'overdue'
     GROUP BY 1
     ORDER BY 3 DESC`;
 }

@@ -1,9 +1,10 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
 import { withoutListeners } from "@sagascope/core/internal/sagas";
-import type { Remains } from "@sagascope/core/internal/status";
+import type { Remains, ShownAs } from "@sagascope/core/internal/status";
 import {
   type DisplayStatus,
   mostUrgentRemains,
+  mostUrgentShownAs,
   mostUrgentStatus,
   type Retry,
 } from "@sagascope/core/internal/status";
@@ -18,6 +19,7 @@ export interface ConversationRow {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
   readonly machines: readonly string[];
   readonly envelopes: number;
   readonly openLetters: number;
@@ -78,6 +80,7 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
       displayStatus: mostUrgentStatus(withoutListeners(own)) ?? first.displayStatus,
       retries: own.find(({ retries }) => retries)?.retries,
       remains: mostUrgentRemains(own),
+      shownAs: mostUrgentShownAs(own),
       machines: [...new Set(own.map(({ machineId }) => machineId))],
       envelopes: countOf(envelopes, correlationId),
       openLetters: countOf(letters, correlationId),

@@ -4,7 +4,7 @@ import {
   PAUSED_DUE_AT,
   withDisplayStatus,
 } from "@sagascope/core/internal";
-import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
@@ -40,6 +40,7 @@ export interface InstanceRow {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[];
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;

@@ -7,7 +7,7 @@ import {
   withDisplayStatus,
 } from "@sagascope/core/internal";
 import { hasAcceptedCancellation } from "@sagascope/core/internal/sagas";
-import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/internal/status";
 import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
@@ -47,6 +47,7 @@ export interface InstanceView {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[];
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;

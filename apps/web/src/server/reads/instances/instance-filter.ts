@@ -64,7 +64,12 @@ export const instanceFilterSchema = z.object({
   failure: z.string().max(1_024).optional(),
   /** The fingerprint of a group of retrying instances. */
   retrying: z.string().max(1_024).optional(),
-  /** `hide` lists each family by its root, unless the other filters ask for particular instances. Default: `show`. */
+  /** A step or compensation whose pending call has lookups that keep failing or finding nothing. */
+  lookups: z.string().max(1_024).optional(),
+  /**
+   * `hide` lists each family by its root, unless the other filters ask for particular instances. With either value, a parent is
+   * also stuck or pending if its child is. By default, all instances are listed, each by its own status.
+   */
   children: z.enum(["show", "hide"]).optional(),
 });
 
@@ -119,11 +124,14 @@ export function isConditional({
   preview,
   failure,
   retrying,
+  lookups,
 }: InstanceFilter): boolean {
   return (
     age !== undefined ||
     ended !== undefined ||
-    Boolean(from || before || endedBy || state || q || value || preview || failure || retrying)
+    Boolean(
+      from || before || endedBy || state || q || value || preview || failure || retrying || lookups,
+    )
   );
 }
 

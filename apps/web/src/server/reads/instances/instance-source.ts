@@ -1,10 +1,16 @@
 import {
+  FAILING_LOOKUPS,
   findRetryGroup,
   HAS_PENDING_CALL,
+  HAS_PENDING_IN_FAMILY,
   LATE_INSTANCES,
   MISSING_CHARTS,
+  PENDING_FAMILY_KEYS,
   PENDING_KEYS,
   RETRYING_KEYS,
+  shownAsSql,
+  stopKeysSql,
+  stopSql,
   stuckInstancesSql,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
@@ -36,7 +42,7 @@ import { type ListStatuses, readListStatuses, withTraits } from "./status-sql.ts
 export const RARE_MAX = 20_000;
 
 /** The statuses that describe an instance's calls. An instance with one of them has a display status too. */
-export const CALL_STATUSES = ["retrying", "pending"] as const;
+export const CALL_STATUSES = ["retrying", "pending", "paused", "needs_decision"] as const;
 
 export function isCallStatus(is: InstanceFilter["is"]): boolean {
   return CALL_STATUSES.some((status) => status === is);
@@ -68,9 +74,10 @@ export async function chooseSource(
   known: { readonly machine?: string | undefined; readonly statuses?: ListStatuses } = {},
 ): Promise<InstanceSource> {
   const { machine = filter.machine } = known;
+  const ofFamilies = filter.children !== undefined;
   const statuses =
     filter.is && !isCallStatus(filter.is)
-      ? (known.statuses ?? (await readListStatuses(prisma)))
+      ? (known.statuses ?? (await readListStatuses(prisma, ofFamilies)))
       : undefined;
   const patterns = filter.q ? await readSubjectPatterns(prisma, filter.q) : undefined;
   const place = placeOf(
@@ -80,12 +87,15 @@ export async function chooseSource(
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const retrying = await retryingKeys(prisma, filter);
   const isRoot = await readRootCondition(prisma, filter, charts);
-  const pending = filter.is === "pending" ? Prisma.raw(PENDING_KEYS) : undefined;
+  const pending =
+    filter.is === "pending"
+      ? Prisma.raw(ofFamilies ? PENDING_FAMILY_KEYS : PENDING_KEYS)
+      : undefined;
   const plain = Prisma.join(
     [
       conditionOf(filter, patterns, states),
       ...(isRoot ? [isRoot] : []),
-      ...(pending ? [Prisma.raw(HAS_PENDING_CALL)] : []),
+      ...(await callConditions(prisma, filter, charts)),
     ],
     " AND ",
   );
@@ -101,7 +111,7 @@ export async function chooseSource(
   }
   if (filter.preview) return { ...source, by: "field", fieldKeys: previewKeys(filter.preview) };
   if (retrying) return { ...source, by: "field", fieldKeys: retrying };
-  const candidates = statuses && (await candidateKeys(prisma, filter, statuses));
+  const candidates = await candidateKeys(prisma, filter, statuses);
   if (candidates) return { ...source, by: "field", fieldKeys: candidates };
   for (const keys of [
     filter.failure && failureKeys(filter.failure, filter.ended),
@@ -140,22 +150,48 @@ async function missingCharts(
 }
 
 function statusConditions(filter: InstanceFilter, { sql, inDoubt }: ListStatuses): Prisma.Sql[] {
-  const { is = "", children } = filter;
+  const { is = "" } = filter;
   // The columns of `Place` then determine the status, so it can be counted from the index alone.
   if (is === "completed" && inDoubt.length === 0) return [];
   const hasStatus = Prisma.sql`${sql} = ${is}`;
-  const listsFamilies =
-    children === "hide" &&
-    FAMILY_STATUSES.some((status) => status === is) &&
-    !selectsChildren({ ...filter, is: undefined });
-  return listsFamilies ? [hasStatus, isTopmost(hasStatus)] : [hasStatus];
+  return listsFamilies(filter) ? [hasStatus, isTopmost(hasStatus)] : [hasStatus];
 }
 
-/** A query for the keys of the retrying instances that the filter asks for, if it does. */
+/** The conditions for the {@link CALL_STATUSES} that a child passes on to its parent. */
+async function callConditions(
+  prisma: PrismaClient,
+  filter: InstanceFilter,
+  charts: readonly ChartName[],
+): Promise<Prisma.Sql[]> {
+  const { is, children } = filter;
+  if (is === "pending") {
+    const isRoot = await readRootCondition(prisma, { ...filter, is: undefined }, charts);
+    return [
+      Prisma.raw(children ? HAS_PENDING_IN_FAMILY : HAS_PENDING_CALL),
+      ...(isRoot ? [isRoot] : []),
+    ];
+  }
+  if (is !== "paused" && is !== "needs_decision") return [];
+  const hasStatus = Prisma.sql`${await withTraits(prisma, is === "paused" ? stopSql : shownAsSql)} = ${is}`;
+  return listsFamilies(filter) ? [hasStatus, isTopmost(hasStatus)] : [hasStatus];
+}
+
+function listsFamilies(filter: InstanceFilter): boolean {
+  const { is, children } = filter;
+  return (
+    children === "hide" &&
+    FAMILY_STATUSES.some((status) => status === is) &&
+    !selectsChildren({ ...filter, is: undefined })
+  );
+}
+
+/** A query for the keys of the instances that retry a call or a lookup, if the filter asks for those. */
 async function retryingKeys(
   prisma: PrismaClient,
-  { is, retrying, machine }: InstanceFilter,
+  { is, retrying, lookups, machine }: InstanceFilter,
 ): Promise<Prisma.Sql | undefined> {
+  if (lookups !== undefined)
+    return Prisma.sql`SELECT DISTINCT machine_id, subject FROM (${Prisma.raw(FAILING_LOOKUPS)}) AS failing WHERE name = ${lookups}`;
   if (retrying === undefined) return is === "retrying" ? Prisma.raw(RETRYING_KEYS) : undefined;
   const { machineId = "", subjects = [] } =
     (await findRetryGroup(fromPrisma(prisma), retrying, machine)) ?? {};
@@ -168,16 +204,19 @@ async function retryingKeys(
  */
 async function candidateKeys(
   prisma: PrismaClient,
-  { is }: InstanceFilter,
-  { inDoubt, effectRemains }: ListStatuses,
+  { is, children }: InstanceFilter,
+  { inDoubt = [], effectRemains = [] }: Partial<ListStatuses> = {},
 ): Promise<Prisma.Sql | undefined> {
   if (is === "in_doubt") return keysQuery(inDoubt);
   if (is === "effect_remains") return keysQuery(effectRemains);
   if (is === "overdue") return Prisma.raw(LATE_INSTANCES);
-  if (is === "outcome_unknown") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
-  if (is === "stuck")
-    return Prisma.sql`SELECT i.machine_id, i.subject FROM (${await withTraits(prisma, stuckInstancesSql)}) AS i`;
-  return undefined;
+  if (is === "outcome_unknown" || is === "needs_decision") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
+  if (is === "paused") return withTraits(prisma, stopKeysSql);
+  if (is !== "stuck") return undefined;
+  return withTraits(prisma, (traits) => {
+    const own = `SELECT i.machine_id, i.subject FROM (${stuckInstancesSql(traits)}) AS i`;
+    return children ? `${own} UNION ${stopKeysSql(traits)}` : own;
+  });
 }
 
 /**

@@ -1,5 +1,10 @@
 import type { Redactor } from "@sagascope/core";
-import { awaitedChildOf, isLimitQueue } from "@sagascope/core/internal";
+import {
+  awaitedChildOf,
+  isLimitQueue,
+  type LastLookup,
+  maskLastLookup,
+} from "@sagascope/core/internal";
 import { LOOKUP_PREFIX } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
@@ -127,7 +132,7 @@ export async function listCalls(
         itemCountsOf(row.items) || awaitedChildOf(row.progress)
           ? row.createdAt
           : (row.acceptedAt ?? row.startedAt),
-      pending: pendingOf(row),
+      pending: pendingOf(row, (text) => redactor.redactErrorText(text, contextOf(row))),
       items: itemCountsOf(row.items),
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
@@ -156,13 +161,23 @@ export function numberAttempts(errors: readonly ShownError[], call: unknown): Sh
   }));
 }
 
-export function pendingOf(row: {
-  readonly status: string;
-  readonly acceptedAt: Date | null;
-  readonly pendingUntil: Date | null;
-}): PendingSpan | undefined {
+/** @param mask - without it, the last lookup is left out */
+export function pendingOf(
+  row: {
+    readonly status: string;
+    readonly acceptedAt: Date | null;
+    readonly pendingUntil: Date | null;
+    readonly lastLookup?: unknown;
+  },
+  mask?: (error: string) => string,
+): PendingSpan | undefined {
   const { status, acceptedAt: since, pendingUntil: until } = row;
-  return status === "pending" && since && until ? { since, until } : undefined;
+  if (status !== "pending" || !since || !until) return undefined;
+  return {
+    since,
+    until,
+    lastLookup: mask && maskLastLookup(row.lastLookup as LastLookup | null, mask),
+  };
 }
 
 export function itemCountsOf(items: unknown): ItemCounts | undefined {

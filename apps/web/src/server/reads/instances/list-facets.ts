@@ -28,9 +28,12 @@ export async function listFacets(
   prisma: PrismaClient,
   filter: InstanceFilter,
 ): Promise<InstanceFacets> {
-  const [charts, statuses] = await Promise.all([listChartNames(prisma), readListStatuses(prisma)]);
+  const [charts, statuses] = await Promise.all([
+    listChartNames(prisma),
+    readListStatuses(prisma, filter.children !== undefined),
+  ]);
   const scope = { prisma, charts, statuses };
-  const all = await countFacets(scope, { ...filter, children: undefined });
+  const all = await countFacets(scope, { ...filter, children: filter.children && "show" });
   if (!(await readRootCondition(prisma, { ...filter, is: undefined }, charts))) return all;
   // Choosing a machine or an urgent status lists children too, so only the other statuses are counted without them.
   const roots = statusGroupFacets(await countStatusGroups(scope, filter), charts, filter);
@@ -42,7 +45,10 @@ export async function listFacets(
         const is = FAMILY_STATUSES.find((status) => status === facet.value);
         if (is === undefined) return facet;
         const source = await chooseSource(prisma, { ...filter, is }, charts, { statuses });
-        return sumOfFilter(is, await groupRows(scope, source), charts, { ...filter, is });
+        return sumOfFilter(is, await groupRows(countedAs(scope, is), source), charts, {
+          ...filter,
+          is,
+        });
       }),
   );
   return {
@@ -79,7 +85,7 @@ async function countFacets(scope: Scope, filter: InstanceFilter): Promise<Instan
   };
 }
 
-/** Retrying and pending instances are counted separately, because each also counts under its display status. */
+/** These instances are counted separately, because each also counts under its display status. */
 async function countCallStatus(
   scope: Scope,
   filter: InstanceFilter,
@@ -89,9 +95,12 @@ async function countCallStatus(
   const source = await chooseSource(prisma, { ...withoutPlace(filter), is }, charts, {
     machine: filter.machine,
   });
-  // Counted under `is`, which spares computing each row's display status.
-  const statuses = { ...scope.statuses, sql: Prisma.sql`${is}::text` };
-  return groupRows({ ...scope, statuses }, source);
+  return groupRows(countedAs(scope, is), source);
+}
+
+/** Counts every row under `is`, which spares computing its display status. */
+function countedAs(scope: Scope, is: string): Scope {
+  return { ...scope, statuses: { ...scope.statuses, sql: Prisma.sql`${is}::text` } };
 }
 
 /**

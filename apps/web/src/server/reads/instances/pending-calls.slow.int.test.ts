@@ -12,9 +12,10 @@ import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { metricsText } from "../../metrics/metrics-text.ts";
 import { readMetricFacts } from "../../metrics/read-metric-facts.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
-import { callerAs } from "../../trpc/testing/caller-as.ts";
+import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";
 import { listIncidents } from "../incidents/list-incidents.ts";
 import { getSagaRun } from "../sagas/get-saga-run.ts";
+import type { InstanceFilter } from "./instance-filter.ts";
 
 const HOUR_MS = 3_600_000;
 const REAL = ["--no-dry-run", "--yes", "--reason", "the bank is back"];
@@ -26,7 +27,29 @@ const accept = (): Promise<null> =>
   );
 const lookup = async () => ({ found: "pending" }) as const;
 const saga = (name: string) => sagaBuilder(name, { startEvent: name });
+let answer = (): object => ({ found: "nothing" });
+const ask = async () => answer() as never;
+const card = sagaBuilder("card")
+  .step("charge", { invoke: accept, lookup: ask, pendingMs: HOUR_MS, pauseOn: "retryable-error" })
+  .machine();
+const payment = sagaBuilder("payment")
+  .step("card", { invoke: card, input: () => ({}) })
+  .machine();
 const machines = {
+  order: saga("order")
+    .step("pay", { invoke: payment, input: () => ({}) })
+    .machine(),
+  ticket: saga("ticket")
+    .step("pay", { invoke: accept, lookup: ask, compensate: async () => 1 })
+    .machine(),
+  trip: saga("trip")
+    .step("pay", { invoke: async () => 1, pivot: true })
+    .sleep("wait", {
+      until: () => {
+        throw new Error("no date");
+      },
+    })
+    .machine(),
   items: saga("items")
     .forEach("pay", {
       items: () => [1, 2],
@@ -59,6 +82,8 @@ const machines = {
 let database: WebTestDatabase;
 let engine: Engine;
 const api = () => callerAs("admin", database);
+const limited = () =>
+  callerAs("admin", { ...database, actor: { ...actorAs("admin"), machines: ["order"] } });
 const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
 const start = (machine: string) => publish(database.pool, "commands", machine, `${machine}-1`, {});
 const payOf = async (machineId: string) =>
@@ -69,7 +94,7 @@ beforeAll(async () => {
   const project = defineProject({
     name: "shop",
     topics: ["commands", { name: "events", onUnknown: "ignore" }],
-    machines: Object.values(machines),
+    machines: [...Object.values(machines), payment, card],
     routes: Object.keys(machines).map((machine) => ({ topic: "commands", type: machine, machine })),
   });
   engine = await startTestEngine(database, project);
@@ -132,4 +157,115 @@ it("a resume whose call becomes pending succeeds, and says so", async () => {
   expect(await api().subjects.attempts({ subject: "paused-1" })).toMatchObject([
     { result: "pending at its provider", hasFailed: false },
   ]);
+});
+
+const ORDER = { machineId: "order", subject: "order-1" };
+
+/** The order and its descendants in the console's list, after checking that the filter's count agrees. */
+async function listed(is: InstanceFilter["is"], caller = api): Promise<string[]> {
+  const { rows, count } = await caller().instances.list({ filter: { is, children: "hide" } });
+  const { displayStatuses } = await caller().instances.facets({ filter: { children: "hide" } });
+  expect(displayStatuses.find(({ value }) => value === is)?.count ?? 0).toBe(count);
+  return rows.map(({ subject }) => subject).filter((subject) => subject.includes("order-1"));
+}
+
+it("an order whose grandchild is paused is Paused everywhere, also for a role that cannot see why", async () => {
+  isBankDown = true;
+  await start("order");
+  await eventually("the pause", async () => (await payOf("order"))?.status === "paused");
+  for (const caller of [api, limited]) {
+    expect(await caller().instances.get(ORDER)).toMatchObject({
+      displayStatus: "active",
+      shownAs: "paused",
+    });
+    expect((await caller().instances.saga(ORDER))?.steps[0]?.status).toBe("paused");
+    expect(await listed("paused", caller)).toEqual(["order-1"]);
+    expect(await listed("stuck", caller)).toEqual(["order-1"]);
+    expect(await listed("active", caller)).toEqual([]);
+  }
+  expect((await api().instances.list({ filter: { is: "stuck" } })).rows).toMatchObject([
+    { machineId: "card" },
+  ]);
+  expect((await cli("diagnose", "order-1")).stdout).toMatch(/^paused: /);
+  expect((await cli("instances", "list", "--status", "paused")).stdout).toMatch(/order-1 .*paused/);
+
+  const situation = await limited().incidents.list({});
+  const { diagnosis } = await limited().subjects.diagnosis(ORDER);
+  expect(situation.hiddenProblems).toEqual([
+    { machineId: "order", stop: "paused", count: 1, example: "order-1" },
+  ]);
+  expect(diagnosis).toMatchObject({
+    status: "blocked",
+    causes: [{ problem: { stop: "paused" }, actions: [] }],
+  });
+  expect(JSON.stringify([situation, diagnosis])).not.toMatch(/\b(down|card|charge)\b/);
+  expect((await api().incidents.list({})).hiddenProblems).toEqual([]);
+});
+
+it("lookups that keep failing are one incident, which ends when they recover", async () => {
+  isBankDown = false;
+  await cli("instances", "resume", "order/order-1", ...REAL);
+  await eventually("the acceptance", async () => (await listed("pending")).length > 0);
+  expect([await listed("pending"), await listed("paused")]).toEqual([["order-1"], []]);
+
+  const find = async () =>
+    (await api().incidents.list({})).incidents.find(({ consumer }) => consumer === "card");
+  const failWith = (message: string) => {
+    answer = () => {
+      throw new Error(`${message}: password=hunter2`);
+    };
+    return eventually(message, async () => {
+      await database.prisma.effect.updateMany({
+        where: { machineId: "card" },
+        data: { dueAt: new Date() },
+      });
+      const incident = await find();
+      return incident?.error.includes(message) ? incident : undefined;
+    });
+  };
+  const { id } = await failWith("expired");
+  const filter = { machine: "card", lookups: "charge" };
+  expect(await failWith("revoked")).toMatchObject({
+    id,
+    error: "the lookup fails: revoked: password=***",
+    parents: [["order", "payment"]],
+    parts: [{ kind: "lookups", count: 1, filter }],
+  });
+  expect((await cli("diagnose", "order-1")).stdout).toContain("failed (revoked: password=***)");
+  expect((await limited().incidents.list({})).hiddenProblems).toMatchObject([
+    { stop: null, count: 1 },
+  ]);
+  expect(await api().instanceJobs.preview({ ...filter, action: { kind: "retry" } })).toMatchObject({
+    instances: 1,
+  });
+
+  answer = () => ({ found: "pending" });
+  await eventually("the end of the incident", async () => (await find()) === undefined, 60_000);
+});
+
+it("a charge that a lookup has found, and a pivot that has succeeded, are not unknown", async () => {
+  answer = () => ({ found: "nothing" });
+  for (const machine of ["ticket", "trip"]) await start(machine);
+  const letterOf = (machineId: string) =>
+    eventually(
+      "a dead letter",
+      async () =>
+        (await database.prisma.deadLetter.findFirst({ where: { machineId } })) ?? undefined,
+    );
+  const undecided = async () =>
+    (await api().instances.list({ filter: { is: "needs_decision" } })).rows;
+  const { id } = await letterOf("ticket");
+  await letterOf("trip");
+  expect(await undecided()).toEqual([]);
+  answer = () => ({ found: "applied", result: null });
+  await api().deadLetters.lookup({ id, reason: "checking" });
+  await eventually("the finding", async () => (await undecided()).length > 0);
+  expect(await undecided()).toMatchObject([
+    { displayStatus: "outcome_unknown", shownAs: "needs_decision" },
+  ]);
+  for (const machine of ["ticket", "trip"]) {
+    expect((await payOf(machine))?.effects).toEqual([{ effect: "confirmed", count: 1 }]);
+    const { stdout } = await cli("instances", "show", `${machine}/${machine}-1`);
+    expect(stdout).toMatch(/pay +took effect/);
+  }
 });

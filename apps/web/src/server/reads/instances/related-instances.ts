@@ -1,5 +1,5 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
-import type { DisplayStatus, Remains } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, ShownAs } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
@@ -13,6 +13,7 @@ export type RelatedInstance =
   | (Key & {
       readonly displayStatus: DisplayStatus;
       readonly remains?: Remains | undefined;
+      readonly shownAs?: ShownAs | undefined;
       readonly isActive: boolean;
     })
   | null;
@@ -41,6 +42,7 @@ export async function readRelated(
           subject,
           displayStatus: row.displayStatus,
           remains: row.remains,
+          shownAs: row.shownAs,
           isActive: row.status === "active",
         }
       : null;

@@ -3,6 +3,7 @@ import {
   isInDoubtSql,
   listEffectRemains,
   readChartTraits,
+  stopSql,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
@@ -16,6 +17,15 @@ export function readStatusSql(prisma: PrismaClient): Promise<Prisma.Sql> {
   return withTraits(prisma, displayStatusSql);
 }
 
+/** Like {@link readStatusSql}, but `stuck` also for an instance that is shown as paused, or waits for a stopped child. */
+export function readFamilyStatusSql(prisma: PrismaClient): Promise<Prisma.Sql> {
+  return withTraits(
+    prisma,
+    (traits) => `
+    (CASE WHEN ${stopSql(traits)} IS NULL THEN ${displayStatusSql(traits)} ELSE 'stuck' END)`,
+  );
+}
+
 /** The statuses that lists filter and count by: the display statuses, with In doubt and Effect remains set apart. */
 export interface ListStatuses {
   /** The status of a row `i`. */
@@ -24,9 +34,12 @@ export interface ListStatuses {
   readonly effectRemains: readonly Key[];
 }
 
-export async function readListStatuses(prisma: PrismaClient): Promise<ListStatuses> {
+export async function readListStatuses(
+  prisma: PrismaClient,
+  ofFamilies = false,
+): Promise<ListStatuses> {
   const [status, effectRemains, inDoubt] = await Promise.all([
-    readStatusSql(prisma),
+    ofFamilies ? readFamilyStatusSql(prisma) : readStatusSql(prisma),
     listEffectRemains(fromPrisma(prisma)),
     withTraits(prisma, isInDoubtSql).then(
       (isInDoubt) => prisma.$queryRaw<Key[]>`

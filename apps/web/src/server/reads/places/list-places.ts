@@ -1,6 +1,6 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
 import { workLabel } from "@sagascope/core/internal/sagas";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import type { DisplayStatus, ShownAs } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
@@ -29,6 +29,7 @@ export interface RememberedPlace extends PlaceKey {
   readonly href: string;
   /** An instance's current status. */
   readonly displayStatus?: DisplayStatus;
+  readonly shownAs?: ShownAs | undefined;
   readonly phase?: string;
 }
 
@@ -88,7 +89,7 @@ async function findInstances(
   });
   return new Map(
     (await withDisplayStatus(fromPrisma(prisma), await withStateLabels(prisma, rows))).map(
-      ({ machineId, subject, displayStatus, phase, stateLabels }) => [
+      ({ machineId, subject, displayStatus, shownAs, phase, stateLabels }) => [
         `${machineId}/${subject}`,
         {
           kind: "instance",
@@ -96,6 +97,7 @@ async function findInstances(
           subtitle: `${machineId}, ${stateLabels.join(", ")}`,
           href: paths.instance(machineId, subject),
           displayStatus,
+          shownAs,
           phase,
         },
       ],

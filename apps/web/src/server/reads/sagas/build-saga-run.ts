@@ -145,7 +145,9 @@ function activityOf(facts: StepFacts, records: RunRecords, isBehind: boolean): A
       records.instance.status === "active" &&
       isIn(records.instance.states, step.request.paused)
     )
-      return { status: "paused", attempts, error };
+      return { status: records.stop, attempts, error };
+    const childStop = childStopOf(own);
+    if (childStop) return { status: childStop, attempts };
     // Each attempt of a step is a call of its own, so only the saga knows that the one before it failed.
     const earlier = { attempts, error: step.retryState && error };
     if (step.retryState === undefined || !isIn(records.instance.states, step.retryState))
@@ -175,11 +177,17 @@ function compensationOf(facts: StepFacts, records: RunRecords): Activity | undef
   const error = undoings.find((one) => one.error)?.error?.message;
   if (progress.isAtCompensation && step.compensation) {
     const own = calls.filter((call) => call.isCompensation && reachesService(step, call));
+    const childStop = childStopOf(own);
+    if (childStop) return { status: childStop, attempts };
     const { state, request } = step.compensation;
     return openActivity({ attempts }, state, !request && !awaitsChild(step, own) && own, records);
   }
   const failure = progress.hasPassedCompensation ? undefined : progress.compensationFailure;
   return failure && { status: "failed", attempts, error: error ?? failure.message };
+}
+
+function childStopOf(calls: readonly CallRecord[]): CallRecord["childStop"] {
+  return (["paused", "stuck"] as const).find((stop) => calls.some((one) => one.childStop === stop));
 }
 
 function awaitsChild({ child }: ModelStep, calls: readonly CallRecord[]): boolean {
@@ -200,7 +208,7 @@ function openActivity(
   if (records.instance.status !== "active") return { status: "stopped", attempts };
   if (!calls) return { status: "waiting", attempts, dueAt: timerIn(state, records) };
   const dead = calls.find(({ status }) => status === "dead");
-  if (dead) return { status: "paused", attempts, error: dead.errors.at(-1)?.message };
+  if (dead) return { status: records.stop, attempts, error: dead.errors.at(-1)?.message };
   const open = calls.filter(({ status, pending }) => status === "pending" && !pending);
   const [pending] = calls
     .flatMap((call) => call.pending ?? [])

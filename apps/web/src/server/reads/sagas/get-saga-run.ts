@@ -14,7 +14,7 @@ import { itemCountsOf, pendingOf } from "../instances/list-calls.ts";
 import { getOwnSteps } from "../instances/own-steps.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
-import { readChildren } from "./read-family.ts";
+import { readChildren, readChildStops } from "./read-family.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
 import type { CallRecord } from "./run-records.ts";
 import type { FamilyRun } from "./saga-run.ts";
@@ -44,6 +44,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
     }),
     withDisplayStatus(fromPrisma(prisma), instance.status === "active" ? [key] : []),
   ]);
+  const childStops = status?.shownAs && (await readChildStops(prisma, key));
   const now = new Date();
   const restart = newestFirst.find(({ event }) => event === RESTART_EVENT);
   const isOfRun = ({ revision }: { readonly revision: number }): boolean =>
@@ -55,7 +56,8 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
       isInFlight: row.status === "pending" && row.leasedUntil !== null && row.leasedUntil > now,
       errors: row.errors as unknown as CallRecord["errors"],
       items: itemCountsOf(row.items),
-      pending: pendingOf(row),
+      pending: pendingOf(row, (text) => redactor.redactErrorText(text, instance.snapshot)),
+      childStop: childStops?.get(row.id),
     }),
   );
   const built = buildSagaRun(
@@ -63,6 +65,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
       ...stored,
       history: newestFirst.filter(isOfRun).reverse(),
       calls,
+      stop: status?.shownAs === "paused" ? "paused" : "stuck",
       timers,
       exhausted: (status?.retries ?? []).flatMap((one) => (one.isExhausted ? one.step : [])),
       startedAt: restart?.at ?? stored.startedAt,

@@ -1,7 +1,10 @@
 import type { LedgerEntry } from "@sagascope/core";
+import { STOP_OF_CHILD } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
-import type { PrismaClient } from "@sagascope/database";
+import type { Stop } from "@sagascope/core/internal/status";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import { readRelated } from "../instances/related-instances.ts";
+import type { SagaKey } from "./read-saga.ts";
 import { childKeyOf } from "./run-records.ts";
 import type { StepRun } from "./saga-run.ts";
 import { problemsFirst, rankOf, SOUND_RANK } from "./step-effects.ts";
@@ -36,4 +39,15 @@ export async function readChildren(
       return [step.name, { children, childCount }];
     }),
   );
+}
+
+/** The calls of a saga that wait for a child which has stopped, by their ids. */
+export async function readChildStops(
+  prisma: PrismaClient,
+  { machineId, subject }: SagaKey,
+): Promise<ReadonlyMap<bigint, Stop>> {
+  const rows = await prisma.$queryRaw<{ id: bigint; stop: Stop | null }[]>`
+    SELECT e.id, ${Prisma.raw(STOP_OF_CHILD)} AS stop FROM sagascope.effect e
+    WHERE e.machine_id = ${machineId} AND e.subject = ${subject} AND e.finished_at IS NULL`;
+  return new Map(rows.flatMap(({ id, stop }) => (stop ? [[id, stop]] : [])));
 }

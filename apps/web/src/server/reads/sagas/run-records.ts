@@ -1,6 +1,7 @@
 import type { ErrorRecord, LedgerEntry } from "@sagascope/core";
 import { itemIndexOf, type SagaPosition } from "@sagascope/core/internal";
 import type { ModelStep, SagaModel } from "@sagascope/core/internal/sagas";
+import type { Stop } from "@sagascope/core/internal/status";
 import type { ItemCounts, PendingSpan } from "./saga-run.ts";
 
 export interface CallRecord {
@@ -17,6 +18,8 @@ export interface CallRecord {
   readonly dueAt: Date;
   readonly isInFlight: boolean;
   /** When its provider accepted it, to finish it later. From then on, `startedAt` is that of its latest lookup. */
+  /** Set if the child saga that it waits for has stopped. */
+  readonly childStop?: Stop | undefined;
   readonly acceptedAt?: Date | null;
   readonly pending?: PendingSpan | undefined;
   readonly errors: readonly ErrorRecord[];
@@ -25,6 +28,8 @@ export interface CallRecord {
 
 /** What is stored about a saga's latest run, oldest first and not masked. */
 export interface RunRecords {
+  /** What a step that has stopped retrying is called, so that it agrees with the status of its saga. */
+  readonly stop: Stop;
   readonly saga: SagaModel;
   readonly instance: SagaPosition & { readonly phase: string };
   readonly ledger: readonly LedgerEntry[];

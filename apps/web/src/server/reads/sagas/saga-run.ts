@@ -1,4 +1,4 @@
-import type { Disposition } from "@sagascope/core/internal";
+import type { Disposition, LastLookup } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
 import type { RelatedInstance } from "../instances/related-instances.ts";
 
@@ -16,17 +16,19 @@ export type StepStatus =
   | "accepted"
   | "retrying"
   | "paused"
+  | "stuck"
   | "done"
   | "failed"
   | "stopped";
 
 /** What became of a ledger entry. `pending`: unknown until a call or reply ends. `accepted`: until its provider has finished it. */
-export type Effect = Disposition | "pending" | "accepted" | "confirmed";
+export type Effect = Disposition | "pending" | "accepted" | "confirmed" | "unsent";
 
 /** When a provider accepted a call that it has not finished, and the call's deadline. */
 export interface PendingSpan {
   readonly since: Date;
   readonly until: Date;
+  readonly lastLookup?: LastLookup | undefined;
 }
 
 /** A step or its compensation. */

@@ -1,5 +1,11 @@
 import type { LedgerEntry } from "@sagascope/core";
-import { awaitsDecision, dispositionOf, leavesOf, remainsInEffect } from "@sagascope/core/internal";
+import {
+  dispositionOf,
+  isKnownInEffect,
+  isNotSent,
+  leavesOf,
+  remainsInEffect,
+} from "@sagascope/core/internal";
 import { groupBy } from "../../../lib/group-by.ts";
 import type { Effect, StepRun } from "./saga-run.ts";
 
@@ -11,6 +17,7 @@ const ORDER: Record<Effect, number> = {
   applied: 2,
   pending: 3,
   accepted: 3,
+  unsent: 3,
   "step-skipped": 4,
   "compensation-skipped": 5,
   resolved: 6,
@@ -28,8 +35,9 @@ export function effectOf(entry: LedgerEntry): Effect {
   const isOpen = entry.isPending && entry.deadLetterId === undefined;
   if (disposition !== "unknown") return disposition;
   if (entry.pending) return "accepted";
-  if (isOpen) return "pending";
-  return awaitsDecision(entry) ? "confirmed" : disposition;
+  if (isNotSent(entry)) return "unsent";
+  if (isKnownInEffect(entry)) return isOpen ? "applied" : "confirmed";
+  return isOpen ? "pending" : disposition;
 }
 
 function needsOperator(entry: LedgerEntry): boolean {

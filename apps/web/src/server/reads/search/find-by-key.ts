@@ -49,6 +49,7 @@ export async function findByKey(prisma: PrismaClient, key: string): Promise<Sear
       displayStatus: instance?.displayStatus,
       retries: instance?.retries,
       remains: instance?.remains,
+      shownAs: instance?.shownAs,
     },
   ];
 }

@@ -1,4 +1,4 @@
-import type { DisplayStatus, Remains, Retry } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/internal/status";
 import type { SearchKind } from "./parse-query.ts";
 
 export interface SearchHit {
@@ -15,6 +15,7 @@ export interface SearchHit {
   readonly displayStatus?: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;
   readonly remains?: Remains | undefined;
+  readonly shownAs?: ShownAs | undefined;
   /** An instance's phase or `PhaseDetail`. */
   readonly phase?: string;
   /** Why a subject or an instance needs attention. */

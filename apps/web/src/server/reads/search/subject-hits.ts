@@ -2,6 +2,7 @@ import { withoutListeners } from "@sagascope/core/internal/sagas";
 import {
   attemptText,
   mostUrgentRemains,
+  mostUrgentShownAs,
   mostUrgentStatus,
   retriedName,
 } from "@sagascope/core/internal/status";
@@ -39,6 +40,7 @@ export function subjectHit({
     displayStatus: mostUrgentStatus(withoutListeners(instances)),
     retries: instances.find(({ retries }) => retries)?.retries,
     remains: mostUrgentRemains(instances),
+    shownAs: mostUrgentShownAs(instances),
     phase: first?.phaseDetail ?? first?.phase,
     attention: openLetters > 0 ? "letters" : first?.attention?.kind,
   };
@@ -56,6 +58,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     displayStatus: row.displayStatus,
     retries: row.retries,
     remains: row.remains,
+    shownAs: row.shownAs,
     phase: row.phaseDetail ?? row.phase,
     attention: row.openLetters > 0 || row.childLetters ? "letters" : row.attention?.kind,
   }));

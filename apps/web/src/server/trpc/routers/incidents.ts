@@ -10,6 +10,7 @@ import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { listJobs } from "../../operations/replay-job.ts";
 import { countOverdue } from "../../reads/attention/count-overdue.ts";
+import { listHiddenProblems } from "../../reads/attention/list-hidden-problems.ts";
 import { listStuckGroups } from "../../reads/attention/list-stuck-groups.ts";
 import { listIncidents } from "../../reads/incidents/list-incidents.ts";
 import { shareLateWork } from "../../reads/overview/list-late-work.ts";
@@ -47,6 +48,8 @@ export const incidentsRouter = router({
         held: await listHeldInstances(sql),
         inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
         stuckGroups: await share("stuck", () => listStuckGroups(prisma)),
+        isLimitedRole,
+        hiddenProblems: await share("hidden", () => listHiddenProblems(prisma, ctx.actor.machines)),
         overdueByMachine: await share("overdue", () => countOverdue(prisma)),
         undelivered: isLimitedRole ? [] : await listUndelivered(sql),
         lateWork: await shareLateWork(ctx),
@@ -81,7 +84,7 @@ export const incidentsRouter = router({
       if (view === null) return null;
       return ctx.reads.share(
         `${JSON.stringify(view.machines ?? "all")} incident summary`,
-        () => summarizeIncidents(view, view.machines !== undefined),
+        () => summarizeIncidents(view, view.machines),
         { reuseMs: SUMMARY_REUSE_MS },
       );
     }),

@@ -13,7 +13,7 @@ export function parkPendingCall(db: MemoryDatabase, parked: PendingSettlement): 
   putEffect(db, {
     ...row,
     ...(parked.data !== undefined && { progress: JSON.stringify(parked.data) }),
-    accepted: { sinceMs, untilMs: sinceMs + parked.limitMs },
+    accepted: { sinceMs, untilMs: sinceMs + parked.limitMs, lastLookup: parked.lastLookup ?? null },
     notes: row.accepted ? row.notes : [...(row.notes ?? []), parked.acceptance],
     dueAtMs: !parked.isStopping && row.queue === WITHDRAWN_QUEUE ? db.nowMs() : dueAtMs,
     token: row.token + 1,

@@ -20,7 +20,7 @@ export const IS_PENDING = "e.status = 'pending' AND e.accepted_at IS NOT NULL";
 /** The `PendingState` of call `e`; null unless it is pending. */
 export const PENDING_STATE = `CASE WHEN ${IS_PENDING} THEN json_build_object(
   'sinceMs', ${inMs("e.accepted_at")}, 'untilMs', ${inMs("e.pending_until")}, 'ageMs', ${inMs("clock_timestamp() - e.accepted_at")},
-  'quietMs', ${inMs("clock_timestamp() - greatest(e.accepted_at, e.woken_at)")}) END`;
+  'quietMs', ${inMs("clock_timestamp() - greatest(e.accepted_at, e.woken_at)")}, 'lastLookup', e.last_lookup) END`;
 
 const effectColumns = (call: string): string => `
   e.id, e.token, e.machine_id, e.subject, e.revision, e.ref, e.kind, e.src, ${call} AS call, e.idempotency_key, e.cause_event_id,

@@ -18,7 +18,7 @@ export const TEXT_OF = {
   instance: "subject, correlation_id, snapshot",
   history: "cause_id, snapshot",
   history_result: "output",
-  effect: "call, output, errors, late, progress",
+  effect: "call, output, errors, late, progress, last_lookup",
   event: "envelope",
   scheduled_event: "key, envelope",
   dead_letter: "subject, envelope_id, correlation_id, cause_title, errors, envelope, snapshot",

@@ -7,6 +7,7 @@ import { type FoldedRetries, listFoldedRetries } from "../retries/list-retry-gro
 import type { Sql } from "../sql.ts";
 import { type EndedRange, findFailureGroups } from "./find-failure-groups.ts";
 import { findLetterGroups } from "./find-letter-groups.ts";
+import { findLookupGroups } from "./find-lookup-groups.ts";
 import { withSharedTopics } from "./with-shared-topics.ts";
 
 /** A group of retries that is below all of these usually recovers before anyone could act. */
@@ -22,7 +23,7 @@ export interface Incidents {
 }
 
 /**
- * Dead letters, retries and failed sagas, with one entry for each cause.
+ * Dead letters, retries, failing lookups and failed sagas, with one entry for each cause.
  *
  * @param ended - limits the sagas that have ended; undefined for all that are stored
  */
@@ -44,6 +45,7 @@ export async function readIncidents(
   const others = [...retryFindings(retries, now), ...failures.filter((one) => !isReported(one))];
   const findings = [
     ...(await withSharedTopics(sql, letters.findings)),
+    ...(await share("lookups", () => findLookupGroups(sql))),
     ...(await withCallErrors(sql, others)),
   ];
   const all = mergeFindings(await withParents(sql, findings), now);

@@ -14,7 +14,7 @@ const LATE = `statement_timestamp() - ${LATE_MS} * interval '1 ms'`;
  * Whether an instance is held because its version's code is missing. The first condition skips the per-instance worker
  * lookup when no version is missing.
  */
-const IS_HELD = `i.chart_id IN (${MISSING_CHARTS}) AND ${heldBecause("i")} IS NOT NULL`;
+export const IS_HELD = `i.chart_id IN (${MISSING_CHARTS}) AND ${heldBecause("i")} IS NOT NULL`;
 
 /**
  * A condition on a row `e` of `sagascope.effect`: it is pending, and can advance its instance. A `forEach` that
@@ -41,6 +41,12 @@ const WORK_BY_LOOKUP: WorkConditions = {
   hasDeadCall: `EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'dead')`,
 };
 
+/** Whether an event or timer was dead-lettered at the current revision of an instance `i`. */
+export const HAS_DEAD_INPUT = `EXISTS (
+  SELECT FROM sagascope.dead_letter l
+  WHERE ${OWN("l")} AND l.revision = i.revision AND l.resolved_at IS NULL AND l.reason = 'max_attempts'
+    AND l.source IN ('envelope', 'state'))`;
+
 /**
  * Whether an instance is stuck. An instance in a dead-end state is not stuck while it has a queued delivery, which may
  * be the result of the call that has just finished.
@@ -50,10 +56,7 @@ const isStuck = (traits: string, work: WorkConditions): string => `
   AND (
     ${work.hasDeadCall}
     OR (i.states[1] ~ '${PAUSED_REQUEST_STATE}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))
-    OR EXISTS (
-      SELECT FROM sagascope.dead_letter l
-      WHERE ${OWN("l")} AND l.revision = i.revision AND l.resolved_at IS NULL AND l.reason = 'max_attempts'
-        AND l.source IN ('envelope', 'state'))
+    OR ${HAS_DEAD_INPUT}
     OR ((${traits} -> 'deadEnds' -> i.chart_id::text) @> to_jsonb(i.states) AND NOT EXISTS (
       SELECT FROM sagascope.delivery d
       WHERE hashtext(d.subject) = hashtext(i.subject) AND d.subject = i.subject AND d.sink = i.machine_id)))`;
@@ -146,7 +149,7 @@ export const UNKNOWN_OUTCOME_KEYS: string = withAncestors(
  * Whether an instance was terminated, as opposed to being a cancelled saga. Both are stored as `cancelled`, but a
  * cancelled saga has compensated, so it is in its state `failed`.
  */
-const isTerminated = (traits: string): string => `
+export const isTerminated = (traits: string): string => `
   i.status = 'cancelled' AND NOT (i.states = '{failed}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))`;
 
 /**
@@ -198,6 +201,8 @@ export const STORED_AS = {
   active: { statuses: ["active"], phases: ["running"] },
   retrying: { statuses: ["active"], phases: ["running", "compensating", "failed"] },
   pending: { statuses: ["active"], phases: ["running", "compensating", "failed"] },
+  paused: { statuses: ["active"], phases: ["running", "compensating"] },
+  needs_decision: { statuses: ["done", "cancelled"], phases: ["compensated", "cancelled"] },
   terminated: { statuses: ["cancelled"], phases: ["cancelled"] },
   compensated: { statuses: ["done"], phases: ["compensated"] },
   cancelled: { statuses: ["cancelled"], phases: ["cancelled"] },

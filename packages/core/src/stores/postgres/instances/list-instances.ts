@@ -3,6 +3,7 @@ import type {
   FilterStatus,
   Remains,
   Retry,
+  ShownAs,
 } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
@@ -22,6 +23,7 @@ import {
   type WithStoredRemains,
   withRemains,
 } from "./read-remains.ts";
+import { shownAsSql, stopKeysSql } from "./stop-sql.ts";
 
 const COLUMNS = `
   machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
@@ -30,9 +32,11 @@ const COLUMNS = `
 
 const DISPLAY_STATUS = displayStatusSql("$6::jsonb");
 
+const SHOWN_AS = shownAsSql("$6::jsonb");
+
 const listText = (join: string, condition = "true"): string => `
   SELECT ${COLUMNS}, ${DISPLAY_STATUS} AS "displayStatus", ${retriesOfInstance()} AS retries,
-         ${remainsSql("$6::jsonb")} AS remains
+         ${remainsSql("$6::jsonb")} AS remains, ${SHOWN_AS} AS "shownAs"
   FROM sagascope.instance i ${join}
   WHERE ${condition} AND ($1::text IS NULL OR machine_id = $1) AND ($2::text IS NULL OR phase = $2)
     AND ($4::text IS NULL OR (phase = ANY ($5::text[]) AND ${DISPLAY_STATUS} = $4))
@@ -46,6 +50,9 @@ const LIST_IN_DOUBT = listText(
   `JOIN (${UNKNOWN_OUTCOME_KEYS}) k USING (machine_id, subject)`,
   isInDoubtSql("$6::jsonb"),
 );
+
+const listShownAs = (status: ShownAs, keys: string): string =>
+  listText(`JOIN (${keys}) k USING (machine_id, subject)`, `${SHOWN_AS} = '${status}'`);
 
 const LIST_OF_KEYS = listText(
   "JOIN unnest($7::text[], $8::text[]) AS k (machine_id, subject) USING (machine_id, subject)",
@@ -76,6 +83,7 @@ export interface ListedInstance extends InstanceSummary {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[];
   readonly remains?: Remains;
+  readonly shownAs?: ShownAs;
 }
 
 /** Instances, most recently started first. */
@@ -91,7 +99,7 @@ export async function listInstances(
   const [text, is] = queryOf(filter.is);
   const keys = filter.is === "effect_remains" ? await listEffectRemains(sql) : undefined;
   const rows = await sql.query<
-    Omit<ListedInstance, "retries" | "remains"> & WithStoredRetries & WithStoredRemains
+    Omit<ListedInstance, "retries" | "remains" | "shownAs"> & WithStoredRetries & WithStoredRemains
   >("list instances", text, [
     filter.machineId ?? null,
     filter.phase ?? null,
@@ -113,6 +121,10 @@ function queryOf(
       return [LIST_RETRYING];
     case "pending":
       return [LIST_PENDING];
+    case "paused":
+      return [listShownAs(is, stopKeysSql("$6::jsonb"))];
+    case "needs_decision":
+      return [listShownAs(is, UNKNOWN_OUTCOME_KEYS)];
     case "in_doubt":
       return [LIST_IN_DOUBT, "completed"];
     case "effect_remains":

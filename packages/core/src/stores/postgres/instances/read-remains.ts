@@ -1,4 +1,4 @@
-import type { DisplayStatus, Remains } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, Remains, ShownAs } from "../../../kernel/display-status.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { DISPOSITIONS, dispositionOf, leavesOf } from "../../../ports/ledger-standing.ts";
@@ -39,17 +39,20 @@ export const remainsSql = (traits: string): string => `
         WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN
           CASE WHEN EXISTS (SELECT FROM (${descendantsOf("i")}) d WHERE ${wasSettledByHand("d")}) THEN 'in-effect' END END)`;
 
-/** A row with `remainsSql() AS remains`. */
+/** A row with `remainsSql() AS remains`, and possibly `shownAsSql() AS "shownAs"`. */
 export interface WithStoredRemains extends InstanceKey {
   readonly displayStatus: DisplayStatus;
   readonly remains: Remains | null;
+  readonly shownAs?: ShownAs | null;
 }
 
-/** Confirm the rows' `remains`. A row of which nothing remains gets no such field. */
+/** Confirm the rows' `remains`. A row gets that field and `shownAs` only if they have a value. */
 export async function withRemains<Row extends WithStoredRemains>(
   sql: Sql,
   rows: readonly Row[],
-): Promise<(Omit<Row, "remains"> & { readonly remains?: Remains })[]> {
+): Promise<
+  (Omit<Row, "remains" | "shownAs"> & { readonly remains?: Remains; readonly shownAs?: ShownAs })[]
+> {
   const suspected = rows.filter(
     ({ remains, displayStatus }) =>
       remains === "in-effect" && (displayStatus === "compensated" || displayStatus === "cancelled"),
@@ -57,9 +60,9 @@ export async function withRemains<Row extends WithStoredRemains>(
   const readings = await readLedgers(sql, suspected);
   const confirmed = new Set(readings.filter(({ ledger }) => hasAcceptedEffect(ledger)).map(nameOf));
   return rows.map((row) => {
-    const { remains, ...rest } = row;
+    const { remains, shownAs, ...rest } = row;
     const isShown = remains !== "in-effect" || confirmed.has(nameOf(row));
-    return remains && isShown ? { ...rest, remains } : rest;
+    return { ...rest, ...(remains && isShown && { remains }), ...(shownAs && { shownAs }) };
   });
 }
 

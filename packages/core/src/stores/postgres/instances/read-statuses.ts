@@ -1,22 +1,24 @@
-import type { DisplayStatus, Remains, Retry } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, Remains, Retry, ShownAs } from "../../../kernel/display-status.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
 import { displayStatusSql } from "./display-status-sql.ts";
 import { remainsSql, type WithStoredRemains, withRemains } from "./read-remains.ts";
+import { shownAsSql } from "./stop-sql.ts";
 
 const READ = `
   SELECT k.n::int, k.machine_id AS "machineId", k.subject, found.* FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS k (machine_id, subject, n)
   CROSS JOIN LATERAL (
     SELECT ${displayStatusSql("$3::jsonb")} AS "displayStatus", ${retriesOfInstance()} AS retries,
-           ${remainsSql("$3::jsonb")} AS remains FROM sagascope.instance i
+           ${remainsSql("$3::jsonb")} AS remains, ${shownAsSql("$3::jsonb")} AS "shownAs" FROM sagascope.instance i
     WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS found`;
 
 interface Status {
   readonly displayStatus: DisplayStatus;
   readonly retries?: readonly Retry[];
   readonly remains?: Remains;
+  readonly shownAs?: ShownAs;
 }
 
 /** Add each instance's status, retries and remains to its row, keeping the order. A row whose instance does not exist is dropped. */

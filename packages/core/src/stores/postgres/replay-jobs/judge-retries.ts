@@ -3,7 +3,8 @@ import { type Judged, RECENT_SECONDS } from "./judge-restarts.ts";
 
 /**
  * Reads how the early attempt of each call in a command's report went. A step's call is stored only once its timer has
- * fired. A call that was rescheduled since the command has failed, unless it is pending. A cancelled call timed out.
+ * fired. A call that was rescheduled since the command has failed, unless its lookup has found it pending.
+ * A cancelled call timed out.
  */
 const LIST_ATTEMPTS = `
   SELECT c.id, c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent", ARRAY(
@@ -11,7 +12,8 @@ const LIST_ATTEMPTS = `
       SELECT CASE WHEN e.status = 'done' THEN 'processed'
                   WHEN e.status <> 'pending' THEN 'failed_again'
                   WHEN e.accepted_at IS NOT NULL THEN
-                    CASE WHEN e.leased_by IS NULL AND e.started_at > c.requested_at THEN 'processed' ELSE 'open' END
+                    CASE WHEN e.leased_by IS NULL AND e.started_at > c.requested_at
+                      THEN CASE WHEN e.last_lookup -> 'misses' IS NULL THEN 'processed' ELSE 'failed_again' END ELSE 'open' END
                   WHEN e.leased_by IS NULL AND e.errors::text <> '[]' AND e.started_at > c.requested_at
                     AND e.due_at > greatest(e.started_at, c.finished_at) THEN 'failed_again'
                   ELSE 'open' END

@@ -1,9 +1,10 @@
-import type { DisplayStatus } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, ShownAs } from "../../../kernel/display-status.ts";
 import { localTime } from "../../../kernel/local-time.ts";
 import type { Schedule } from "../../../projects/schedule.ts";
 import type { ScheduleRun } from "../../../schedules/schedule-state.ts";
 import { readChartTraits } from "../instances/chart-traits.ts";
 import { displayStatusSql } from "../instances/display-status-sql.ts";
+import { shownAsSql } from "../instances/stop-sql.ts";
 import type { Sql } from "../sql.ts";
 
 const LIST = `
@@ -16,7 +17,10 @@ const LIST = `
     ), 'openLetters', (
       SELECT count(*) FROM sagascope.dead_letter
       WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject' AND resolved_at IS NULL
-    )) ORDER BY r.n), '[]')
+    )) || jsonb_strip_nulls(jsonb_build_object('shownAs', (
+      SELECT ${shownAsSql("$1::jsonb")} FROM sagascope.instance i
+      WHERE i.machine_id = r.run ->> 'machine' AND i.subject = r.run ->> 'subject'
+    ))) ORDER BY r.n), '[]')
     FROM jsonb_array_elements(s.runs::jsonb) WITH ORDINALITY r (run, n)
   ) AS runs
   FROM sagascope.schedule s WHERE s.next_at IS NOT NULL ORDER BY s.project, s.name`;
@@ -33,6 +37,7 @@ export interface ScheduleView extends Omit<Schedule, "input"> {
   /** Newest first. `displayStatus` and `phase` are null unless the run has an instance. */
   readonly runs: readonly (ScheduleRun & {
     readonly displayStatus: DisplayStatus | null;
+    readonly shownAs?: ShownAs;
     readonly phase: string | null;
     readonly openLetters: number;
   })[];

@@ -42,11 +42,11 @@ export async function reportStory(
   const instances = listed.flatMap((one) => {
     const status = statuses.find(isAt(one));
     if (status === undefined) return [];
-    const { displayStatus, retries, remains } = status;
+    const { displayStatus, retries, remains, shownAs } = status;
     const waiting = one.isActive && one.relation !== "shared" && facts.instances.find(isAt(one));
     const routes = waiting ? awaitedRoutes(facts.routes, waiting) : [];
     const awaits = routes.map(({ type, topic }) => ({ type, topic }));
-    return { ...one, displayStatus, retries, remains, awaits };
+    return { ...one, displayStatus, retries, remains, shownAs, awaits };
   });
   return {
     subject,

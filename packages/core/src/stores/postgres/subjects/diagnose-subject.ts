@@ -2,6 +2,7 @@ import {
   type DisplayStatus,
   mostUrgentStatus,
   type Remains,
+  type ShownAs,
 } from "../../../kernel/display-status.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
@@ -21,6 +22,7 @@ export interface SubjectReport extends SubjectDiagnosis {
   readonly instances: readonly (SubjectDiagnosis["instances"][number] & {
     readonly displayStatus: DisplayStatus;
     readonly remains?: Remains;
+    readonly shownAs?: ShownAs;
   })[];
   /** The story that the subject belongs to. A console before 0.8 sends none. */
   readonly story?: StoryReport;

@@ -21,6 +21,7 @@ import type {
 } from "../../../operations/diagnosis/subject-facts.ts";
 import type { Story } from "../../../operations/story/story.ts";
 import { type StoryScope, scopeOf } from "../../../operations/story/story-scope.ts";
+import { maskLastLookup } from "../../../ports/last-lookup.ts";
 import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
@@ -65,7 +66,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
     readonly snapshot: unknown;
     readonly retries: readonly StoredRetry[] | null;
     readonly failed: FailedRow | null;
-    readonly calls: readonly (WithErrors<Omit<CallFacts, "pending">> & {
+    readonly calls: readonly (WithErrors<Omit<CallFacts, "pending" | "lastLookup">> & {
       readonly pending: PendingState | null;
       readonly call: unknown;
       readonly deaths: number;
@@ -218,6 +219,10 @@ function toInstanceFacts(
       child: rest.child ?? undefined,
       waiting: rest.waiting ?? undefined,
       pending: rest.pending ? pendingTimesOf(rest.pending) : undefined,
+      lastLookup: maskLastLookup(rest.pending?.lastLookup, (text) =>
+        redactor.redactErrorText(text, call),
+      ),
+      childStop: rest.childStop ?? undefined,
       items: rest.items ?? undefined,
       error: lastErrorText(errors, redactor, call),
     })),

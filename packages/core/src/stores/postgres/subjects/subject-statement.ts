@@ -4,6 +4,7 @@ import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { childOfCall } from "../instances/family-sql.ts";
 import { isInLife, isOwnEvent, isOwnStep } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
+import { STOP_OF_CHILD } from "../instances/stop-sql.ts";
 import { IS_CANCELLATION } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
@@ -40,7 +41,7 @@ const TOLERATED = `
 const CALLS = `
   SELECT e.id::text, e.ref, e.src, e.status = 'dead' AS "isDead", e.attempts, e.deaths, e.errors, e.items, ${childOfCall("e")} AS child,
          ${PENDING_STATE} AS pending, e.attempts + e.deaths = 0 AND e.started_at IS NULL AND e.leased_until IS NULL AS "isUnsent",
-         CASE WHEN e.errors::text <> '[]' THEN sagascope.whole(e.call) END AS call,
+         CASE WHEN e.errors::text <> '[]' OR e.last_lookup ? 'error' THEN sagascope.whole(e.call) END AS call, ${STOP_OF_CHILD} AS "childStop",
          CASE WHEN ${CALL_IS_LIMITED} AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
            THEN (${LIMITS}) END AS waiting
   FROM sagascope.effect e
