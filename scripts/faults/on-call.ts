@@ -15,7 +15,8 @@ import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
 
 /** Read from the tables, and not from the incident list, which is under test. A step is known only for a call. */
 const IN_NEED = `
-  SELECT consumer AS machine, subject, reason, reason IN ('unknown_outcome', 'dead_letter_state') AS "isCritical",
+  SELECT consumer AS machine, subject, reason,
+         reason = 'unknown_outcome' OR (reason = 'dead_letter_state' AND states = '{compensationFailed}') AS "isCritical",
          (SELECT regexp_replace(split_part(ref, '[', 1), '^compensate_', '') FROM sagascope.effect WHERE id = effect_id) AS step
   FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
 

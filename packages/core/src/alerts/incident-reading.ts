@@ -90,13 +90,13 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
 
 export function incidentReading(incident: Incident): IncidentReading {
   const { id, consumer: saga, name: step, isCompensation, parts } = incident;
-  const countOf = (harm: Harm): number =>
-    sizeOf(parts.filter((part) => harmOf(part, isCompensation) === harm));
+  const partsOf = (harm: Harm): Part[] =>
+    parts.filter((part) => harmOf(part, isCompensation) === harm);
+  const countOf = (harm: Harm): number => sizeOf(partsOf(harm));
   const harms = HARMS.filter((one) => countOf(one) > 0);
   const [harm = "dead-letter"] = harms;
   const { severity } = HARM_WORDS[harm];
-  const [shared] = parts.flatMap((part) => (part.kind === "letters" && part.sharedTopic) || []);
-  const action = shared ? `${shared.advice} ${shared.line}` : HARM_WORDS[harm].action;
+  const action = specialActionOf(partsOf(harm)[0]) ?? HARM_WORDS[harm].action;
   const parents = [...new Set(incident.parents?.flat())];
   // One line, without the characters that PostgreSQL refuses in a text.
   const cause = [...incident.error.replace(/[\s\p{Cc}\p{Cs}]+/gu, " ")];
@@ -146,6 +146,18 @@ export function stuckReading(machine: string, state: string, count: number): Inc
     size: count,
     owners: [machine],
   };
+}
+
+/** The advice for dead letters that a replay does not repair. */
+function specialActionOf(part: Part | undefined): string | undefined {
+  if (part?.kind !== "letters") return undefined;
+  const { sharedTopic, work } = part;
+  if (sharedTopic) return `${sharedTopic.advice} ${sharedTopic.line}`;
+  if (work.reason === "unstorable_result")
+    return "The calls have succeeded, so do not repeat them. Open each one, and supply its result.";
+  return work.source === "state" && !work.step
+    ? "Fix the cause, then resume the instances."
+    : undefined;
 }
 
 function harmOf(part: Part, isCompensation: boolean): Harm {

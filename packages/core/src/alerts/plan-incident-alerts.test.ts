@@ -125,3 +125,7 @@ it("puts a long cause with control characters on one short line", () => {
   const { cause } = row(`a\0\n\ud800b${"😀".repeat(900)}`, { paused: 1 }).facts;
   expect(cause).toBe(`a b${"😀".repeat(297)}…`);
 });
+
+it("does not advise a replay of a call that has succeeded", () => {
+  expect(row("cycle", { unstorable_result: 1 }).facts.action).toContain("do not repeat");
+});

@@ -30,6 +30,9 @@ describe("ChannelsPage", () => {
   it.each([true, false])(
     "saves a new channel with the rule for incidents, unless it is deselected (%s)",
     async (isKept) => {
+      HTMLDialogElement.prototype.showModal = function show() {
+        this.open = true; // jsdom does not implement `showModal`
+      };
       const { callsOf } = renderWithMockServer(<ChannelsPage />, {
         "session.me": () => ({ permissions: ["administer"], role: "admin" }),
         "alerts.channels": () => [CHANNEL],
