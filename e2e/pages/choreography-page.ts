@@ -15,6 +15,8 @@ export function choreographyPage(page: Page) {
       page
         .getByRole("region", { name: `Selected: ${name}` })
         .getByRole("link", { name: /in flight$/ }),
+    find: page.getByRole("combobox", { name: "Find a machine, event type or subject" }),
+    path: (subject: string) => page.getByRole("region", { name: `Path of ${subject}` }),
     findings: page.getByRole("region", { name: "Findings" }),
     table: page.getByRole("button", { name: "Table" }),
     row: (type: string) =>

@@ -5,6 +5,7 @@ export type Place =
   | "Incidents"
   | "Instances"
   | "Machines"
+  | "Choreography"
   | "Dead letters"
   | "AsyncAPI"
   | "Runtime"

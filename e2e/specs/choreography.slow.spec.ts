@@ -1,25 +1,35 @@
 import { expect, test } from "../fixtures/test.ts";
 
 test.describe("the choreography map", () => {
-  test("shows which machines exchange which events, and links to the details of each", async ({
+  test("follows an order live, shows which machines exchange which events, and links to the details of each", async ({
     page,
     shell,
     choreography,
     instance,
     till,
   }) => {
+    await choreography.open();
+    await choreography.find.fill("order-470");
+    await page.keyboard.press("Enter");
+    await expect(page.getByText("Nothing is recorded for this subject.")).toBeVisible();
     await till.placeOrder("order-470");
+    await expect(choreography.path("order-470")).toContainText("payment.captured");
+
     await instance.open("order", "order-470");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
+    await page.getByRole("link", { name: "Map", exact: true }).click();
+    await expect(page).toHaveURL(/\/choreography\?subject=order-470$/);
+    await expect(choreography.place("machine", "payment")).toHaveAttribute("data-mark", "taken");
 
-    await shell.place("Machines").click();
-    await shell.tab("Choreography").click();
+    await shell.place("Choreography").click();
+    await expect(choreography.path("order-470")).toBeHidden();
     await expect(choreography.title).toHaveText("Choreography");
     for (const name of ["order", "payment", "warehouse", "fulfil"]) {
       await expect(choreography.place("machine", name)).toBeVisible();
     }
     await expect(choreography.place("service", "carrier")).toBeVisible();
     await expect(choreography.arrow("machine:order", "machine:payment")).toHaveCount(1);
+    await page.getByRole("button", { name: /^Findings/ }).click();
     await expect(choreography.findings).toBeVisible();
     await expect(choreography.findings).not.toContainText("fulfil.reserve.completed");
 

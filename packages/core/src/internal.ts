@@ -6,6 +6,7 @@ export { type DueWork, describeDueWork, isLateWork } from "./alerts/due-work.ts"
 export type { IncidentFacts } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
+export { type BrokerTopic, brokerTopicsOf, withBrokerTopics } from "./asyncapi/broker-topics.ts";
 export {
   type ChangeClass,
   compareDocuments,

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
+import { useMe } from "@/trpc/use-me.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
@@ -24,6 +25,7 @@ export function SubjectTabs({ subject, current, children, ...props }: SubjectTab
   const { instances = [], letters = [], diagnosis } = useDiagnosis(subject).data ?? {};
   const letterCount = letters.length + causesInChildren({ diagnosis, letters }).length;
   const correlationId = props.correlationId ?? instances[0]?.correlationId;
+  const isLimited = useMe().data?.machines !== undefined; // such a role cannot read the map
   return (
     <div className="-mt-2 flex flex-none flex-wrap items-center justify-between gap-x-3 gap-y-2 border-line narrow:border-b">
       <nav
@@ -54,6 +56,11 @@ export function SubjectTabs({ subject, current, children, ...props }: SubjectTab
         {correlationId !== undefined && (
           <Tab href={paths.conversation(correlationId)} isCurrent={current === "conversation"}>
             Conversation
+          </Tab>
+        )}
+        {!isLimited && (
+          <Tab href={paths.choreography({ subject })} isCurrent={false}>
+            Map
           </Tab>
         )}
         <Tab

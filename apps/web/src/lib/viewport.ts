@@ -49,10 +49,7 @@ const CORNERS = ["bottom-right", "top-right", "top-left"] as const;
 /** The margin and padding around a minimap. */
 const MINIMAP_MARGIN = 20;
 
-/**
- * Choose the minimap's corner so that it does not cover `focus` and covers the fewest `boxes`. The bottom left corner
- * is reserved for the zoom buttons.
- */
+/** Choose the minimap's corner so that it does not cover `focus` and covers the fewest `boxes`. */
 export function minimapCorner(
   layout: Size,
   place: Place,

@@ -15,7 +15,9 @@ export type Outline =
   | "done"
   | "unreachable"
   | "waiting"
-  | "warning";
+  | "warning"
+  | "taken"
+  | "expected";
 
 interface StateAppearance {
   readonly label: string;

@@ -34,6 +34,7 @@ it("keeps the released shortcuts, and gives no key to two pages", () => {
 it.each([
   ["/subjects/order-42", "Instances"],
   ["/conversations/abc", "Instances"],
+  ["/choreography", "Choreography"],
   ["/audit", "Settings"],
   ["/replay-jobs/j-1", "Incidents"],
   ["/search", undefined],

@@ -41,10 +41,12 @@ export function navSections(
     {
       label: "Machines",
       needsMachines: true,
-      pages: [
-        { href: paths.machines(), label: "Machines", glyph: "machine", key: "h" },
-        { href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" },
-      ],
+      pages: [{ href: paths.machines(), label: "Machines", glyph: "machine", key: "h" }],
+    },
+    {
+      label: "Choreography",
+      needsMachines: true,
+      pages: [{ href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" }],
     },
     {
       label: "AsyncAPI",

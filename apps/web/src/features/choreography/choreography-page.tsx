@@ -1,55 +1,45 @@
 "use client";
 
-import { formatPlural } from "@/lib/format-number.ts";
-import { useUrlParams } from "@/lib/use-url-params.ts";
+import { skipToken } from "@tanstack/react-query";
+import { useEffect } from "react";
+import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
+import { prepareElk } from "@/lib/elk/elk-engine.ts";
+import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { PageTitle } from "@/ui/page-title.tsx";
-import { Segmented } from "@/ui/segmented.tsx";
-import { Time } from "@/ui/time.tsx";
-import type { ChoreographyView } from "./choreography.ts";
-import { hoursCounted } from "./choreography.ts";
-import { FindingsCard } from "./components/findings-card.tsx";
-import { LinksTable } from "./components/links-table.tsx";
-import { MapDrawing } from "./components/map-drawing.tsx";
-import { MapNodeCard } from "./components/map-node-card.tsx";
-
-const VIEWS = [
-  { value: "map", label: "Map", glyph: "map" },
-  { value: "table", label: "Table", glyph: "audit" },
-] as const;
+import { Note } from "@/ui/note.tsx";
+import type { ChoreographyView, SubjectPath } from "./choreography.ts";
+import { MapContent } from "./components/map-content.tsx";
+import { MapTitle } from "./components/map-title.tsx";
+import { useMapUrl } from "./use-map-url.ts";
 
 const REFRESH_MS = 2_000; // counts over a day do not need faster updates
 
-/** A map of event producers and consumers, derived from the running charts and routes, with traffic and failures. */
+/** A map of event producers and consumers, derived from the running charts and routes, and one subject's path on it. */
 export function ChoreographyPage() {
   const trpc = useTRPC();
-  const url = useUrlParams();
-  const view = url.get("view") === "table" ? "table" : "map";
-  const query = useLiveQuery(
+  const { subject } = useMapUrl();
+  useEffect(prepareElk, []);
+  const map = useLiveQuery(
     trpc.choreography.get.queryOptions(undefined, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
     { intervalMs: REFRESH_MS },
   );
+  const path = useLiveQuery(
+    trpc.choreography.path.queryOptions(subject === undefined ? skipToken : { subject }),
+    SUBJECT_CHANGES,
+    { ...SUBJECT_PACE, pollWhile: isInFlight },
+  );
   return (
     <>
-      <PageTitle
-        title="Choreography"
-        sub={query.data && <CountedSince view={query.data} />}
-        actions={
-          <Segmented
-            label="View"
-            value={view}
-            options={VIEWS}
-            onChange={(next) => url.set({ view: next === "map" ? undefined : next })}
-          />
-        }
-      />
+      <MapTitle data={map.data} />
       <QueryView
-        query={query}
+        query={map}
         what="the choreography"
         consequence="Machines may still be exchanging events."
         rows={10}
@@ -62,7 +52,23 @@ export function ChoreographyPage() {
               </EmptyState>
             </Card>
           ) : (
-            <Content data={data} view={view} />
+            <>
+              <SharedTopicNote data={data} />
+              {subject !== undefined && (
+                <QueryView
+                  query={path}
+                  what="the subject's path"
+                  consequence="Its instances may still be running."
+                  rows={1}
+                >
+                  {(found) => <PathSummary path={found} />}
+                </QueryView>
+              )}
+              <MapContent
+                data={data}
+                path={path.data && !isEmpty(path.data) ? path.data : undefined}
+              />
+            </>
           )
         }
       </QueryView>
@@ -70,55 +76,49 @@ export function ChoreographyPage() {
   );
 }
 
-function Content(props: { readonly data: ChoreographyView; readonly view: "map" | "table" }) {
-  const { data, view } = props;
-  const url = useUrlParams();
-  const selected = data.nodes.find(({ id }) => id === url.get("at"));
-  const select = (id: string | undefined) => url.set({ at: id }, "push");
+function isEmpty({ envelopes, diagnosis }: SubjectPath): boolean {
+  return envelopes.length === 0 && diagnosis === undefined;
+}
+
+/** A relay's delivery changes no instance, so no notification reports it. */
+function isInFlight({ envelopes }: SubjectPath): boolean {
+  return envelopes.some(({ consumers }) => consumers.some(({ outcome }) => outcome === "pending"));
+}
+
+function PathSummary({ path }: { readonly path: SubjectPath }) {
+  if (!isEmpty(path))
+    return path.diagnosis && <DiagnosisPanel diagnosis={path.diagnosis} isBrief />;
   return (
-    <div className="grid min-h-0 flex-1 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_340px]">
-      <Card
-        label={view === "map" ? "Map" : "Event flows"}
-        className="flex min-h-120 flex-col overflow-hidden drawer:min-h-0"
-      >
-        {view === "map" ? (
-          <MapDrawing data={data} selected={selected?.id} onSelect={select} />
-        ) : (
-          <LinksTable data={data} selected={selected?.id} />
-        )}
-      </Card>
-      <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
-        {selected && (
-          <MapNodeCard
-            data={data}
-            place={selected}
-            onClose={() => select(undefined)}
-            onSelect={select}
-          />
-        )}
-        <FindingsCard data={data} onSelect={select} />
-      </div>
-    </div>
+    <Note
+      kind="info"
+      title="Nothing is recorded for this subject."
+      action={
+        <ButtonLink size="sm" href={paths.search(path.subject)}>
+          Search
+        </ButtonLink>
+      }
+    >
+      Its path appears here when its first event arrives.
+    </Note>
   );
 }
 
-function CountedSince({ view }: { readonly view: ChoreographyView }) {
-  const machines = view.nodes.filter(({ kind }) => kind === "machine").length;
+/** This finding dead-letters healthy traffic, so it does not wait for the user to open the findings. */
+function SharedTopicNote({ data }: { readonly data: ChoreographyView }) {
+  const { showsFindings, toggleFindings } = useMapUrl();
+  if (data.sharedTopics.length === 0 || showsFindings) return null;
   return (
-    <>
-      {view.more ? `the first ${machines} machines` : formatPlural(machines, "machine")},{" "}
-      {formatPlural(view.links.length, "link")}; envelopes{" "}
-      {view.isCut ? (
-        <>
-          since <Time at={view.since} /> (only the newest are counted)
-        </>
-      ) : hoursCounted(view, Date.now()) < 23.9 ? (
-        <>
-          since <Time at={view.since} />
-        </>
-      ) : (
-        "in the last 24 h"
-      )}
-    </>
+    <Note
+      kind="warn"
+      title="A shared topic causes dead letters."
+      action={
+        <Button size="sm" onClick={toggleFindings}>
+          Show the fix
+        </Button>
+      }
+    >
+      Events that are meant for other consumers become dead letters in{" "}
+      {data.sharedTopics.map(({ project }) => project).join(", ")}.
+    </Note>
   );
 }

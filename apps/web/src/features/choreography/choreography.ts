@@ -1,53 +1,24 @@
 import { formatCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { groupBy } from "../../lib/group-by.ts";
 
 export type ChoreographyView = RouterOutputs["choreography"]["get"];
+export type SubjectPath = RouterOutputs["choreography"]["path"];
 export type MapNode = ChoreographyView["nodes"][number];
 export type MapLink = ChoreographyView["links"][number];
 
 /** The icon and label of each kind of node. */
 export const NODE_KINDS = {
   machine: { glyph: "instances", words: "machine" },
-  service: { glyph: "external", words: "observed, no chart" },
+  service: { glyph: "external", words: "external service" },
   outside: { glyph: "enter", words: "external producer" },
   relay: { glyph: "pipes", words: "relay" },
   feed: { glyph: "pipes", words: "feed" },
-} as const satisfies Record<MapNode["kind"], { glyph: string; words: string }>;
+  project: { glyph: "overview", words: "project" },
+} as const satisfies Record<MapNode["kind"] | "project", { glyph: string; words: string }>;
 
-/** All links from one node to another, drawn as one arrow. */
-export interface LinkBundle {
-  readonly id: string;
-  readonly from: string;
-  readonly to: string;
-  /** Sorted by count, descending. */
-  readonly links: readonly MapLink[];
-  readonly look: BundleStyle;
-}
-
-/** An arrow's style, determined by the most severe link in its bundle. */
-export type BundleStyle = "failed" | "warning" | "rest" | "untaken";
-
-/** Groups links by source and target, since one arrow per event type would clutter the map. */
-export function bundlesOf(links: readonly MapLink[]): readonly LinkBundle[] {
-  const byPair = groupBy(links, ({ from, to }) => `${from} → ${to}`);
-  return [...byPair].map(([id, bundle]) => {
-    const sorted = bundle.toSorted(
-      (one, other) => other.count - one.count || one.type.localeCompare(other.type),
-    );
-    const { from = "", to = "" } = sorted[0] ?? {};
-    return { id, from, to, links: sorted, look: bundleStyle(sorted) };
-  });
-}
-
-function bundleStyle(links: readonly MapLink[]): BundleStyle {
-  if (links.some(({ openLetters, isUnhandled }) => openLetters > 0 || isUnhandled)) return "failed";
-  if (links.some(({ isEndless }) => isEndless)) return "warning";
-  return links.some(({ count }) => count > 0) ? "rest" : "untaken";
-}
-
-export function mapNodeName(nodes: readonly MapNode[], id: string): string {
-  return nodes.find((node) => node.id === id)?.name ?? id;
+/** The name in a node's id, which is `<kind>:<name>`. */
+export function mapNodeName(id: string): string {
+  return id.slice(id.indexOf(":") + 1);
 }
 
 const HOUR_MS = 3_600_000;
@@ -71,14 +42,15 @@ function rounded(rate: number): string {
 
 /**
  * Counts, per machine, the event types that it publishes but nothing consumes (`unheard`), and those that it expects
- * but nothing produces (`unsaid`).
+ * but nothing produces (`unsaid`). A type that a relay or feed forwards may have a consumer, and is not counted.
  */
 export function orphansOf(
   view: Pick<ChoreographyView, "unheard" | "unsaid">,
 ): ReadonlyMap<string, { readonly unheard: number; readonly unsaid: number }> {
   const orphans = new Map<string, { unheard: number; unsaid: number }>();
+  const found = { ...view, unheard: view.unheard.filter(({ forwardedBy }) => !forwardedBy) };
   for (const kind of ["unheard", "unsaid"] as const) {
-    for (const { machine } of view[kind]) {
+    for (const { machine } of found[kind]) {
       const of = orphans.get(machine) ?? { unheard: 0, unsaid: 0 };
       of[kind] += 1;
       orphans.set(machine, of);

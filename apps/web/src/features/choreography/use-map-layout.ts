@@ -1,39 +1,47 @@
 "use client";
 
 import { useEffect, useMemo, useState } from "react";
-import type { ChoreographyView } from "./choreography.ts";
-import { layoutMap } from "./layout/layout-map.ts";
+import { type RunElk, runElk } from "@/lib/elk/elk-engine.ts";
+import { layoutInput, layoutMap } from "./layout/layout-map.ts";
 import type { MapLayout } from "./layout/map-layout.ts";
+import type { MapScene } from "./scene/map-scene.ts";
 
-export type MapLayoutState =
+type MapLayoutState =
   | { readonly kind: "working" }
-  | { readonly kind: "ready"; readonly layouts: readonly [MapLayout, MapLayout] }
+  | {
+      readonly kind: "ready";
+      readonly scene: MapScene;
+      readonly layouts: readonly [MapLayout, MapLayout];
+    }
   | { readonly kind: "failed"; readonly reason: string };
 
 /**
- * Recomputes the layout when the nodes, links or counts change. The previous layout stays visible meanwhile, so that
- * rising counts do not cause flicker.
+ * Lays a scene out again only when its shape changes, and returns the previous scene meanwhile. One layout runs at a
+ * time and none is discarded, so the map appears however often the scene changes.
  */
-export function useMapLayout(view: ChoreographyView): MapLayoutState {
-  const { nodes, links } = view;
-
-  const [state, setState] = useState<MapLayoutState>({ kind: "working" });
-  const key = useMemo(() => JSON.stringify([nodes, links]), [nodes, links]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` compares nodes and links by content, so equal data in new objects is not laid out again
+export function useMapLayout(scene: MapScene, run: RunElk = runElk): MapLayoutState {
+  const shape = useMemo(() => JSON.stringify(layoutInput(scene, "RIGHT")), [scene]);
+  const [started, setStarted] = useState({ shape, scene });
+  const [done, setDone] = useState<{ readonly shape?: string; readonly state: MapLayoutState }>({
+    state: { kind: "working" },
+  });
+  if (done.shape === started.shape && started.shape !== shape) setStarted({ shape, scene });
   useEffect(() => {
-    let isCurrent = true;
-    Promise.all([layoutMap(nodes, links, "RIGHT"), layoutMap(nodes, links, "DOWN")]).then(
-      (layouts) => isCurrent && setState({ kind: "ready", layouts }),
-      (error: unknown) =>
-        isCurrent &&
-        setState({
-          kind: "failed",
-          reason: error instanceof Error ? error.message : String(error),
-        }),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [key]);
-  return state;
+    void layOut(started.scene, run).then((state) => setDone({ shape: started.shape, state }));
+  }, [started, run]);
+  return done.state.kind === "ready" && done.shape === shape
+    ? { ...done.state, scene }
+    : done.state;
+}
+
+async function layOut(scene: MapScene, run: RunElk): Promise<MapLayoutState> {
+  try {
+    const layouts = await Promise.all([
+      layoutMap(layoutInput(scene, "RIGHT"), run),
+      layoutMap(layoutInput(scene, "DOWN"), run),
+    ]);
+    return { kind: "ready", scene, layouts };
+  } catch (error) {
+    return { kind: "failed", reason: error instanceof Error ? error.message : String(error) };
+  }
 }

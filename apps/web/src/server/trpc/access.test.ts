@@ -58,6 +58,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "audit.rows": "readAudit",
   "audit.verification": "readAudit",
   "choreography.get": "view",
+  "choreography.path": "view",
   "commandLine.answers": "view",
   "commandLine.charts": "view",
   "commandLine.feedHolders": "view",

@@ -4,7 +4,7 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Choreography" };
 
-/** `/choreography?view=&at=` */
+/** `/choreography?view=&at=&type=&project=&subject=&findings=` */
 export default function Choreography() {
   return (
     <Page crumbs={[{ label: "Choreography" }]} layout="fit">

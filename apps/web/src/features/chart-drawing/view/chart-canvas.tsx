@@ -3,7 +3,6 @@
 import {
   ConnectionMode,
   MiniMap,
-  Panel,
   ReactFlow,
   useReactFlow,
   useStore,
@@ -12,6 +11,7 @@ import {
 } from "@xyflow/react";
 import {
   type KeyboardEvent,
+  type ReactNode,
   startTransition,
   useCallback,
   useEffect,
@@ -32,7 +32,7 @@ import {
 import { MINIMAP_STYLE, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import { cx } from "../../../lib/cx.ts";
 import { useKeys } from "../../../lib/keys/use-keys.ts";
-import { IconButton } from "../../../ui/button.tsx";
+import { ZoomBar } from "../../../ui/zoom-bar.tsx";
 import type { ChartLayout } from "../layout/chart-layout.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 import { ArrowEdge } from "./arrow-edge.tsx";
@@ -50,6 +50,8 @@ const ZOOM_MAX = 2;
 interface CanvasProps extends ChartDrawingProps {
   readonly layout: ChartLayout;
   readonly marks: ChartMarks;
+  /** The legend. */
+  readonly children?: ReactNode;
 }
 
 const NODE_TYPES = { state: PlacedState } as const;
@@ -78,55 +80,55 @@ export function ChartCanvas(props: CanvasProps) {
     if (selected !== undefined) show(selected); // also pans to a state that was selected by a link
   }, [selected, show]);
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset groups form controls, not the states of a chart
-    <div
-      ref={wrapper}
-      className={cx(
-        "chart-drawing relative",
-        props.ownHeight ? "w-full max-narrow:min-h-100!" : "min-h-40 flex-1",
-      )}
-      style={props.ownHeight ? canvasStyle(props.layout) : undefined}
-      data-width={layout.width}
-      data-height={layout.height}
-      onKeyDown={move}
-      onFocus={({ target }) => setFocused((before) => target.dataset.state ?? before)}
-      onClick={({ target }) => {
-        const path = target instanceof HTMLElement ? target.dataset.state : undefined;
-        if (path !== undefined) onSelect?.(path);
-      }}
-      role="group"
-      aria-roledescription="chart"
-      aria-label={`Chart ${layout.id}`}
-    >
-      <ReactFlow
-        {...READ_ONLY_FLOW}
-        className="absolute! inset-0"
-        nodes={nodes}
-        edges={edges}
-        nodeTypes={NODE_TYPES}
-        edgeTypes={EDGE_TYPES}
-        connectionMode={ConnectionMode.Loose}
-        onlyRenderVisibleElements={isFirstFrame}
-        zIndexMode="manual"
-        deleteKeyCode={null}
-        preventScrolling={false}
-        minZoom={ZOOM_MIN}
-        maxZoom={ZOOM_MAX}
-        onMoveStart={(event) => event && onMoved()}
+    <>
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset groups form controls, not the states of a chart */}
+      <div
+        ref={wrapper}
+        className={cx(
+          "chart-drawing relative",
+          props.ownHeight ? "w-full max-narrow:min-h-100!" : "min-h-40 flex-1",
+        )}
+        style={props.ownHeight ? canvasStyle(props.layout) : undefined}
+        data-width={layout.width}
+        data-height={layout.height}
+        onKeyDown={move}
+        onFocus={({ target }) => setFocused((before) => target.dataset.state ?? before)}
+        onClick={({ target }) => {
+          const path = target instanceof HTMLElement ? target.dataset.state : undefined;
+          if (path !== undefined) onSelect?.(path);
+        }}
+        role="group"
+        aria-roledescription="chart"
+        aria-label={`Chart ${layout.id}`}
       >
-        <ViewportPortal>
-          <Tokens layout={layout} marks={marks} />
-          <OnMount run={fitFirst} />
-        </ViewportPortal>
-        <ChartMinimap layout={layout} marks={marks} onMoved={onMoved} />
-        <Panel position="bottom-left" className="m-2! flex rounded-2 bg-surface shadow-2">
-          <IconButton glyph="minus" label="Zoom out" onClick={() => zoomOut()} />
-          <IconButton glyph="plus" label="Zoom in" onClick={() => zoomIn()} />
-          <IconButton glyph="fit" label="Fit" onClick={() => fit()} />
-        </Panel>
-      </ReactFlow>
-      {keys && <ZoomKeys fit={fit} zoomIn={zoomIn} zoomOut={zoomOut} />}
-    </div>
+        <ReactFlow
+          {...READ_ONLY_FLOW}
+          className="absolute! inset-0"
+          nodes={nodes}
+          edges={edges}
+          nodeTypes={NODE_TYPES}
+          edgeTypes={EDGE_TYPES}
+          connectionMode={ConnectionMode.Loose}
+          onlyRenderVisibleElements={isFirstFrame}
+          zIndexMode="manual"
+          deleteKeyCode={null}
+          preventScrolling={false}
+          minZoom={ZOOM_MIN}
+          maxZoom={ZOOM_MAX}
+          onMoveStart={(event) => event && onMoved()}
+        >
+          <ViewportPortal>
+            <Tokens layout={layout} marks={marks} />
+            <OnMount run={fitFirst} />
+          </ViewportPortal>
+          <ChartMinimap layout={layout} marks={marks} onMoved={onMoved} />
+        </ReactFlow>
+        {keys && <ZoomKeys fit={fit} zoomIn={zoomIn} zoomOut={zoomOut} />}
+      </div>
+      <ZoomBar onZoomOut={zoomOut} onZoomIn={zoomIn} onFit={fit}>
+        {props.children}
+      </ZoomBar>
+    </>
   );
 }
 

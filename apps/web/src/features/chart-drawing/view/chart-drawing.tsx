@@ -48,10 +48,11 @@ export function ChartDrawing(props: ChartDrawingProps) {
       )}
       {state.kind === "ready" && (
         <ReactFlowProvider>
-          <ChartCanvas {...props} marks={marks} layout={state.layout} />
+          <ChartCanvas {...props} marks={marks} layout={state.layout}>
+            {legend && (hasInstance(marks) || marks.differences) && <ChartLegend marks={marks} />}
+          </ChartCanvas>
         </ReactFlowProvider>
       )}
-      {legend && (hasInstance(marks) || marks.differences) && <ChartLegend marks={marks} />}
     </div>
   );
 }

@@ -16,7 +16,7 @@ export function ChartLegend({ marks }: { readonly marks: ChartMarks }) {
   const differs = new Set([...Object.values(states), ...Object.values(transitions)]);
   if (shown.length === 0 && differs.size === 0) return null;
   return (
-    <ul className="flex flex-none flex-wrap gap-x-4 gap-y-0.5 border-t border-line px-3.5 py-1.5 text-11 text-ink-2">
+    <ul className="flex min-w-0 flex-wrap gap-x-4 gap-y-0.5 px-3.5 py-1.5 text-11 text-ink-2">
       {shown.map((name) => (
         <li key={name} className="inline-flex items-center gap-1.5">
           <StateGlyph state={name} size="xs" decorative />

@@ -1,7 +1,8 @@
 import type { ReactNode } from "react";
+import { SharedTopicAdvice } from "@/components/shared-topic-advice.tsx";
 import { formatCount } from "@/lib/format-number.ts";
+import { IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
-import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { ChoreographyView } from "../choreography.ts";
@@ -9,21 +10,46 @@ import type { ChoreographyView } from "../choreography.ts";
 interface FindingsProps {
   readonly data: ChoreographyView;
   readonly onSelect: (id: string) => void;
+  readonly onClose: () => void;
+}
+
+export function countFindings({
+  sharedTopics,
+  cycles,
+  unheard,
+  unsaid,
+  links,
+}: ChoreographyView): number {
+  return [
+    sharedTopics,
+    cycles,
+    unheard,
+    unsaid,
+    links.filter(({ isUnhandled }) => isUnhandled),
+  ].flat().length;
 }
 
 /** Problems that are evident from the charts and routes, before any event fails. */
-export function FindingsCard({ data, onSelect }: FindingsProps) {
+export function FindingsCard({ data, onSelect, onClose }: FindingsProps) {
   const unhandled = data.links.filter(({ isUnhandled }) => isUnhandled);
   const { cycles, unheard, unsaid } = data;
-  const count = cycles.length + unheard.length + unsaid.length + unhandled.length;
   return (
     <Card label="Findings" className="flex-none">
-      <CardHeader title="Findings" sub={count > 0 ? "from charts and routes" : undefined} />
-      {count === 0 && (
-        <EmptyState title="No findings.">
-          No event lacks a producer or a consumer. A saga's progress events need no consumer.
-        </EmptyState>
-      )}
+      <CardHeader title="Findings" sub="from charts and routes">
+        <IconButton glyph="x" label="Close findings" onClick={onClose} />
+      </CardHeader>
+      {data.sharedTopics.map((finding) => (
+        <div
+          key={finding.project}
+          className="grid grid-cols-1 gap-1 border-line px-3.5 py-2.5 text-12 not-last:border-b"
+        >
+          <Label className="flex items-center gap-1.5">
+            <Glyph name="alert" size="sm" className="text-red" />
+            Shared topic
+          </Label>
+          <SharedTopicAdvice finding={finding} />
+        </div>
+      ))}
       <Group
         title="Cycles"
         glyph="replay"
@@ -66,16 +92,34 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
         title="No consumer"
         glyph="external"
         tone="text-ink-3"
-        items={unheard.map(({ machine, type, topic, count: times }) => ({
-          key: `${machine} ${topic} ${type}`,
-          at: machine,
-          what: type,
-          detail: `published by ${machine} on ${topic}; ${times === 0 ? "none" : formatCount(times)} seen recently`,
-        }))}
+        items={unheard.filter(({ forwardedBy }) => !forwardedBy).map(unheardFinding)}
+        onSelect={onSelect}
+      />
+      <Group
+        title="Forwarded, but no known consumer"
+        glyph="pipes"
+        tone="text-ink-3"
+        items={unheard.filter(({ forwardedBy }) => forwardedBy).map(unheardFinding)}
         onSelect={onSelect}
       />
     </Card>
   );
+}
+
+function unheardFinding({
+  machine,
+  type,
+  topic,
+  count,
+  forwardedBy,
+}: ChoreographyView["unheard"][number]): Finding {
+  const forwarded = forwardedBy ? `, forwarded by ${forwardedBy.join(", ")}` : "";
+  return {
+    key: `${machine} ${topic} ${type}`,
+    at: machine,
+    what: type,
+    detail: `published by ${machine} on ${topic}${forwarded}; ${count === 0 ? "none" : formatCount(count)} seen recently`,
+  };
 }
 
 interface Finding {

@@ -12,15 +12,11 @@ import {
 } from "../choreography.ts";
 
 /** The accessible form of the map, with one row per link and the same information. */
-export function LinksTable(props: {
-  readonly data: ChoreographyView;
-  readonly selected: string | undefined;
-}) {
-  const { data, selected } = props;
+export function LinksTable({ data }: { readonly data: ChoreographyView }) {
   const hours = hoursCounted(data, Date.now());
   const rows = data.links.toSorted(
     (one, other) =>
-      mapNodeName(data.nodes, one.from).localeCompare(mapNodeName(data.nodes, other.from)) ||
+      mapNodeName(one.from).localeCompare(mapNodeName(other.from)) ||
       one.type.localeCompare(other.type),
   );
   return (
@@ -39,14 +35,11 @@ export function LinksTable(props: {
         </TableHead>
         <tbody>
           {rows.map((link) => (
-            <Tr
-              key={`${link.from} ${link.to} ${link.topic} ${link.type}`}
-              selected={selected !== undefined && [link.from, link.to].includes(selected)}
-            >
-              <Td className="mono font-strong">{mapNodeName(data.nodes, link.from)}</Td>
+            <Tr key={`${link.from} ${link.to} ${link.topic} ${link.type}`}>
+              <Td className="mono font-strong">{mapNodeName(link.from)}</Td>
               <Td className="mono">{link.type}</Td>
               <Td className="text-ink-2">{link.topic}</Td>
-              <Td className="mono font-strong">{mapNodeName(data.nodes, link.to)}</Td>
+              <Td className="mono font-strong">{mapNodeName(link.to)}</Td>
               <Td className="mono text-ink-2">{link.event}</Td>
               <Td end>{formatCount(link.count)}</Td>
               <Td end className="text-ink-2">

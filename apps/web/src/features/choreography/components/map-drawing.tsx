@@ -3,10 +3,11 @@ import { ReactFlowProvider } from "@xyflow/react";
 import { ErrorState } from "@/ui/error-state.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { useMapLayout } from "../use-map-layout.ts";
-import { MapCanvas, type MapProps } from "./map-canvas.tsx";
+import type { MapProps } from "./flow-elements.ts";
+import { MapCanvas } from "./map-canvas.tsx";
 
 export function MapDrawing(props: MapProps) {
-  const state = useMapLayout(props.data);
+  const state = useMapLayout(props.scene);
   if (state.kind === "working") return <LoadingState label="Drawing the map" rows={10} />;
   if (state.kind === "failed") {
     return (
@@ -18,7 +19,7 @@ export function MapDrawing(props: MapProps) {
   }
   return (
     <ReactFlowProvider>
-      <MapCanvas {...props} layouts={state.layouts} />
+      <MapCanvas {...props} scene={state.scene} layouts={state.layouts} />
     </ReactFlowProvider>
   );
 }

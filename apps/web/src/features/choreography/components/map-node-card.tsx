@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { versionSuffix } from "@/lib/version-words.ts";
 import { ButtonLink, IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
@@ -13,29 +14,51 @@ import {
   type MapNode,
   mapNodeName,
   NODE_KINDS,
+  type SubjectPath,
 } from "../choreography.ts";
+
+const INSTANCES_MAX = 3;
 
 /** Lists the event types that the selected node consumes and publishes, with links to related pages. */
 export function MapNodeCard(props: {
   readonly data: ChoreographyView;
   readonly place: MapNode;
+  readonly path: SubjectPath | undefined;
   readonly onClose: () => void;
   readonly onSelect: (id: string) => void;
 }) {
   const { data, place, onClose, onSelect } = props;
   const hours = hoursCounted(data, Date.now());
   const consumed = data.links.filter(({ to }) => to === place.id);
-  const published = data.links.filter(({ from }) => from === place.id);
+  const outgoing = data.links.filter(({ from }) => from === place.id);
+  // A relay of the whole topic is listed only for the types that have no other consumer.
+  const published = outgoing.filter(
+    ({ type, isWholeTopic }) =>
+      !isWholeTopic || outgoing.every((other) => other.type !== type || other.isWholeTopic),
+  );
+  const instances = (props.path?.instances ?? []).filter(
+    ({ machineId }) => machineId === place.name,
+  );
   return (
     <Card label={`Selected: ${place.name}`} className="flex-none">
       <CardHeader
         title={<span className="mono">{place.name}</span>}
-        sub={NODE_KINDS[place.kind].words}
+        sub={`${NODE_KINDS[place.kind].words}${versionSuffix(place.version)}${place.project ? ` in ${place.project}` : ""}`}
       >
         <IconButton glyph="x" label="Close" onClick={onClose} />
       </CardHeader>
       {place.kind === "machine" && (
         <div className="flex flex-wrap gap-2 border-b border-line px-3.5 py-2.5">
+          {instances.slice(0, INSTANCES_MAX).map(({ subject }) => (
+            <ButtonLink
+              key={subject}
+              size="sm"
+              after="arrow"
+              href={paths.instance(place.name, subject)}
+            >
+              <span className="max-w-56 truncate">Open {subject}</span>
+            </ButtonLink>
+          ))}
           <ButtonLink size="sm" glyph="instances" href={paths.instances({ machine: place.name })}>
             {formatPlural(place.active ?? 0, "instance")} in flight
           </ButtonLink>
@@ -50,10 +73,10 @@ export function MapNodeCard(props: {
         </div>
       )}
       <Links title="Consumes" links={consumed} place={place} hours={hours}>
-        {(link) => <NodeLink data={data} id={link.from} word="from" onSelect={onSelect} />}
+        {(link) => <NodeLink id={link.from} word="from" onSelect={onSelect} />}
       </Links>
       <Links title="Publishes" links={published} place={place} hours={hours}>
-        {(link) => <NodeLink data={data} id={link.to} word="to" onSelect={onSelect} />}
+        {(link) => <NodeLink id={link.to} word="to" onSelect={onSelect} />}
       </Links>
     </Card>
   );
@@ -117,7 +140,6 @@ function TypeName({ link, place }: { readonly link: MapLink; readonly place: Map
 }
 
 function NodeLink(props: {
-  readonly data: ChoreographyView;
   readonly id: string;
   readonly word: string;
   readonly onSelect: (id: string) => void;
@@ -130,7 +152,7 @@ function NodeLink(props: {
         className="text-ink-2 underline decoration-line-strong underline-offset-2 hover:text-ink"
         onClick={() => props.onSelect(props.id)}
       >
-        {mapNodeName(props.data.nodes, props.id)}
+        {mapNodeName(props.id)}
       </button>
     </>
   );

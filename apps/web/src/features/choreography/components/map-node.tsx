@@ -3,29 +3,39 @@ import { cx } from "@/lib/cx.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { Box } from "@/lib/geometry.ts";
 import { Glyph } from "@/ui/glyph.tsx";
-import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { StateOutline } from "@/ui/state-outline.tsx";
-import { type MapNode, NODE_KINDS } from "../choreography.ts";
+import { TONE_TEXT } from "@/ui/state-table.ts";
+import { NODE_KINDS } from "../choreography.ts";
+import type { NodeMark } from "../path/path-marks.ts";
+import type { SceneNode } from "../scene/map-scene.ts";
 
-/** The React Flow node for a machine, an external service, a relay or a feed. */ export type MapFlowNode =
-  Node<
-    {
-      readonly node: MapNode;
-      readonly box: Box;
-      readonly isSelected: boolean;
-      readonly isFaint: boolean;
-      readonly orphans: Orphans | undefined;
-      readonly onSelect: () => void;
-      readonly onFocus: () => void;
-    },
-    "place"
-  >;
+interface PlaceData {
+  readonly node: SceneNode;
+  readonly box: Box;
+  readonly isSelected: boolean;
+  /** Whether a subject's path is drawn. The counts of all subjects are then hidden, because they would seem to be its own. */
+  readonly hasPath: boolean;
+  readonly mark: NodeMark | undefined;
+  readonly orphans: { readonly unheard: number; readonly unsaid: number } | undefined;
+  readonly onSelect: () => void;
+  readonly onFocus: () => void;
+}
 
-/** Counts of findings and dead letters are shown inside the node, so that edges do not cover them. */
-export function MapNodeView({ data }: NodeProps<MapFlowNode>) {
-  const { node, box, isSelected, isFaint, orphans, onSelect, onFocus } = data;
-  const { glyph } = NODE_KINDS[node.kind];
-  const isMachine = node.kind === "machine";
+export type PlaceNode = Node<Readonly<PlaceData>, "place">;
+export type FrameNode = Node<
+  Pick<PlaceData, "onSelect" | "onFocus"> & { readonly project: string },
+  "frame"
+>;
+
+const BADGE =
+  "inline-flex h-4.5 items-center gap-1 rounded-full border bg-surface px-1.5 text-12 leading-none font-strong";
+
+/** A machine, an external node or a whole project. Its badges sit on its border, so that they never change its size. */
+export function MapNodeView({ data }: NodeProps<PlaceNode>) {
+  const { node, box, isSelected, hasPath, mark, orphans, onSelect, onFocus } = data;
+  const isExternal = node.kind !== "machine" && node.kind !== "project";
+  const isFaint = hasPath && mark === undefined;
+  const description = describe(data);
   return (
     <div className="pointer-events-auto relative size-full">
       <Handle type="target" position={Position.Top} isConnectable={false} className="invisible" />
@@ -35,107 +45,100 @@ export function MapNodeView({ data }: NodeProps<MapFlowNode>) {
         isConnectable={false}
         className="invisible"
       />
-      {isMachine ? (
-        <StateOutline
-          outline={isSelected ? "visited" : "rest"}
-          width={box.width}
-          height={box.height}
-          double={false}
-        />
-      ) : (
-        <span className="absolute inset-0 rounded-2 border border-dashed border-line-control bg-surface-2" />
-      )}
+      <StateOutline
+        outline={mark?.outline ?? (isSelected ? "active" : isFaint ? "unreachable" : "rest")}
+        width={box.width}
+        height={box.height}
+        double={false}
+        {...(isExternal && { radius: 16, className: "o-external" })}
+      />
       <button
         type="button"
         data-place={node.id}
+        data-mark={mark?.outline}
         aria-pressed={isSelected}
-        aria-label={accessibleName(node, orphans)}
-        title={node.name}
+        aria-label={description}
+        title={description}
         onClick={onSelect}
         onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && onFocus()}
         className={cx(
-          "relative flex h-full w-full flex-col justify-center rounded-2! px-2.5 text-left",
-          isSelected && "outline-2 outline-offset-2 outline-focus",
+          "relative flex size-full flex-col justify-center pr-1.5 pl-2.5 text-left hover:bg-ink/5",
+          isExternal ? "rounded-[16px]!" : "rounded-2!",
         )}
       >
-        <span className={cx("flex w-full items-center gap-1.5", node.openLetters > 0 && "pr-14")}>
-          <Glyph name={glyph} size="sm" className="text-ink-3" />
-          <b
-            className={cx(
-              "min-w-0 flex-1 truncate",
-              isFaint ? "font-normal text-ink-3" : "font-semibold",
-            )}
-          >
+        <span className="flex w-full items-center gap-1.5">
+          <Glyph
+            name={mark?.glyph ?? NODE_KINDS[node.kind].glyph}
+            size="sm"
+            className={mark ? TONE_TEXT[mark.tone] : "text-ink-3"}
+          />
+          <span className={cx("truncate", isFaint ? "text-ink-3" : !isExternal && "font-semibold")}>
             {node.name}
-          </b>
+          </span>
         </span>{" "}
+        {node.kind === "project" && <span className="text-ink-2">{summaryOf(node)}</span>}
+      </button>
+      {mark?.isCallout && (
         <span
           className={cx(
-            "w-full truncate text-11",
-            orphans && "pr-11",
-            isFaint ? "text-ink-3" : "text-ink-2",
+            "pointer-events-none absolute top-full left-1/2 -mt-1 -translate-x-1/2 rounded-1 bg-current px-1.5 leading-[19px] font-strong whitespace-nowrap",
+            TONE_TEXT[mark.tone],
           )}
         >
-          {nodeSummary(node)}
-        </span>
-      </button>
-      {orphans && (
-        <span
-          title={describeOrphans(orphans)}
-          className="absolute right-1.5 bottom-1.5 inline-flex h-4.5 items-center gap-1 rounded-full border border-amber bg-surface px-[7px] text-11 leading-none font-strong text-amber"
-        >
-          <Glyph name={orphanGlyph(orphans)} size="sm" />
-          {formatCount(orphans.unheard + orphans.unsaid)}
+          <span className="text-surface">{mark.text}</span>
         </span>
       )}
-      {node.openLetters > 0 && (
-        <span className="pointer-events-none absolute top-2 right-1.5 inline-flex h-4.5 items-center gap-1 rounded-full border border-red bg-surface px-[7px] text-11 leading-none font-strong text-red">
-          <Glyph name="st-dead" size="sm" />
-          {formatCount(node.openLetters)}
+      {!hasPath && (
+        <span className="pointer-events-none absolute -top-2.5 right-1 flex gap-1">
+          {orphans && (
+            <span className={cx(BADGE, "text-amber")}>
+              <Glyph name="info" size="xs" />
+              {formatCount(orphans.unheard + orphans.unsaid)}
+            </span>
+          )}
+          {node.openLetters > 0 && (
+            <span className={cx(BADGE, "text-red")}>
+              <Glyph name="st-dead" size="xs" />
+              {formatCount(node.openLetters)}
+            </span>
+          )}
         </span>
       )}
     </div>
   );
 }
 
-interface Orphans {
-  readonly unheard: number;
-  readonly unsaid: number;
+/** The frame around a project's nodes. */
+export function MapFrameView({ data }: NodeProps<FrameNode>) {
+  return (
+    <div className="size-full rounded-4 border border-line bg-bg">
+      <button
+        type="button"
+        aria-label={`${data.project}, project`}
+        onClick={data.onSelect}
+        onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && data.onFocus()}
+        className="pointer-events-auto flex h-7.5 max-w-full items-center gap-1.5 px-3.5 font-semibold text-ink-2 hover:text-ink"
+      >
+        <Glyph name={NODE_KINDS.project.glyph} size="sm" className="text-ink-3" />
+        <span className="truncate">{data.project}</span>
+      </button>
+    </div>
+  );
 }
 
-/**
- * The icon for a node's findings, matching the findings list. A node with both unconsumed and unproduced types gets a
- * neutral icon.
- */
-function orphanGlyph({ unheard, unsaid }: Orphans): GlyphName {
-  if (unheard > 0 && unsaid > 0) return "info";
-  return unsaid > 0 ? "gap" : "external";
-}
-
-function describeOrphans({ unheard, unsaid }: Orphans): string {
-  return [
-    unheard > 0 && `${formatPlural(unheard, "type")} with no consumer`,
-    unsaid > 0 && `${formatPlural(unsaid, "type")} with no producer`,
-  ]
-    .filter(Boolean)
-    .join(", ");
-}
-
-function nodeSummary({ kind, version, active = 0, said }: MapNode): string {
-  if (kind === "service" && said > 0) return `observed, ${formatCount(said)} recorded`;
-  if (kind !== "machine") return NODE_KINDS[kind].words;
-  return `v${version}, ${active === 0 ? "none in flight" : `${formatCount(active)} in flight`}`;
+function summaryOf({ kind, machines = 0 }: SceneNode): string {
+  return kind === "project" ? formatPlural(machines, "machine") : NODE_KINDS[kind].words;
 }
 
 /** The accessible name starts with the visible text, so that voice control users can speak it. */
-function accessibleName(node: MapNode, orphans: Orphans | undefined): string {
-  const { kind, name, openLetters } = node;
-  return [
-    `${name} ${nodeSummary(node)}`,
-    kind === "machine" && NODE_KINDS.machine.words,
-    openLetters > 0 && formatPlural(openLetters, "dead letter"),
-    orphans && describeOrphans(orphans),
-  ]
-    .filter(Boolean)
-    .join(", ");
+function describe({ node, hasPath, mark, orphans }: PlaceData): string {
+  const facts = hasPath
+    ? [mark?.text ?? "not on the path"]
+    : [
+        node.active && `${formatCount(node.active)} in flight`,
+        node.openLetters && formatPlural(node.openLetters, "dead letter"),
+        orphans?.unheard && `${formatPlural(orphans.unheard, "type")} with no consumer`,
+        orphans?.unsaid && `${formatPlural(orphans.unsaid, "type")} with no producer`,
+      ];
+  return [node.name, summaryOf(node), ...facts].filter(Boolean).join(", ");
 }

@@ -1,130 +1,141 @@
-import type { ElkExtendedEdge, ElkNode } from "elkjs/lib/elk-api.js";
-import { type RunElk, runElk } from "../../../lib/elk/elk-engine.ts";
-import { formatCount } from "../../../lib/format-number.ts";
+import type { ElkExtendedEdge, ElkNode, ElkShape } from "elkjs/lib/elk-api.js";
+import type { RunElk } from "../../../lib/elk/elk-engine.ts";
+import type { Box } from "../../../lib/geometry.ts";
 import { textWidth } from "../../../lib/text-width.ts";
-import { bundlesOf, type LinkBundle, type MapLink, type MapNode } from "../choreography.ts";
-import type { BundleLine, MapLayout, PlacedBundle } from "./map-layout.ts";
+import type { MapLine } from "../scene/map-lines.ts";
+import type { MapScene, SceneNode } from "../scene/map-scene.ts";
+import { flowOrder } from "./flow-order.ts";
+import { frameId, type LineRoute, type MapLayout } from "./map-layout.ts";
 
-export const MAP_NODE_SIZE = { width: 176, height: 54 } as const;
-/** The line height of an arrow's label. */
-export const LINE_HEIGHT = 14;
-const LABEL_PX = 11;
-/** The maximum number of lines in an arrow's label. Surplus types are shown as a count. */
-const LINES_MAX = 4;
-/** Event type names with more characters than this are truncated. */
-const TYPE_MAX = 34;
+/** The font size of names and labels. */
+export const TEXT_PX = 13;
+/** The line height of a label. */
+export const LINE_HEIGHT = 15;
+const NODE = { widthMin: 112, widthMax: 260, height: 32, padding: 40 } as const;
+const PROJECT_HEIGHT = 52;
+/** The room that an arrowhead needs on a node's side. */
+const PORT_GAP = 11;
+const UNLINKED_PER_ROW = 4;
 
 const OPTIONS = {
   "elk.algorithm": "layered",
-
   "elk.edgeRouting": "ORTHOGONAL",
-  "elk.padding": "[top=24,left=16,bottom=24,right=16]",
-  "elk.spacing.nodeNode": "40",
-  "elk.spacing.edgeNode": "22",
-  "elk.spacing.edgeEdge": "16",
-  "elk.spacing.edgeLabel": "4",
-  "elk.spacing.componentComponent": "48",
-  "elk.layered.spacing.nodeNodeBetweenLayers": "34",
+  "elk.json.shapeCoords": "ROOT",
+  "elk.json.edgeCoords": "ROOT",
+  "elk.spacing.nodeNode": "18",
+  "elk.spacing.edgeNode": "10",
+  "elk.spacing.edgeEdge": "10",
+  "elk.spacing.edgeLabel": "2",
+  "elk.spacing.componentComponent": "32",
+  "elk.layered.spacing.nodeNodeBetweenLayers": "46",
   "elk.layered.spacing.edgeNodeBetweenLayers": "18",
+  "elk.layered.spacing.edgeEdgeBetweenLayers": "8",
   "elk.layered.nodePlacement.strategy": "NETWORK_SIMPLEX",
-  "elk.layered.cycleBreaking.strategy": "GREEDY",
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",
 } as const;
 
-/**
- * Smaller gaps for the vertical layout. Labels are placed beside vertical edges, where their height already separates
- * the layers.
- */
-const VERTICAL = {
-  "elk.spacing.nodeNode": "24",
-  "elk.layered.spacing.nodeNodeBetweenLayers": "18",
-  "elk.layered.spacing.edgeNodeBetweenLayers": "16",
-} as const;
+/** Labels form a layer of their own, which already separates the nodes. */
+const LABELLED = { "elk.layered.spacing.nodeNodeBetweenLayers": "16" } as const;
 
-/** Lays out the map with producers before their consumers. */
-export async function layoutMap(
-  nodes: readonly MapNode[],
-  links: readonly MapLink[],
-  direction: "RIGHT" | "DOWN",
-  run: RunElk = runElk,
-): Promise<MapLayout> {
-  const bundles = bundlesOf(links);
-  const placed = await run({
+type Direction = "RIGHT" | "DOWN";
+
+/** Everything that a scene's layout depends on. It contains no counts. */
+export function layoutInput(scene: MapScene, direction: Direction): ElkNode {
+  const { nodes, lines, frames, isLabelled } = scene;
+  const compare = flowOrder(scene);
+  const edges = lines.map((line) => edgeOf(line, compare(line.from, line.to) > 0));
+  const shapeOf = (node: SceneNode): ElkNode => nodeShape(node, edges, direction);
+  const membersOf = (frame: string) => nodes.filter(({ project }) => project === frame);
+  return {
     id: "map",
     layoutOptions: {
       ...OPTIONS,
+      ...(isLabelled && LABELLED),
       "elk.direction": direction,
-      ...(direction === "DOWN" && VERTICAL),
+      "elk.padding": "[top=14,left=14,bottom=14,right=14]",
+      ...(frames.length > 0 && { "elk.hierarchyHandling": "INCLUDE_CHILDREN" }),
     },
-    children: nodes.map(({ id }) => ({ id, ...MAP_NODE_SIZE })),
-    edges: bundles.map(edgeOf),
-  });
-  return readMap(nodes, bundles, placed);
-}
-
-/** An arrow's label: its most frequent event types, each with its event and failure counts. */
-export function bundleLabelLines({ links }: LinkBundle): readonly BundleLine[] {
-  const shown = links.length > LINES_MAX ? links.slice(0, LINES_MAX - 1) : links;
-  const more = links.length - shown.length;
-  const lines = shown.map(({ type, count, openLetters }) => {
-    const short = type.length > TYPE_MAX ? `${type.slice(0, TYPE_MAX - 1)}…` : type;
-    const facts = [
-      count > 0 && formatCount(count),
-
-      openLetters > 0 && `${formatCount(openLetters)} failed`,
-    ];
-    return { text: short, count: facts.filter(Boolean).join(", ") };
-  });
-  return more > 0 ? [...lines, { text: `and ${more} more`, count: "" }] : lines;
-}
-
-function edgeOf(bundle: LinkBundle): ElkExtendedEdge {
-  const lines = bundleLabelLines(bundle);
-  const width = Math.max(
-    ...lines.map(({ text, count }) => textWidth(`${text}  ${count}`, "label", LABEL_PX)),
-  );
-  return {
-    id: bundle.id,
-    sources: [bundle.from],
-    targets: [bundle.to],
-    labels: [
-      {
-        text: lines.map(({ text }) => text).join("\n"),
-        width: Math.ceil(width) + 8,
-        height: lines.length * LINE_HEIGHT,
-      },
+    children: [
+      ...frames.map((frame) => ({
+        id: frameId(frame),
+        layoutOptions: { ...OPTIONS, "elk.padding": "[top=34,left=14,bottom=16,right=14]" },
+        children: membersOf(frame).map(shapeOf),
+      })),
+      ...nodes.filter(({ project }) => !frames.some((frame) => frame === project)).map(shapeOf),
     ],
+    edges: [...edges, ...frames.flatMap((frame) => rowEdges(membersOf(frame), lines))],
   };
 }
 
-function readMap(
-  nodes: readonly MapNode[],
-  bundles: readonly LinkBundle[],
-  placed: ElkNode,
-): MapLayout {
-  const boxes = new Map((placed.children ?? []).map((child) => [child.id, child]));
-  const edges = new Map((placed.edges ?? []).map((edge) => [edge.id, edge]));
+export async function layoutMap(input: ElkNode, run: RunElk): Promise<MapLayout> {
+  const { width = 0, height = 0, children = [], edges = [] } = await run(input);
+  const shapes = children.flatMap((child) => [child, ...(child.children ?? [])]);
   return {
-    width: placed.width ?? 0,
-    height: placed.height ?? 0,
-    nodes: nodes.map((node) => {
-      const { x = 0, y = 0 } = boxes.get(node.id) ?? {};
-      return { node, box: { x, y, ...MAP_NODE_SIZE } };
-    }),
-    bundles: bundles.map((bundle) => placeBundle(bundle, edges.get(bundle.id))),
+    width,
+    height,
+    boxes: new Map(shapes.map((shape) => [shape.id, boxOf(shape)])),
+    routes: new Map(edges.map((edge) => [edge.id, routeOf(edge)])),
   };
 }
 
-function placeBundle(bundle: LinkBundle, edge: ElkExtendedEdge | undefined): PlacedBundle {
-  const [label] = edge?.labels ?? [];
-  const { x = 0, y = 0, width = 0, height = 0 } = label ?? {};
+function nodeShape(
+  { id, kind, name }: SceneNode,
+  edges: readonly ElkExtendedEdge[],
+  direction: Direction,
+): ElkNode {
+  const side =
+    PORT_GAP *
+    Math.max(
+      edges.filter(({ sources }) => sources.includes(id)).length,
+      edges.filter(({ targets }) => targets.includes(id)).length,
+    );
+  const width = Math.min(NODE.widthMax, Math.ceil(textWidth(name, "name", TEXT_PX)) + NODE.padding);
   return {
-    bundle,
-    lines: bundleLabelLines(bundle),
-    label: label && { x, y, width, height },
-    points: (edge?.sections ?? []).flatMap(({ startPoint, bendPoints, endPoint }) => [
+    id,
+    width: Math.max(NODE.widthMin, width, direction === "DOWN" ? side : 0),
+    height: Math.max(
+      kind === "project" ? PROJECT_HEIGHT : NODE.height,
+      direction === "RIGHT" ? side : 0,
+    ),
+  };
+}
+
+function edgeOf({ id, from, to, label }: MapLine, isReversed: boolean): ElkExtendedEdge {
+  const edge = { id, sources: [isReversed ? to : from], targets: [isReversed ? from : to] };
+  if (label.length === 0) return edge;
+  const width = Math.ceil(Math.max(...label.map((text) => textWidth(text, "label", TEXT_PX)))) + 8;
+  return {
+    ...edge,
+    labels: [{ text: label.join("\n"), width, height: label.length * LINE_HEIGHT }],
+  };
+}
+
+/** ELK stacks a frame's unlinked nodes in one column. These edges, which are never drawn, arrange them in rows. */
+function rowEdges(members: readonly SceneNode[], lines: readonly MapLine[]): ElkExtendedEdge[] {
+  const unlinked = members.filter(
+    ({ id }) => !lines.some(({ from, to }) => from === id || to === id),
+  );
+  return unlinked.flatMap(({ id }, at) => {
+    const before = at % UNLINKED_PER_ROW === 0 ? undefined : unlinked[at - 1];
+    return before ? [{ id: `row:${id}`, sources: [before.id], targets: [id] }] : [];
+  });
+}
+
+function boxOf({ x = 0, y = 0, width = 0, height = 0 }: ElkShape): Box {
+  return { x, y, width, height };
+}
+
+function routeOf({
+  sources: [start = ""],
+  sections = [],
+  labels = [],
+}: ElkExtendedEdge): LineRoute {
+  return {
+    start,
+    label: labels[0] && boxOf(labels[0]),
+    points: sections.flatMap(({ startPoint, bendPoints = [], endPoint }) => [
       startPoint,
-      ...(bendPoints ?? []),
+      ...bendPoints,
       endPoint,
     ]),
   };

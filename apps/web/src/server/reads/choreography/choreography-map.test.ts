@@ -138,6 +138,29 @@ describe("the choreography map", () => {
     ]);
   });
 
+  it("still reports an event that only a whole-topic relay takes, until an imported service consumes it", () => {
+    const relaysAndFeeds = [{ kind: "relay", name: "bus", topic: "events", type: "*" }] as const;
+    const relayed = map({ relaysAndFeeds });
+    expect(relayed.unheard).toMatchObject([{ type: "mail.sent", forwardedBy: ["bus"] }]);
+    expect(linkOf("relay:bus", "mail.sent", relayed)?.isWholeTopic).toBe(true);
+    const consumers = [{ name: "crm", topic: "events", type: "mail.sent" }];
+    expect(map({ relaysAndFeeds, consumers }).unheard).toEqual([]);
+  });
+
+  it("draws an imported service that only consumes, from machines and from external producers", () => {
+    const { nodes, links } = map({
+      consumers: [
+        { name: "crm", topic: "events", type: "order.placed" },
+        { name: "crm", topic: "commands", type: "shop.place" },
+      ],
+    });
+    expect(nodes.map(({ id }) => id)).toContain("service:crm");
+    expect(links.filter(({ to }) => to === "service:crm")).toMatchObject([
+      { from: "machine:order", count: 5 },
+      { from: "outside:/till", count: 7 },
+    ]);
+  });
+
   it("marks an endless event cycle between machines, and a route whose event the chart does not handle", () => {
     const cycle = map({
       routes: [

@@ -2,6 +2,7 @@ import { defaultEventName } from "@sagascope/core";
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
 import type { Choreography } from "@sagascope/core/choreography";
 import { choreographyOf } from "@sagascope/core/internal";
+import { groupBy } from "../../../lib/group-by.ts";
 import { isSagaProgress, needsNoProducer } from "./expected-gaps.ts";
 
 /**
@@ -47,6 +48,8 @@ export interface ChoreographyFacts {
     /** The event types that the observed service is known to publish; empty means any. */
     readonly types: readonly string[];
   }[];
+  /** The event types that imported services receive. */
+  readonly consumers?: readonly (TopicType & { readonly name: string })[];
   /** Consumers other than machines. The type `*` matches the whole topic. */
   readonly relaysAndFeeds: readonly (TopicType & {
     readonly kind: "relay" | "feed";
@@ -66,7 +69,8 @@ export interface MapNode {
   readonly id: string;
   readonly kind: MapNodeKind;
   readonly name: string;
-  /** Machines only: the current chart version and the number of active instances. */
+  /** Machines only: the project, the current chart version and the number of active instances. */
+  readonly project?: string;
   readonly version?: string;
   readonly active?: number;
   /** The number of envelopes that this node published recently, to any consumer. */
@@ -89,6 +93,10 @@ export interface MapLink extends TopicType {
   readonly isEndless: boolean;
   /** Whether the receiving chart has no transition for this event, so that every envelope is dead-lettered. */
   readonly isUnhandled: boolean;
+  /** Set if the consumer is a relay or feed of the whole topic, which does not show that anything needs this type. */
+  readonly isWholeTopic?: true;
+  /** Set for a service's reply to a saga's request. */
+  readonly isReply?: true;
 }
 
 /** The graph of producers and consumers, both declared and observed. */
@@ -101,8 +109,13 @@ export interface ChoreographyMap {
     readonly types: readonly string[];
     readonly isEndless: boolean;
   }[];
-  /** Event types that are published but have no consumer. Excludes the progress events of sagas. */
-  readonly unheard: readonly (TopicType & { readonly machine: string; readonly count: number })[];
+  /** Event types that are published but have no known consumer. Excludes the progress events of sagas. */
+  readonly unheard: readonly (TopicType & {
+    readonly machine: string;
+    readonly count: number;
+    /** The relays and feeds of the whole topic, if any. A consumer may exist behind them. */
+    readonly forwardedBy?: readonly string[];
+  })[];
   /**
    * Event types that have a route but no known producer: no machine, observed service or schedule, and no recent sender
    * or client.
@@ -114,7 +127,10 @@ export function nodeId(kind: MapNodeKind, name: string): string {
   return `${kind}:${name}`;
 }
 
-type BareLink = Pick<MapLink, "from" | "to" | "topic" | "type" | "event">;
+type BareLink = Pick<
+  MapLink,
+  "from" | "to" | "topic" | "type" | "event" | "isWholeTopic" | "isReply"
+>;
 
 /** Combine the declared charts and routes with observed traffic. Pure. */
 export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap {
@@ -127,14 +143,14 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
   });
   const facts = { ...stored, seen: withRepliers(stored.seen, declared) };
   const ofCharts = declaredLinks(facts, declared);
-  const consumerId = consumerIds(facts, ofCharts);
-  const isNew = (link: BareLink): boolean =>
-    !ofCharts.some((one) => isSame(one, link) && one.from === link.from && one.to === link.to);
-  const links = [
+  const toServices = linksToServices(facts);
+  const consumerId = consumerIds(facts, [...ofCharts, ...toServices]);
+  const links = distinct([
     ...ofCharts,
-    ...linksToRelaysAndFeeds(facts, consumerId).filter(isNew),
+    ...toServices,
+    ...linksToRelaysAndFeeds(facts, consumerId),
     ...linksFromOutside(facts),
-  ].map((link) => complete(facts, declared, link));
+  ]).map((link) => complete(facts, declared, link));
   return {
     nodes: nodesOf(facts, links, consumerId),
     links,
@@ -143,15 +159,7 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
       types: steps.map(({ type }) => type),
       isEndless,
     })),
-    unheard: declared.unheard
-      .filter((publication) => !isSagaProgress(facts, publication))
-      .filter(
-        (publication) => !facts.relaysAndFeeds.some((consumer) => consumes(consumer, publication)),
-      )
-      .map((publication) => ({
-        ...publication,
-        count: seenFrom(facts, machine(publication.machine), publication).count,
-      })),
+    unheard: unheardOf(facts, declared, links),
     unsaid: declared.unsaid
       .filter((route) => !needsNoProducer(facts, route))
       .filter(
@@ -163,6 +171,33 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
 
 const machine = (name: string) => nodeId("machine", name);
 
+/** Keeps the first of the links that carry one type between the same nodes. */
+function distinct(links: readonly BareLink[]): readonly BareLink[] {
+  const groups = groupBy(links, ({ from, to, topic, type }) =>
+    JSON.stringify([from, to, topic, type]),
+  );
+  return [...groups.values()].flatMap((group) => group.slice(0, 1));
+}
+
+function unheardOf(
+  facts: ChoreographyFacts,
+  declared: Choreography,
+  links: readonly MapLink[],
+): ChoreographyMap["unheard"] {
+  return declared.unheard
+    .filter((publication) => !isSagaProgress(facts, publication))
+    .filter((publication) => !facts.consumers?.some((consumer) => isSame(consumer, publication)))
+    .flatMap((publication) => {
+      const { count } = seenFrom(facts, machine(publication.machine), publication);
+      const forwardedBy = facts.relaysAndFeeds
+        .filter((one) => consumes(one, publication))
+        .map(({ name }) => name);
+      if (forwardedBy.length === 0) return [{ ...publication, count }];
+      const hasConsumer = links.some((link) => isSame(link, publication) && !link.isWholeTopic);
+      return hasConsumer ? [] : [{ ...publication, count, forwardedBy }];
+    });
+}
+
 function declaredLinks(facts: ChoreographyFacts, declared: Choreography): readonly BareLink[] {
   const services = new Set(facts.observers.map(({ name }) => name));
   return declared.links.map(({ from, to, topic, type, event, request }) => ({
@@ -171,6 +206,7 @@ function declaredLinks(facts: ChoreographyFacts, declared: Choreography): readon
     topic,
     type,
     event: request === "command" ? null : event,
+    ...(request === "reply" && { isReply: true }),
   }));
 }
 
@@ -196,22 +232,42 @@ function consumerIds({ observers }: ChoreographyFacts, links: readonly BareLink[
   return ({ kind, name }) => nodeId(nodes.has(nodeId("service", name)) ? "service" : kind, name);
 }
 
+function publishedByMachines({
+  machines,
+}: ChoreographyFacts): readonly (TopicType & { readonly from: string })[] {
+  return machines.flatMap(({ machineId, topic, chart }) =>
+    publicationsOf(chart).map(({ type }) => ({ from: machine(machineId), topic, type })),
+  );
+}
+
 function linksToRelaysAndFeeds(
-  { machines, relaysAndFeeds }: ChoreographyFacts,
+  facts: ChoreographyFacts,
   consumerId: ConsumerId,
 ): readonly BareLink[] {
-  return machines.flatMap(({ machineId, topic, chart }) =>
-    [...new Set(publicationsOf(chart).map(({ type }) => type))].flatMap((type) =>
-      relaysAndFeeds
-        .filter((consumer) => consumes(consumer, { topic, type }))
-        .map((consumer) => ({
-          from: machine(machineId),
-          to: consumerId(consumer),
-          topic,
-          type,
-          event: null,
-        })),
+  return publishedByMachines(facts).flatMap((publication) =>
+    facts.relaysAndFeeds
+      .filter((consumer) => consumes(consumer, publication))
+      .map((consumer): BareLink => {
+        const to = consumerId(consumer);
+        const isWholeTopic = consumer.type === "*" && to !== nodeId("service", consumer.name);
+        return { ...publication, to, event: null, ...(isWholeTopic && { isWholeTopic }) };
+      }),
+  );
+}
+
+/** Links each imported service to every declared or observed producer of the types that it receives. */
+function linksToServices(facts: ChoreographyFacts): readonly BareLink[] {
+  const published = [
+    ...publishedByMachines(facts),
+    ...facts.observers.flatMap(({ name, topic, types }) =>
+      types.map((type) => ({ from: nodeId("service", name), topic, type })),
     ),
+    ...facts.seen.filter(({ from }) => !from.startsWith(machine(""))),
+  ];
+  return (facts.consumers ?? []).flatMap(({ name, ...consumed }) =>
+    published
+      .filter((publication) => isSame(publication, consumed))
+      .map(({ from }) => ({ from, to: nodeId("service", name), ...consumed, event: null })),
   );
 }
 
@@ -276,10 +332,11 @@ function nodesOf(
   const endsOf = (kind: MapNodeKind) =>
     links.flatMap(({ from, to }) => [from, to]).filter((id) => id.startsWith(nodeId(kind, "")));
   return [
-    ...facts.machines.map(({ machineId, version, active }) => ({
+    ...facts.machines.map(({ machineId, project, version, active }) => ({
       id: machine(machineId),
       kind: "machine" as const,
       name: machineId,
+      project,
       version,
       active,
       said: countPublishedBy(facts, machine(machineId)),

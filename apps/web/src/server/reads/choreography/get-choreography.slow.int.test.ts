@@ -42,7 +42,21 @@ beforeAll(async () => {
       version: "1",
       contentHash: "h",
       document: {},
-      passages: [{ direction: "sends", topic: "stock", type: "stock.low" }],
+      passages: [
+        { direction: "sends", topic: "stock-queue", type: "stock.low" },
+        { direction: "receives", topic: "out", type: "order.placed" },
+      ],
+    },
+  });
+  const bindings = { amqp: { "x-endpoints": [{ action: "receive", addresses: ["stock-queue"] }] } };
+  await prisma.asyncapiDocument.create({
+    data: {
+      kind: "system",
+      name: "shop",
+      project: "shop",
+      version: "1",
+      contentHash: "with a stock queue",
+      document: { channels: { stock: { address: "stock", bindings } } },
     },
   });
   await prisma.asyncapiDocument.create({
@@ -91,6 +105,27 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
+describe("choreography.path", () => {
+  const pathOf = (subject: string) =>
+    callerAs("viewer", { prisma: database.prisma, pool: database.pool }).choreography.path({
+      subject,
+    });
+
+  it("has the subject's envelopes with their senders, and its dead letters", async () => {
+    const { envelopes, letters } = await pathOf("o-1");
+    const senders = Object.fromEntries(
+      envelopes.map(({ id, machineId, service }) => [id, machineId ?? service]),
+    );
+    expect(senders).toMatchObject({ "e-1": null, "e-3": "order", "e-4": "carrier" });
+    expect(senders).not.toHaveProperty("e-2");
+    expect(letters.map(({ id }) => id)).toEqual(["l-1"]);
+  });
+
+  it("is empty for an unknown subject", async () => {
+    expect(await pathOf("o-404")).toMatchObject({ envelopes: [], diagnosis: undefined });
+  });
+});
+
 describe("choreography.get", () => {
   it("builds the map from charts, routes, observers, imported AsyncAPI documents, relays and the last 24 hours of envelopes", async () => {
     const map = await callerAs("viewer", { prisma: database.prisma }).choreography.get();
@@ -106,6 +141,7 @@ describe("choreography.get", () => {
     expect(map.links.map(({ from, to, type, count }) => [from, to, type, count]).sort()).toEqual([
       ["machine:order", "machine:mail", "order.placed", 1],
       ["machine:order", "relay:copy", "order.placed", 1],
+      ["machine:order", "service:Depot", "order.placed", 1],
       ["outside:/till", "machine:order", "place", 2],
       ["service:Depot", "machine:mail", "stock.low", 0],
       ["service:carrier", "machine:mail", "parcel.sent", 1],

@@ -1,7 +1,15 @@
 import { type Chart, parseChart } from "@sagascope/core/charts";
-import type { DocumentedService, MachineStart } from "@sagascope/core/internal";
+import {
+  type DocumentedService,
+  findSharedTopics,
+  listTopicUses,
+  type MachineStart,
+  type SharedTopicFinding,
+  servicesOf,
+} from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { listDocumentedServices } from "../observers/list-documented-services.ts";
+import { listImportedPassages } from "../observers/list-documented-services.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 import {
   buildChoreographyMap,
@@ -16,6 +24,7 @@ export interface ChoreographyView extends ChoreographyMap {
   readonly isCut: boolean;
   /** Whether some machines are omitted from the map. */
   readonly more: boolean;
+  readonly sharedTopics: readonly SharedTopicFinding[];
 }
 
 type ScheduleTarget = NonNullable<ChoreographyFacts["schedules"]>[number];
@@ -27,7 +36,7 @@ const DEFAULT_TOPIC = "events";
 
 /** Build the map from the current charts, the registered routes and the last day's envelopes. */
 export async function getChoreography(prisma: PrismaClient): Promise<ChoreographyView> {
-  const [machines, subscriptions, observers, documented, feeds, recent, letters, active] =
+  const [machines, subscriptions, observers, imports, feeds, recent, letters, active] =
     await Promise.all([
       prisma.machine.findMany({
         include: { machineVersion: { select: { version: true, chart: true } } },
@@ -39,7 +48,7 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
         take: ROWS_MAX,
       }),
       prisma.observer.findMany({ orderBy: { name: "asc" }, take: ROWS_MAX }),
-      listDocumentedServices(prisma),
+      listImportedPassages(prisma),
       prisma.feed.findMany({
         select: { name: true, topic: true, typeFilter: true },
         take: ROWS_MAX,
@@ -74,6 +83,11 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       machine: sink,
       ...(event === null ? {} : { event }),
     }));
+  const consumers = imports.flatMap(({ name, passages }) =>
+    passages
+      .filter(({ direction }) => direction === "receives")
+      .map(({ topic, type }) => ({ name, topic, type })),
+  );
   const topics = outboundTopics(recent);
   const map = buildChoreographyMap({
     machines: machines
@@ -96,7 +110,11 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       })),
     schedules: await listScheduleTargets(prisma),
     routes,
-    observers: [...observers, ...documented.filter((service) => isConsumed(service, routes))],
+    observers: [
+      ...observers,
+      ...servicesOf(imports).filter((service) => isConsumed(service, [...routes, ...consumers])),
+    ],
+    consumers,
     relaysAndFeeds: [
       ...subscriptions
         .filter(({ kind }) => kind === "relay")
@@ -114,7 +132,8 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
     letters,
   });
   const { since, isCut } = recent;
-  return { ...map, since, isCut, more: machines.length > MACHINES_MAX };
+  const sharedTopics = findSharedTopics(await listTopicUses(fromPrisma(prisma)));
+  return { ...map, sharedTopics, since, isCut, more: machines.length > MACHINES_MAX };
 }
 
 /** Empty if another release stored a chart that this one cannot read. */
@@ -136,12 +155,12 @@ async function listScheduleTargets(prisma: PrismaClient): Promise<ScheduleTarget
   return rows.map(({ definition }) => (definition as { readonly target: ScheduleTarget }).target);
 }
 
-/** Whether a machine consumes an imported service's events. Only such services are part of the choreography. */
+/** Whether a machine or another service consumes one of an imported service's events. */
 function isConsumed(
   { topic, types }: DocumentedService,
-  routes: ChoreographyFacts["routes"],
+  consumers: readonly { readonly topic: string; readonly type: string }[],
 ): boolean {
-  return routes.some((route) => route.topic === topic && types.includes(route.type));
+  return consumers.some((one) => one.topic === topic && types.includes(one.type));
 }
 
 /**

@@ -111,6 +111,8 @@ export function attributeEnvelopes(
 function busiest(groups: readonly EnvelopeGroup[]): ReadonlySet<string> {
   const counts = new Map<string, number>();
   for (const { source, count } of groups) counts.set(source, (counts.get(source) ?? 0) + count);
-  const sorted = [...counts].sort(([, one], [, other]) => other - one);
+  const sorted = [...counts].sort(
+    ([name, one], [otherName, other]) => other - one || name.localeCompare(otherName),
+  );
   return new Set(sorted.slice(0, OUTSIDE_MAX).map(([source]) => source));
 }

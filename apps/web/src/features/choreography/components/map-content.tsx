@@ -1,0 +1,99 @@
+import { useMemo, useState } from "react";
+import { cx } from "@/lib/cx.ts";
+import { Card } from "@/ui/card.tsx";
+import type { ChoreographyView, SubjectPath } from "../choreography.ts";
+import { pathMarks } from "../path/path-marks.ts";
+import { tracePath, withPath } from "../path/trace-path.ts";
+import { linksInFocus, sceneOf } from "../scene/map-scene.ts";
+import { knownFocus, useMapUrl } from "../use-map-url.ts";
+import { countFindings, FindingsCard } from "./findings-card.tsx";
+import { LinksTable } from "./links-table.tsx";
+import { MapDrawing } from "./map-drawing.tsx";
+import { MapNodeCard } from "./map-node-card.tsx";
+import { PathCard } from "./path-card.tsx";
+
+/** The map or its table, with the panels that the URL asks for. */
+export function MapContent({
+  data,
+  path,
+}: {
+  readonly data: ChoreographyView;
+  readonly path: SubjectPath | undefined;
+}) {
+  const url = useMapUrl();
+  const [pointedStep, setPointedStep] = useState<number>();
+  const { graph, focus, scene, traced, marks } = useMemo(() => {
+    const traced = path && tracePath(data, path);
+    const graph = traced ? withPath(data, traced) : data;
+    const focus = knownFocus(graph, url.focus);
+    const isWhole = Object.values(focus).every((one) => one === undefined);
+    const marks = isWhole ? path && traced && pathMarks(path, traced) : undefined;
+    return {
+      graph,
+      focus,
+      traced,
+      marks,
+      scene: sceneOf(graph, focus, new Set(marks?.nodes.keys())),
+    };
+  }, [data, path, url.focus]);
+  const selected = graph.nodes.find(({ id }) => id === focus.at);
+  const select = (at: string | undefined): void => url.look({ project: focus.project, at });
+  const hasFindings = url.showsFindings && countFindings(data) > 0;
+  const hasPanel = selected !== undefined || hasFindings;
+  const isMap = url.view === "map";
+  return (
+    <div
+      className={cx(
+        "grid min-h-0 flex-1 grid-cols-1 gap-3.5",
+        hasPanel && "drawer:grid-cols-[minmax(0,1fr)_320px]",
+      )}
+    >
+      <div className="flex min-h-0 flex-col gap-3.5">
+        {(isMap || !marks) && (
+          <Card
+            label={isMap ? "Map" : "Event flows"}
+            className="flex min-h-120 flex-1 flex-col overflow-hidden drawer:min-h-0"
+          >
+            {isMap ? (
+              <MapDrawing
+                graph={graph}
+                scene={scene}
+                focus={focus}
+                onFocus={url.look}
+                marks={marks}
+                pointedStep={marks && pointedStep}
+              />
+            ) : (
+              <LinksTable data={{ ...data, links: linksInFocus(data, focus) }} />
+            )}
+          </Card>
+        )}
+        {marks && path && traced && (
+          <PathCard
+            key={path.subject}
+            path={path}
+            traced={traced}
+            isStrip={isMap}
+            onPoint={setPointedStep}
+          />
+        )}
+      </div>
+      {hasPanel && (
+        <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
+          {hasFindings && (
+            <FindingsCard data={data} onSelect={select} onClose={url.toggleFindings} />
+          )}
+          {selected && (
+            <MapNodeCard
+              data={data}
+              place={selected}
+              path={path}
+              onClose={() => select(undefined)}
+              onSelect={select}
+            />
+          )}
+        </div>
+      )}
+    </div>
+  );
+}

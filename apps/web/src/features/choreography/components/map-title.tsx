@@ -1,0 +1,80 @@
+import { formatPlural } from "@/lib/format-number.ts";
+import { Button } from "@/ui/button.tsx";
+import { Chip } from "@/ui/chip.tsx";
+import { PageTitle } from "@/ui/page-title.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
+import { Time } from "@/ui/time.tsx";
+import { type ChoreographyView, hoursCounted, mapNodeName } from "../choreography.ts";
+import { projectsOf } from "../scene/map-scene.ts";
+import { knownFocus, useMapUrl } from "../use-map-url.ts";
+import { countFindings } from "./findings-card.tsx";
+import { MapSearch } from "./map-search.tsx";
+
+const VIEWS = [
+  { value: "map", label: "Map", glyph: "map" },
+  { value: "table", label: "Table", glyph: "audit" },
+] as const;
+
+/** The title, what the map is limited to, and the controls. */
+export function MapTitle({ data }: { readonly data: ChoreographyView | undefined }) {
+  const url = useMapUrl();
+  const { at, type, project } = data ? knownFocus(data, url.focus) : url.focus;
+  const filters = Object.entries({
+    subject: url.subject,
+    project,
+    type,
+    at: at && mapNodeName(at),
+  }).filter(([, name]) => name);
+  const findings = data ? countFindings(data) : 0;
+  return (
+    <PageTitle
+      title="Choreography"
+      sub={data && url.subject === undefined && <CountedSince view={data} />}
+      actions={
+        <>
+          {data && <MapSearch graph={data} onChoose={url.look} />}
+          {findings > 0 && (
+            <Button aria-expanded={url.showsFindings} onClick={url.toggleFindings}>
+              Findings <Chip>{findings}</Chip>
+            </Button>
+          )}
+          <Segmented label="View" value={url.view} options={VIEWS} onChange={url.setView} />
+        </>
+      }
+    >
+      {filters.map(([key, name]) => (
+        <Button
+          key={key}
+          size="sm"
+          after="x"
+          aria-label={`Clear ${name}`}
+          onClick={() => url.look({ ...url.focus, [key]: "" })}
+        >
+          <span className="mono max-w-60 truncate">{name}</span>
+        </Button>
+      ))}
+    </PageTitle>
+  );
+}
+
+function CountedSince({ view }: { readonly view: ChoreographyView }) {
+  const machines = view.nodes.filter(({ kind }) => kind === "machine").length;
+  const projects = projectsOf(view.nodes);
+  return (
+    <>
+      {view.more ? `the first ${machines} machines` : formatPlural(machines, "machine")} in{" "}
+      {projects.length === 1 ? projects[0] : formatPlural(projects.length, "project")}; envelopes{" "}
+      {view.isCut ? (
+        <>
+          since <Time at={view.since} /> (only the newest are counted)
+        </>
+      ) : hoursCounted(view, Date.now()) < 23.9 ? (
+        <>
+          since <Time at={view.since} />
+        </>
+      ) : (
+        "in the last 24 h"
+      )}
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+import type { DiagnosedCause } from "@sagascope/core/internal";
+import { SHOWN_STATUS_TEXTS, shownStatusOf } from "@sagascope/core/internal/status";
+import { elideMiddle } from "@/lib/elide-middle.ts";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import type { Outline, Tone } from "@/ui/state-table.ts";
+import { STATUS_STYLES } from "@/ui/status-badge.tsx";
+import type { SubjectPath } from "../choreography.ts";
+import { arrowId, shortType } from "../scene/map-lines.ts";
+import type { TracedPath } from "./trace-path.ts";
+
+export interface NodeMark {
+  readonly outline: Outline;
+  readonly tone: Tone;
+  readonly glyph?: GlyphName;
+  readonly text: string;
+  /** Whether `text` is drawn beside the node. Otherwise it is only in the tooltip and the accessible name. */
+  readonly isCallout?: true;
+}
+
+export interface ArrowMark {
+  readonly style: "taken" | "failed" | "expected";
+  /** The numbers of the steps that took this arrow. */
+  readonly steps: readonly number[];
+}
+
+/** How a subject's path is drawn. Nodes and arrows without a mark are not on it. */
+export interface PathMarks {
+  readonly nodes: ReadonlyMap<string, NodeMark>;
+  readonly arrows: ReadonlyMap<string, ArrowMark>;
+}
+
+const STOPS = {
+  blocked: { outline: "failed", tone: "red", glyph: "alert", text: "is blocked" },
+  retrying: { outline: "warning", tone: "amber", glyph: "replay", text: "is retrying" },
+  unknown: { outline: "warning", tone: "amber", glyph: "st-stuck", text: "is not advancing" },
+  running: { outline: "active", tone: "blue", glyph: "st-active", text: "is running" },
+  waiting: { outline: "waiting", tone: "teal", glyph: "st-waiting", text: "is waiting" },
+} as const satisfies Record<Exclude<DiagnosedCause["status"], "finished">, NodeMark>;
+
+const VISITED: NodeMark = { outline: "taken", tone: "plain", text: "on the path" };
+const FAILED: NodeMark = {
+  outline: "failed",
+  tone: "red",
+  glyph: "st-dead",
+  text: "dead letter",
+  isCallout: true,
+};
+
+export function pathMarks(path: SubjectPath, traced: TracedPath): PathMarks {
+  return { nodes: nodeMarks(path, traced), arrows: arrowMarks(traced) };
+}
+
+/** From the least to the most important mark, each of which replaces the one before. */
+function nodeMarks(
+  { instances, letters, diagnosis }: SubjectPath,
+  { steps, expected }: TracedPath,
+): PathMarks["nodes"] {
+  const marks = new Map<string, NodeMark>();
+  const receivers = steps.flatMap((step) => step.receivers);
+  for (const { from } of expected)
+    if (from) marks.set(from, { outline: "rest", tone: "plain", text: "not reached yet" });
+  for (const { from } of steps) marks.set(from, VISITED);
+  for (const { to, outcome } of receivers) if (outcome !== "pending") marks.set(to, VISITED);
+  const own = instances.filter(({ relation }) => relation !== "shared");
+  for (const instance of [
+    ...own,
+    ...own.filter(({ displayStatus }) => displayStatus !== "completed"),
+  ]) {
+    const status = shownStatusOf(instance);
+    const style = STATUS_STYLES[status];
+    marks.set(`machine:${instance.machineId}`, {
+      ...style,
+      outline: style.tone === "violet" ? "compensated" : style.tone === "red" ? "failed" : "taken",
+      text: `${instance.subject}: ${SHOWN_STATUS_TEXTS[status].label}`,
+    });
+  }
+  for (const { from, type, isNext } of expected.toReversed()) {
+    if (from && isNext)
+      marks.set(from, {
+        outline: "expected",
+        tone: "teal",
+        text: `next: ${shortType(type)}`,
+        isCallout: true,
+      });
+  }
+  for (const { to, outcome } of receivers) if (outcome === "failed") marks.set(to, FAILED);
+  for (const { machineId } of letters) if (machineId) marks.set(`machine:${machineId}`, FAILED);
+  for (const { status, machineId, subject } of diagnosis?.causes ?? []) {
+    if (status === "finished" || machineId === undefined) continue;
+    const stop = STOPS[status];
+    marks.set(`machine:${machineId}`, {
+      ...stop,
+      text: `${elideMiddle(subject)} ${stop.text}`,
+      isCallout: true,
+    });
+  }
+  return marks;
+}
+
+function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
+  const marks = new Map<string, ArrowMark>();
+  const mark = (id: string, style: ArrowMark["style"], ...numbers: number[]): void => {
+    const before = marks.get(id);
+    marks.set(id, {
+      style: before?.style === "failed" ? "failed" : style,
+      steps: [...(before?.steps ?? []), ...numbers],
+    });
+  };
+  const styles = {
+    handled: "taken",
+    sent: "taken",
+    pending: "expected",
+    failed: "failed",
+  } as const;
+  for (const { from, number, receivers } of steps)
+    for (const { to, outcome } of receivers) mark(arrowId({ from, to }), styles[outcome], number);
+  for (const { from, to } of expected) if (from) mark(arrowId({ from, to }), "expected");
+  return marks;
+}

@@ -1,0 +1,158 @@
+import type { DiagnosedCause } from "@sagascope/core/internal";
+import { cleanup, render, screen } from "@testing-library/react";
+import { afterEach, describe, expect, it } from "vitest";
+import type { SubjectPath } from "../choreography.ts";
+import { PathCard } from "../components/path-card.tsx";
+import { SHOP } from "../testing/map-graph.ts";
+import { pathMarks } from "./path-marks.ts";
+import { tracePath, withPath } from "./trace-path.ts";
+
+afterEach(cleanup);
+
+type Envelope = SubjectPath["envelopes"][number];
+type Consumer = Envelope["consumers"][number];
+
+const by = (name: string, changes: Partial<Consumer> = {}): Consumer => ({
+  name,
+  isMachine: true,
+  subject: "s",
+  outcome: "handled",
+  letterId: null,
+  revision: 1,
+  ...changes,
+});
+const sent = (machineId: string | null, type: string, ...consumers: Consumer[]): Envelope => ({
+  seq: "",
+  id: type,
+  type,
+  topic: "events",
+  source: "/desk",
+  subject: "s",
+  machineId,
+  service: null,
+  correlationId: "c",
+  causationId: null,
+  atMs: 0,
+  consumers,
+});
+const at = (machineId: string, subject: string): DiagnosedCause["at"] => ({
+  machineId,
+  subject,
+  isStarted: true,
+  states: [],
+});
+const PAID = sent("order", "order.paid", by("shipment"));
+const FAILURE = { outcome: "failed", letterId: "l-1" } as const;
+const AWAITS_CARRIER: DiagnosedCause = {
+  status: "waiting",
+  root: "",
+  text: "",
+  path: [],
+  actions: [],
+  machineId: "shipment",
+  subject: "shipment-3",
+  links: [{ kind: "awaits-event", at: at("order", "order-42"), event: "shipment.dispatched" }],
+  at: at("shipment", "shipment-3"),
+  problem: {
+    kind: "awaits-event",
+    event: "carrier.pickedUp",
+    producer: "external",
+    services: ["carrier"],
+  },
+};
+
+function follow(envelopes: readonly Envelope[], cause?: DiagnosedCause) {
+  const path: SubjectPath = {
+    subject: "order-42",
+    correlationId: "c",
+    isCut: false,
+    instances: [],
+    letters: [],
+    envelopes: envelopes.map((one, seq) => ({ ...one, seq: String(seq) })),
+    diagnosis: cause && {
+      status: cause.status,
+      summary: "",
+      isAmbiguous: false,
+      causes: [cause],
+      inEffect: [],
+      inEffectCount: 0,
+    },
+  };
+  const traced = tracePath(SHOP, path);
+  render(<PathCard path={path} traced={traced} isStrip onPoint={() => {}} />);
+  const text = screen.getAllByRole("listitem").map(({ textContent }) => textContent);
+  return { text, graph: withPath(SHOP, traced), ...pathMarks(path, traced) };
+}
+
+describe("a subject's path", () => {
+  it("has its steps in order, where it waits, and what it expects from whom", () => {
+    const { text, graph, nodes, arrows } = follow(
+      [
+        { ...sent(null, "checkout.accepted", by("order")), service: "storefront" },
+        PAID,
+        sent("packing", "warehouse.pick"),
+        sent(null, "warehouse.picked", by("packing")),
+        sent("packing", "packing.pick.completed"),
+        sent("shipment", "carrier.book"),
+      ],
+      AWAITS_CARRIER,
+    );
+    expect(text).toEqual([
+      "1 checkout.accepted storefront to order",
+      "2 order.paid order to shipment",
+      "3 warehouse.pick packing to warehouse",
+      "4 warehouse.picked warehouse to packing",
+      "5 carrier.book from shipment",
+      "Next: carrier.pickedUp carrier to shipment",
+      "Later: shipment.dispatched shipment to order",
+    ]);
+    expect(nodes.get("machine:shipment")?.text).toBe("shipment-3 is waiting");
+    expect(nodes.get("service:carrier")?.text).toBe("next: carrier.pickedUp");
+    expect(nodes.has("machine:basket")).toBe(false);
+    expect(arrows.get("machine:order → machine:shipment")).toEqual({ style: "taken", steps: [2] });
+    expect(arrows.get("service:carrier → machine:shipment")?.style).toBe("expected");
+    expect(graph).toEqual(SHOP);
+  });
+
+  it("folds equal envelopes into one step, but never a failed one", () => {
+    const failed = sent("order", "order.paid", by("shipment", FAILURE), by("shipment"));
+    const { text, nodes, arrows } = follow([PAID, PAID, failed, PAID]);
+    expect(text).toEqual([
+      "1 order.paid × 2 order to shipment",
+      "2 order.paid order to shipment (dead letter)",
+      "3 order.paid order to shipment",
+    ]);
+    expect(nodes.get("machine:shipment")?.outline).toBe("failed");
+    expect(arrows.get("machine:order → machine:shipment")?.style).toBe("failed");
+  });
+
+  it("ends at a relay that has failed, and not at the service behind it", () => {
+    const { text, nodes, graph } = follow([
+      sent("packing", "warehouse.pick", by("bus", { ...FAILURE, isMachine: false })),
+    ]);
+    expect(text).toEqual(["1 warehouse.pick packing to bus (dead letter), warehouse (pending)"]);
+    expect(nodes.has("service:warehouse")).toBe(false);
+    expect(graph.links.at(-1)).toMatchObject({ from: "machine:packing", to: "relay:bus" });
+  });
+
+  it("adds a sender that the map does not have, instead of crediting the usual producer", () => {
+    const { text, graph } = follow([sent(null, "carrier.pickedUp", by("shipment"))]);
+    expect(text).toEqual(["1 carrier.pickedUp /desk to shipment"]);
+    expect(graph.nodes.at(-1)).toMatchObject({ kind: "outside", name: "/desk" });
+  });
+
+  it.each<[DiagnosedCause["problem"], string | undefined]>([
+    [
+      { kind: "awaits-event", event: "signed", producer: "none", services: [] },
+      "Next: signed an unknown producer to shipment",
+    ],
+    [
+      { kind: "awaits-reply", command: "book", service: "carrier" },
+      "Next: reply to book carrier to shipment",
+    ],
+    [{ kind: "call", src: "label" }, "Next: shipment.dispatched shipment to order"],
+    [{ kind: "dead-end" }, undefined],
+  ])("derives the next event from the problem %j", (problem, next) => {
+    expect(follow([PAID], { ...AWAITS_CARRIER, problem }).text[1]).toBe(next);
+  });
+});

@@ -1,0 +1,208 @@
+import type { DiagnosedCause } from "@sagascope/core/internal";
+import type { MapLink, MapNode, SubjectPath } from "../choreography.ts";
+import { mapNodeName } from "../choreography.ts";
+import { arrowId } from "../scene/map-lines.ts";
+import type { MapGraph } from "../scene/map-scene.ts";
+
+type Envelope = SubjectPath["envelopes"][number];
+
+export interface Receiver {
+  /** A node's id. */
+  readonly to: string;
+  /** `sent`: published for a service, whose handling is not recorded. */
+  readonly outcome: Envelope["consumers"][number]["outcome"] | "sent";
+  readonly letterId: string | null;
+}
+
+/** An envelope on a subject's path, or consecutive envelopes with the same type, ends and outcomes. */
+export interface PathStep {
+  /** From 1. */
+  readonly number: number;
+  readonly envelope: Envelope;
+  readonly count: number;
+  readonly from: string;
+  readonly receivers: readonly Receiver[];
+}
+
+/** An event that would move the subject on. */
+export interface ExpectedEvent {
+  readonly type: string;
+  /** Undefined if no producer is known. */
+  readonly from: string | undefined;
+  readonly to: string;
+  /** False if its producer must first receive another event, or be repaired. */
+  readonly isNext: boolean;
+}
+
+/** A story in terms of the map's nodes. */
+export interface TracedPath {
+  readonly steps: readonly PathStep[];
+  /** The next event first. */
+  readonly expected: readonly ExpectedEvent[];
+}
+
+export function tracePath(graph: MapGraph, path: SubjectPath): TracedPath {
+  const expected = (path.diagnosis?.causes ?? []).flatMap((cause) =>
+    expectedBy(graph, path, cause),
+  );
+  return { steps: stepsOf(graph, path.envelopes), expected: distinct(expected) };
+}
+
+/**
+ * Add the nodes and links that only the path has, such as a client or a sender that was last seen days ago. A pending
+ * delivery adds none, because it lasts only a moment.
+ */
+export function withPath(graph: MapGraph, { steps, expected }: TracedPath): MapGraph {
+  const drawn = new Set(graph.links.filter(({ isWholeTopic }) => !isWholeTopic).map(arrowId));
+  const hops = [
+    ...steps.flatMap(({ from, receivers, envelope: { topic, type } }) =>
+      receivers
+        .filter(({ outcome }) => outcome !== "pending")
+        .map(({ to }) => ({ from, to, topic, type })),
+    ),
+    ...expected.flatMap(({ from, to, type }) =>
+      from === undefined ? [] : { from, to, topic: "", type },
+    ),
+  ];
+  const links = distinct(hops)
+    .filter((hop) => !drawn.has(arrowId(hop)))
+    .map(
+      (hop): MapLink => ({
+        ...hop,
+        event: null,
+        count: 0,
+        lastAt: null,
+        openLetters: 0,
+        isEndless: false,
+        isUnhandled: false,
+      }),
+    );
+  const nodes = distinct(links.flatMap(({ from, to }) => [from, to]))
+    .filter((id) => !graph.nodes.some((node) => node.id === id))
+    .map(
+      (id): MapNode => ({
+        id,
+        kind: id.split(":")[0] as MapNode["kind"],
+        name: mapNodeName(id),
+        said: 0,
+        openLetters: 0,
+      }),
+    );
+  return { ...graph, nodes: [...graph.nodes, ...nodes], links: [...graph.links, ...links] };
+}
+
+function stepsOf(graph: MapGraph, envelopes: readonly Envelope[]): readonly PathStep[] {
+  const steps: PathStep[] = [];
+  const keyOf = ({ envelope, from, receivers }: PathStep): string =>
+    JSON.stringify([envelope.type, from, receivers]);
+  for (const envelope of envelopes) {
+    const isOfType = ({ topic, type }: Pick<MapLink, "topic" | "type">): boolean =>
+      topic === envelope.topic && type === envelope.type;
+    const links = graph.links.filter(isOfType);
+    const from = senderOf(envelope, links);
+    const receivers = receiversOf(
+      graph,
+      envelope,
+      links.filter((link) => link.from === from),
+    );
+    const isSagaProgress =
+      envelope.machineId !== null &&
+      receivers.length === 0 &&
+      links.every(({ isWholeTopic }) => isWholeTopic) &&
+      !graph.unheard.some(isOfType);
+    if (isSagaProgress) continue;
+    const step = { number: steps.length + 1, envelope, count: 1, from, receivers };
+    const last = steps.at(-1);
+    if (last && keyOf(last) === keyOf(step))
+      steps[steps.length - 1] = { ...last, count: last.count + 1 };
+    else steps.push(step);
+  }
+  return steps;
+}
+
+function senderOf({ machineId, service, source }: Envelope, links: readonly MapLink[]): string {
+  if (machineId !== null) return `machine:${machineId}`;
+  const reply = links.find(({ isReply }) => isReply);
+  return reply?.from ?? (service === null ? `outside:${source}` : `service:${service}`);
+}
+
+function receiversOf(
+  { nodes }: MapGraph,
+  { consumers }: Envelope,
+  links: readonly MapLink[],
+): readonly Receiver[] {
+  const externalId = (name: string): string =>
+    nodes.find((node) => node.kind !== "machine" && node.name === name)?.id ?? `relay:${name}`;
+  const isForwarded = consumers.every(({ isMachine }) => isMachine);
+  const declared = links
+    .filter(({ event, isWholeTopic }) => event === null && !isWholeTopic)
+    .map(({ to }): Receiver => ({ to, outcome: isForwarded ? "sent" : "pending", letterId: null }));
+  const recorded = consumers
+    .filter(({ isMachine, outcome }) => isMachine || outcome === "failed")
+    .map(
+      ({ name, isMachine, outcome, letterId }): Receiver => ({
+        to: isMachine ? `machine:${name}` : externalId(name),
+        outcome,
+        letterId,
+      }),
+    );
+  // A consumer is listed twice if it handled the event and its call then failed. The failure replaces the other entry.
+  const all = [...recorded, ...declared, ...recorded.filter(({ outcome }) => outcome === "failed")];
+  return [...new Map(all.map((one) => [one.to, one])).values()];
+}
+
+/** The diagnosis's chain of awaited events, from its far end back to the subject. */
+function expectedBy(
+  graph: MapGraph,
+  path: SubjectPath,
+  cause: DiagnosedCause,
+): readonly ExpectedEvent[] {
+  const { links, at, problem, status } = cause;
+  if (status === "finished" || problem.kind === "dead-end") return [];
+  const next = awaitedAt(graph, path, cause).map((one) => ({
+    ...one,
+    to: `machine:${at.machineId}`,
+    isNext: true,
+  }));
+  const isMoving = next.length === 0 && (status === "running" || status === "waiting");
+  const later = links.flatMap((link, index) =>
+    link.kind === "awaits-event"
+      ? {
+          type: link.event,
+          from: `machine:${(links[index + 1]?.at ?? at).machineId}`,
+          to: `machine:${link.at.machineId}`,
+          isNext: isMoving && index === links.length - 1,
+        }
+      : [],
+  );
+  return [...next, ...later.toReversed()];
+}
+
+function awaitedAt(
+  graph: MapGraph,
+  { instances }: SubjectPath,
+  { at, problem }: DiagnosedCause,
+): readonly Pick<ExpectedEvent, "type" | "from">[] {
+  const incoming = graph.links.filter(({ to }) => to === `machine:${at.machineId}`);
+  const withProducers = (name: string): readonly Pick<ExpectedEvent, "type" | "from">[] => {
+    const found = incoming.filter(({ type, event }) => type === name || event === name);
+    // A sender that was merely seen, such as an operator, counts only if no producer is declared.
+    const declared = found.filter(({ from }) => !from.startsWith("outside:"));
+    if (found.length === 0) return [{ type: name, from: undefined }];
+    return (declared.length > 0 ? declared : found).map(({ type, from }) => ({ type, from }));
+  };
+  if (problem.kind === "awaits-event") return withProducers(problem.event);
+  if (problem.kind === "awaits-timer") return problem.events.flatMap(withProducers);
+  if (problem.kind !== "awaits-reply") return [];
+  const from = `service:${problem.service}`;
+  const { awaits = [] } =
+    instances.find((one) => one.machineId === at.machineId && one.subject === at.subject) ?? {};
+  const replies = awaits.filter(({ type }) =>
+    incoming.some((link) => link.from === from && link.type === type),
+  );
+  return [{ from, type: replies[0]?.type ?? `reply to ${problem.command}` }];
+}
+
+function distinct<Item>(items: readonly Item[]): Item[] {
+  return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+}

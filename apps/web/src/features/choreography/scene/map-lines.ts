@@ -1,0 +1,66 @@
+import { groupBy } from "../../../lib/group-by.ts";
+import type { MapLink } from "../choreography.ts";
+
+/** The maximum number of rows in a label. Surplus types are shown as a count. */
+const ROWS_MAX = 4;
+/** Longer event types lose their middle, because types often differ only at the end. */
+const TYPE_MAX = 36;
+const TYPE_HEAD = 12;
+
+/** All links from one node to another. */
+export interface MapArrow {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly links: readonly MapLink[];
+}
+
+/** A line between two nodes, with the id and direction of its first arrow. A second arrow points the other way. */
+export interface MapLine extends Omit<MapArrow, "links"> {
+  readonly arrows: readonly MapArrow[];
+  readonly label: readonly string[];
+}
+
+export function arrowId({ from, to }: Pick<MapLink, "from" | "to">): string {
+  return `${from} → ${to}`;
+}
+
+/** Groups links by their ends, since one arrow per event type would clutter the map. */
+export function linesOf(links: readonly MapLink[], isLabelled: boolean): readonly MapLine[] {
+  const arrows = [...groupBy(links, arrowId)]
+    .map(
+      ([id, own]): MapArrow => ({ id, from: own[0]?.from ?? "", to: own[0]?.to ?? "", links: own }),
+    )
+    .sort((one, other) => one.id.localeCompare(other.id));
+  const lines = groupBy(arrows, ({ id, from, to }) =>
+    isLabelled ? id : JSON.stringify([from, to].sort()),
+  );
+  return [...lines.values()].flatMap((both) =>
+    both.slice(0, 1).map(({ links: own, ...ends }) => ({
+      ...ends,
+      arrows: both,
+      label: isLabelled ? labelOf(own) : [],
+    })),
+  );
+}
+
+/** An arrow's style is that of its most severe link. */
+export function arrowStyle({
+  links,
+}: Pick<MapArrow, "links">): "failed" | "warning" | "rest" | "untaken" {
+  if (links.some(({ openLetters, isUnhandled }) => openLetters > 0 || isUnhandled)) return "failed";
+  if (links.some(({ isEndless }) => isEndless)) return "warning";
+  return links.some(({ count }) => count > 0) ? "rest" : "untaken";
+}
+
+export function shortType(type: string): string {
+  return type.length > TYPE_MAX
+    ? `${type.slice(0, TYPE_HEAD)}…${type.slice(TYPE_HEAD + 1 - TYPE_MAX)}`
+    : type;
+}
+
+function labelOf(links: readonly MapLink[]): readonly string[] {
+  const types = [...new Set(links.map(({ type }) => type))].sort().map(shortType);
+  if (types.length <= ROWS_MAX) return types;
+  return [...types.slice(0, ROWS_MAX - 1), `and ${types.length - ROWS_MAX + 1} more`];
+}

@@ -1,0 +1,45 @@
+"use client";
+
+import { useMemo } from "react";
+import { useUrlParams } from "@/lib/use-url-params.ts";
+import { eventTypesOf, type MapMatch } from "./scene/find-on-map.ts";
+import { type MapFocus, type MapGraph, projectsOf } from "./scene/map-scene.ts";
+
+interface MapUrl {
+  readonly view: "map" | "table";
+  readonly focus: MapFocus;
+  readonly subject: string | undefined;
+  readonly showsFindings: boolean;
+  readonly setView: (view: MapUrl["view"]) => void;
+  /** Replaces the focus. The subject stays unless the target has one; an empty one removes it. */
+  readonly look: (target: MapMatch["target"]) => void;
+  readonly toggleFindings: () => void;
+}
+
+/** The page's state, all of which is in its URL. */
+export function useMapUrl(): MapUrl {
+  const url = useUrlParams();
+  const [at, type, project, subject] = ["at", "type", "project", "subject"].map(
+    (name) => url.get(name) || undefined,
+  );
+  const showsFindings = url.get("findings") !== undefined;
+  return {
+    view: url.get("view") === "table" ? "table" : "map",
+    focus: useMemo(() => ({ at, type, project }), [at, type, project]),
+    subject,
+    showsFindings,
+    setView: (view) => url.set({ view: view === "map" ? undefined : view }),
+    look: (target) =>
+      url.set({ at: undefined, type: undefined, project: undefined, ...target }, "push"),
+    toggleFindings: () => url.set({ findings: showsFindings ? undefined : 1 }),
+  };
+}
+
+/** Drops what an old link names but the map no longer has. */
+export function knownFocus(graph: MapGraph, { at, type, project }: MapFocus): MapFocus {
+  return {
+    at: graph.nodes.find(({ id }) => id === at)?.id,
+    type: eventTypesOf(graph).find((one) => one === type),
+    project: projectsOf(graph.nodes).find((one) => one === project),
+  };
+}
