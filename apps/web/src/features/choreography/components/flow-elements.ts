@@ -70,7 +70,7 @@ export function flowNodes(
   return [...frames, ...places];
 }
 
-/** A line on the path shows the number of the first step that took it, or of the step that the user points at. */
+/** A line on the path shows the number of the step that the user points at, or of its failed step, or of its first. */
 export function flowEdges({ scene, marks, pointedStep }: MapProps, layout: MapLayout): LineEdge[] {
   const marksOf = ({ arrows }: MapLine) => arrows.flatMap(({ id }) => marks?.arrows.get(id) ?? []);
   const stepsOf = (line: MapLine): number[] => marksOf(line).flatMap(({ steps }) => steps);
@@ -83,7 +83,9 @@ export function flowEdges({ scene, marks, pointedStep }: MapProps, layout: MapLa
     const route = layout.routes.get(id);
     if (route === undefined) return [];
     const at = numbers.get(id);
-    const step = at && { at, number: pointedStep ?? Math.min(...stepsOf(line)) };
+    const [failed] = marksOf(line).flatMap(({ failedStep }) => failedStep ?? []);
+    const number = pointedStep ?? failed ?? Math.min(...stepsOf(line));
+    const step = at && { at, number, hasFailed: number === failed };
     const isFaint = pointedStep !== undefined && !stepsOf(line).includes(pointedStep);
     return [
       {

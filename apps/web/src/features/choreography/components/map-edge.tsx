@@ -15,7 +15,9 @@ export type LineEdge = Edge<
     readonly line: MapLine;
     readonly route: LineRoute;
     readonly marks: PathMarks | undefined;
-    readonly step: { readonly number: number; readonly at: Point } | undefined;
+    readonly step:
+      | { readonly number: number; readonly at: Point; readonly hasFailed: boolean }
+      | undefined;
     readonly isFaint: boolean;
   },
   "line"
@@ -68,7 +70,7 @@ export function MapEdge({ data }: EdgeProps<LineEdge>) {
             className="absolute z-3 flex"
             style={{ left: step.at.x - NUMBER_RADIUS, top: step.at.y - NUMBER_RADIUS }}
           >
-            <StepNumber number={step.number} hasFailed={style === "failed"} />
+            <StepNumber number={step.number} hasFailed={step.hasFailed} />
           </span>
         </EdgeLabelRenderer>
       )}

@@ -39,7 +39,7 @@ export function MapLegend({ graph, scene, marks, onFocus }: MapProps) {
           {words}
         </li>
       ))}
-      {marks && <li>a line shows the number of its first step</li>}
+      {marks && <li>numbers refer to the steps below</li>}
       {failing.map(({ id, kind, name, openLetters }) => (
         <li key={id}>
           <button type="button" className="text-red underline" onClick={() => onFocus({ at: id })}>

@@ -2,7 +2,7 @@ import { Fragment, useEffect, useRef } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { Card, CardHeader } from "@/ui/card.tsx";
+import { Card } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -22,7 +22,7 @@ const ITEM = "flex flex-none items-start gap-2 rounded-2 px-2 py-1 text-12 leadi
 
 /** A subject's path as text: its steps in order, and then the events that it expects. */
 export function PathCard(props: PathCardProps) {
-  const { path, traced, isStrip } = props;
+  const { path, traced, isStrip, onPoint } = props;
   const { steps, expected } = traced;
   const list = useRef<HTMLOListElement>(null);
   const length = steps.length + expected.length;
@@ -33,23 +33,38 @@ export function PathCard(props: PathCardProps) {
     const failed = element.querySelector<HTMLElement>("[data-failed=true]");
     element.scrollLeft = failed ? failed.offsetLeft - element.clientWidth / 2 : element.scrollWidth;
   }, [length, isStrip]);
+  useEffect(() => () => onPoint(undefined), [onPoint]);
   return (
     <Card
       label={`Path of ${path.subject}`}
-      className={cx("flex flex-col", isStrip ? "flex-none" : "min-h-0 flex-1")}
+      className={cx("flex flex-col", isStrip ? "flex-none narrow:flex-row" : "min-h-0 flex-1")}
     >
-      <CardHeader
-        title={
-          <>
-            Path of{" "}
-            <Link href={paths.subject(path.subject)} className="link mono wrap-anywhere">
-              {path.subject}
-            </Link>
-          </>
-        }
-        sub={`${formatPlural(steps.length, "step")}${path.isCut ? "; the story is too long to show completely" : ""}`}
-      />
-      <ol ref={list} className={cx("flex overflow-auto p-1.5", isStrip ? "gap-2" : "flex-col")}>
+      <header
+        className={cx(
+          "flex flex-none flex-col justify-center border-line px-3.5 py-2",
+          isStrip ? "narrow:max-w-64 narrow:border-r" : "border-b",
+        )}
+      >
+        <h2 className="truncate font-semibold">
+          Path of{" "}
+          <Link href={paths.subject(path.subject)} className="link mono">
+            {path.subject}
+          </Link>
+        </h2>
+        <span className="text-12 text-ink-3">
+          {formatPlural(steps.length, "step")}
+          {path.isCut && <span className="text-amber">; too long to show completely</span>}
+        </span>
+      </header>
+      <ol
+        ref={list}
+        className={cx(
+          "flex overflow-auto p-1.5",
+          isStrip
+            ? "min-w-0 gap-2 mask-l-from-[calc(100%-24px)] pl-4 [scrollbar-width:thin]"
+            : "flex-col",
+        )}
+      >
         {steps.map((step) => (
           <Step key={step.envelope.seq} {...props} step={step} />
         ))}

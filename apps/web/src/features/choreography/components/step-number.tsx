@@ -5,7 +5,7 @@ export function StepNumber(props: { readonly number: number; readonly hasFailed:
   return (
     <span
       className={cx(
-        "fade-in inline-flex h-5 min-w-5 flex-none items-center justify-center rounded-full px-0.5 text-12 font-semibold tracking-tight text-surface",
+        "fade-in inline-flex h-5 min-w-5 flex-none items-center justify-center rounded-full px-0.5 text-11 font-semibold tracking-tight text-surface",
         props.hasFailed ? "bg-red" : "bg-blue",
       )}
     >

@@ -39,9 +39,20 @@ function rankNodes({ nodes, lines }: MapScene): ReadonlyMap<string, number> {
     }
     return layers;
   };
+  const started = new Set(
+    arrows
+      .filter(({ from, links }) => machines.has(from) && links.some(({ isStart }) => isStart))
+      .map(({ to }) => to),
+  );
+  // Among machines that reach each other, the flow begins at one that no other machine starts.
   const candidates = [...machines]
     .map((id) => ({ id, reach: layersFrom(id).flat().length, degree: consumersOf(id).length }))
-    .sort((one, other) => other.reach - one.reach || other.degree - one.degree);
+    .sort(
+      (one, other) =>
+        other.reach - one.reach ||
+        Number(started.has(one.id)) - Number(started.has(other.id)) ||
+        other.degree - one.degree,
+    );
 
   const ranks = new Map<string, number>();
   const roots = new Set<string>();

@@ -1,6 +1,6 @@
 import type { ElkExtendedEdge, ElkNode, ElkShape } from "elkjs/lib/elk-api.js";
 import type { RunElk } from "../../../lib/elk/elk-engine.ts";
-import type { Box } from "../../../lib/geometry.ts";
+import { type Box, boundsOf, overlap } from "../../../lib/geometry.ts";
 import { textWidth } from "../../../lib/text-width.ts";
 import type { MapLine } from "../scene/map-lines.ts";
 import type { MapScene, SceneNode } from "../scene/map-scene.ts";
@@ -11,10 +11,11 @@ import { frameId, type LineRoute, type MapLayout } from "./map-layout.ts";
 export const TEXT_PX = 13;
 /** The line height of a label. */
 export const LINE_HEIGHT = 15;
-const NODE = { widthMin: 112, widthMax: 260, height: 32, padding: 40 } as const;
+const NODE = { widthMin: 112, widthMax: 260, height: 32, padding: 44 } as const;
 const PROJECT_HEIGHT = 52;
 /** The room that an arrowhead needs on a node's side. */
 const PORT_GAP = 11;
+const FRAME_GAP = 12;
 const UNLINKED_PER_ROW = 4;
 
 const OPTIONS = {
@@ -27,7 +28,7 @@ const OPTIONS = {
   "elk.spacing.edgeEdge": "10",
   "elk.spacing.edgeLabel": "2",
   "elk.spacing.componentComponent": "32",
-  "elk.layered.spacing.nodeNodeBetweenLayers": "46",
+  "elk.layered.spacing.nodeNodeBetweenLayers": "58",
   "elk.layered.spacing.edgeNodeBetweenLayers": "18",
   "elk.layered.spacing.edgeEdgeBetweenLayers": "8",
   "elk.layered.nodePlacement.strategy": "NETWORK_SIMPLEX",
@@ -69,13 +70,33 @@ export function layoutInput(scene: MapScene, direction: Direction): ElkNode {
 
 export async function layoutMap(input: ElkNode, run: RunElk): Promise<MapLayout> {
   const { width = 0, height = 0, children = [], edges = [] } = await run(input);
-  const shapes = children.flatMap((child) => [child, ...(child.children ?? [])]);
+  const shapes = [
+    ...withAlignedFrames(children),
+    ...children.flatMap((child) => child.children ?? []),
+  ];
   return {
     width,
     height,
     boxes: new Map(shapes.map((shape) => [shape.id, boxOf(shape)])),
     routes: new Map(edges.map((edge) => [edge.id, routeOf(edge)])),
   };
+}
+
+/** Extends each frame to the edges of the drawing where nothing is in the way, so that the frames line up. */
+function withAlignedFrames(shapes: readonly ElkNode[]): readonly ElkNode[] {
+  const { x, y, width, height } = boundsOf(shapes.map(boxOf), 0);
+  const aligned = [...shapes];
+  for (const edge of [{ y }, { y: y + height }, { x }, { x: x + width }]) {
+    for (const [at, shape] of aligned.entries()) {
+      const box = boxOf(shape);
+      const grown = boundsOf([box, { x: box.x, y: box.y, ...edge }], 0);
+      const isFree = aligned.every(
+        (other) => other === shape || !overlap(grown, boxOf(other), FRAME_GAP),
+      );
+      if (shape.children && isFree) aligned[at] = { ...shape, ...grown };
+    }
+  }
+  return aligned;
 }
 
 function nodeShape(
@@ -92,6 +113,7 @@ function nodeShape(
   const width = Math.min(NODE.widthMax, Math.ceil(textWidth(name, "name", TEXT_PX)) + NODE.padding);
   return {
     id,
+    layoutOptions: { "elk.alignment": direction === "RIGHT" ? "LEFT" : "TOP" },
     width: Math.max(NODE.widthMin, width, direction === "DOWN" ? side : 0),
     height: Math.max(
       kind === "project" ? PROJECT_HEIGHT : NODE.height,

@@ -9,7 +9,7 @@ import {
 import type { MapLayout } from "./map-layout.ts";
 
 export const NUMBER_RADIUS = 10;
-const ARROWHEAD = 9;
+const ARROWHEAD = 10;
 /** The places to try, as shares of a line's length, from the end at which lines have fanned out. */
 const SHARES = Array.from({ length: 79 }, (_, at) => (79 - at) / 80);
 
@@ -30,9 +30,9 @@ export function placeNumbers(
     const others = lineIds
       .filter((other) => other !== id)
       .flatMap((other) => segmentsOf(pointsOf(other)));
-    const free = [...(points.length === 2 ? [0.5] : []), ...SHARES]
-      .map((share) => pointAlong(points, share))
-      .filter((point) => !obstacles.some((box) => overlap(box, squareAt(point))));
+    const free = SHARES.map((share) => pointAlong(points, share)).filter(
+      (point) => !obstacles.some((box) => overlap(box, squareAt(point))),
+    );
     const alone = free.find(
       (point) => !others.some(([from, to]) => crosses(from, to, squareAt(point))),
     );

@@ -21,6 +21,8 @@ export interface ArrowMark {
   readonly style: "taken" | "failed" | "expected";
   /** The numbers of the steps that took this arrow. */
   readonly steps: readonly number[];
+  /** The first of them that failed. */
+  readonly failedStep?: number | undefined;
 }
 
 /** How a subject's path is drawn. Nodes and arrows without a mark are not on it. */
@@ -104,6 +106,7 @@ function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
     marks.set(id, {
       style: before?.style === "failed" ? "failed" : style,
       steps: [...(before?.steps ?? []), ...numbers],
+      failedStep: before?.failedStep ?? (style === "failed" ? numbers[0] : undefined),
     });
   };
   const styles = {

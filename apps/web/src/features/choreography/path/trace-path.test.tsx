@@ -123,7 +123,10 @@ describe("a subject's path", () => {
       "3 order.paid order to shipment",
     ]);
     expect(nodes.get("machine:shipment")?.outline).toBe("failed");
-    expect(arrows.get("machine:order → machine:shipment")?.style).toBe("failed");
+    expect(arrows.get("machine:order → machine:shipment")).toMatchObject({
+      style: "failed",
+      failedStep: 2,
+    });
   });
 
   it("ends at a relay that has failed, and not at the service behind it", () => {

@@ -127,15 +127,16 @@ function senderOf({ machineId, service, source }: Envelope, links: readonly MapL
 }
 
 function receiversOf(
-  { nodes }: MapGraph,
-  { consumers }: Envelope,
+  { nodes, unheard }: MapGraph,
+  { consumers, topic, type }: Envelope,
   links: readonly MapLink[],
 ): readonly Receiver[] {
   const externalId = (name: string): string =>
     nodes.find((node) => node.kind !== "machine" && node.name === name)?.id ?? `relay:${name}`;
   const isForwarded = consumers.every(({ isMachine }) => isMachine);
+  const hasNoTransport = unheard.some((one) => one.topic === topic && one.type === type);
   const declared = links
-    .filter(({ event, isWholeTopic }) => event === null && !isWholeTopic)
+    .filter(({ event, isWholeTopic }) => event === null && !isWholeTopic && !hasNoTransport)
     .map(({ to }): Receiver => ({ to, outcome: isForwarded ? "sent" : "pending", letterId: null }));
   const recorded = consumers
     .filter(({ isMachine, outcome }) => isMachine || outcome === "failed")

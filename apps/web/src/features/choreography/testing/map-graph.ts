@@ -52,7 +52,7 @@ export function mapGraph(
 export const SHOP: MapGraph = {
   ...mapGraph({ ordering: ["order", "basket"], fulfilment: ["shipment", "packing"] }, [
     link("service:storefront", "order", "checkout.accepted"),
-    link("order", "shipment", "order.paid"),
+    link("order", "shipment", "order.paid", { isStart: true }),
     link("order", "relay:bus", "order.paid", { isWholeTopic: true }),
     link("shipment", "order", "shipment.dispatched"),
     link("shipment", "packing", "shipment.planned"),

@@ -85,6 +85,13 @@ describe("the choreography map", () => {
     });
   });
 
+  it("marks the links that start their consumer", () => {
+    const { links } = map({
+      machines: FACTS.machines.map((one) => ({ ...one, startingEvents: ["PLACE"] })),
+    });
+    expect(links.filter(({ isStart }) => isStart).map(({ type }) => type)).toEqual(["shop.place"]);
+  });
+
   it("draws a declared link that has no traffic", () => {
     const link = linkOf("machine:mail", "order.placed", map({ seen: [] }));
     expect(link).toMatchObject({ count: 0, lastAt: null });

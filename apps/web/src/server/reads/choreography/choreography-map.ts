@@ -1,7 +1,7 @@
 import { defaultEventName } from "@sagascope/core";
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
 import type { Choreography } from "@sagascope/core/choreography";
-import { choreographyOf } from "@sagascope/core/internal";
+import { choreographyOf, START_EVENT } from "@sagascope/core/internal";
 import { groupBy } from "../../../lib/group-by.ts";
 import { isSagaProgress, needsNoProducer } from "./expected-gaps.ts";
 
@@ -38,6 +38,8 @@ export interface ChoreographyFacts {
     readonly active: number;
     /** The event with which `client.start` and schedules start the machine. */
     readonly startEvent?: string | undefined;
+    /** All events of the chart that create an instance. */
+    readonly startingEvents?: readonly string[] | undefined;
   }[];
   /** What each recurring schedule starts or publishes. */
   readonly schedules?: readonly (TopicType | { readonly machine: string })[];
@@ -97,6 +99,8 @@ export interface MapLink extends TopicType {
   readonly isWholeTopic?: true;
   /** Set for a service's reply to a saga's request. */
   readonly isReply?: true;
+  /** Set if the event creates an instance of its consumer. */
+  readonly isStart?: true;
 }
 
 /** The graph of producers and consumers, both declared and observed. */
@@ -302,8 +306,13 @@ function consumes(consumer: TopicType, publication: TopicType): boolean {
 function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLink): MapLink {
   const isLink = (other: TopicType & { readonly from: string; readonly to: string }) =>
     isSame(link, other) && machine(other.from) === link.from && machine(other.to) === link.to;
+  const consumer = facts.machines.find(({ machineId }) => machine(machineId) === link.to);
+  const isStart = [START_EVENT, ...(consumer?.startingEvents ?? [])].some(
+    (event) => event === link.event,
+  );
   return {
     ...link,
+    ...(isStart && { isStart }),
     ...seenFrom(facts, link.from, link),
     openLetters: total(
       facts.letters.filter(

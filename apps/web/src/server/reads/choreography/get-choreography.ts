@@ -104,6 +104,9 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
         active: active
           .filter((row) => row.machineId === machineId)
           .reduce((sum, row) => sum + row._count._all, 0),
+        startingEvents: (starts as readonly MachineStart[] | null)?.flatMap(
+          ({ event }) => event ?? [],
+        ),
         startEvent: (starts as readonly MachineStart[] | null)?.find(
           ({ takes }) => takes === "input",
         )?.event,
