@@ -13,7 +13,7 @@ test.describe("the conversation of an order", () => {
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     await instance.conversation.click();
     await expect(conversation.title).toHaveText("order-440");
-    await expect(page).toHaveURL(`/conversations/${placed.correlationid}`);
+    await expect(page).toHaveURL(`/conversations/${placed.correlationid}?subject=order-440`);
 
     await expect(conversation.boxes).toHaveCount(CHAIN.length);
     await expect(conversation.dockTitle, "it opens on the newest").toHaveText("order.completed");

@@ -481,7 +481,7 @@ export {
   identifyDatabase,
 } from "./stores/postgres/shares/find-share.ts";
 export { listTopicPartitions } from "./stores/postgres/shares/topic-partitions.ts";
-export { readStory } from "./stores/postgres/story/read-story.ts";
+export { readLongLivedCharts, readStory } from "./stores/postgres/story/read-story.ts";
 export type { StoryReport } from "./stores/postgres/story/report-story.ts";
 export {
   diagnoseSubject,

@@ -2,6 +2,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu";
 import * as Popover from "@radix-ui/react-popover";
 import { createContext, type ReactNode, useContext, useRef } from "react";
+import { cx } from "@/lib/cx.ts";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
@@ -14,19 +15,24 @@ interface MenuProps {
   readonly buttonClassName?: string;
   readonly side?: "up" | "down";
   readonly align?: "left" | "right";
+  /** For many or long entries: the menu is wider, and scrolls. */
+  readonly isList?: boolean;
   readonly children: ReactNode;
 }
 
 const ITEM =
   "flex h-7.5 w-full cursor-pointer items-center gap-[9px] rounded-1 px-[9px] text-left -outline-offset-2! data-highlighted:bg-surface-3";
 
-function panelOf({ side, align }: MenuProps) {
+function panelOf({ side, align, isList }: MenuProps) {
   return {
     side: side === "up" ? "top" : "bottom",
     align: align === "right" ? "end" : "start",
     sideOffset: 6,
     collisionPadding: 8,
-    className: "z-20 w-58 rounded-3 bg-surface p-[5px] text-13 text-ink shadow-2 outline-none!",
+    className: cx(
+      "z-20 rounded-3 bg-surface p-[5px] text-13 text-ink shadow-2 outline-none!",
+      isList ? "max-h-80 max-w-[90vw] min-w-58 overflow-y-auto" : "w-58",
+    ),
   } as const;
 }
 

@@ -53,9 +53,20 @@ export function headlineOf(cause: Cause, cancellation: Cancellation = {}): strin
   const own = isInSaga(cause) && cause.deadEnd === undefined && sentenceOf(cause, cancellation);
   if (!own) return cause.text;
   const waits = cause.links.flatMap((link) =>
-    link.kind === "awaits-event" ? `${link.at.machineId} is waiting for ${link.event}.` : [],
+    link.kind === "awaits-event" ? `${nameOf(cause, link.at)} is waiting for ${link.event}.` : [],
   );
   return [...waits, `${own}.`].join(" ");
+}
+
+/** A machine, with its subject if that is another of the story's. A child saga is identified by its path instead. */
+function nameOf(cause: Cause, at: Cause["at"]): string {
+  const { links, isElsewhere } = cause;
+  const isOwn = !isElsewhere && at.subject === (links[0]?.at ?? cause.at).subject;
+  const isChild = links.some(
+    ({ kind }, index) =>
+      kind === "child" && (links[index + 1]?.at ?? cause.at).subject === at.subject,
+  );
+  return isOwn || isChild ? at.machineId : `${at.machineId} (${at.subject})`;
 }
 
 /** Why a saga began to compensate, or that it will, if the headline is about something else. */
@@ -101,7 +112,7 @@ function addsToProblem({ problem }: Cause, ending: Ending): boolean {
 
 function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefined {
   const { at, problem, status } = cause;
-  const name = at.machineId;
+  const name = nameOf(cause, at);
   const what = workName(problem);
   const error = because(problem.error);
   switch (problem.kind) {

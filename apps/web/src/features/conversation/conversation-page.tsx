@@ -3,6 +3,7 @@
 import type { UseQueryResult } from "@tanstack/react-query";
 
 import { type ReactNode, useMemo, useState } from "react";
+import { StoryCutNote } from "@/components/story-cut-note.tsx";
 import { formatCount } from "@/lib/format-number.ts";
 
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -54,20 +55,22 @@ interface ConversationPageProps {
   readonly renderGraph: (slot: GraphSlot) => ReactNode;
 }
 
-const REFRESH_MS = 500; // limited, because each refresh lays out the graph again
+const REFRESH_MS = 1_000; // limited, because each refresh lays out the graph again
 
 function useConversation(correlationId: string) {
   const trpc = useTRPC();
+  const subject = useUrlParams().get("subject") || undefined;
   const query = useLiveQuery(
-    trpc.conversations.get.queryOptions({ correlationId }),
-    { correlations: [correlationId], deadLetters: true },
+    trpc.conversations.get.queryOptions({ correlationId, story: { subject } }),
+    // A story can continue under any correlation id.
+    { correlations: [correlationId], anyInstance: true, deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
   // The envelope pages (the skeleton) load in parallel with the conversation query, not after it.
-  return { query, skeleton: useSkeleton(correlationId, query.data?.recorded) };
+  return { query, skeleton: useSkeleton(correlationId, subject, query.data?.recorded) };
 }
 
-/** All envelopes with one correlation id, and the details of the selected one. */
+/** The envelopes of a conversation and its story, and the details of the selected one. */
 export function ConversationPage({ correlationId, renderGraph }: ConversationPageProps) {
   const { query, skeleton } = useConversation(correlationId);
   if (isNotFound(query.error)) {
@@ -110,7 +113,7 @@ const NO_SEQS: readonly string[] = [];
 
 function useGraph({ conversation, skeleton, readAt }: ChainProps) {
   const [drawn, setDrawn] = useState<DrawnEnvelopes>();
-  const activity = useEnvelopeActivity(conversation.correlationId, drawn?.seqs ?? NO_SEQS, readAt);
+  const activity = useEnvelopeActivity(drawn?.seqs ?? NO_SEQS, readAt);
   const marks = useMarks(conversation);
   const source = useMemo(
     () => (skeleton.data ? { pages: skeleton.data, marks } : undefined),
@@ -141,6 +144,7 @@ function Chain(props: ChainProps) {
         conversation={conversation}
         summary={summaryOf(conversation, drawn?.counts)}
       />
+      {conversation.isCut && <StoryCutNote subject={conversation.subject ?? correlationId} />}
       <UnmarkedProblemsNote conversation={conversation} />
       <Card label="Graph" className="flex min-h-80 flex-1 flex-col overflow-hidden">
         <QueryView
@@ -153,7 +157,13 @@ function Chain(props: ChainProps) {
           {() => source && renderGraph({ source, activity, selected, onSelect, onDrawn: setDrawn })}
         </QueryView>
       </Card>
-      {selected && <EnvelopeDock id={selected} correlationId={correlationId} activity={activity} />}
+      {selected && (
+        <EnvelopeDock
+          id={conversation.joined.find(({ id }) => id === selected)?.ref ?? selected}
+          correlationId={correlationId}
+          activity={activity}
+        />
+      )}
     </>
   );
 }

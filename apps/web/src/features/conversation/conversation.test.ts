@@ -10,6 +10,8 @@ const CONVERSATION: Conversation = {
   waiting: [],
   waitingCount: 0,
   letters: [],
+  isCut: false,
+  joined: [],
   letterCount: 0,
   participants: [
     {

@@ -18,16 +18,15 @@ const NO_ACTIVITY: readonly ConversationActivity[] = [];
  * @param readAt - when the conversation was last fetched; a new value refetches the activity
  */
 export function useEnvelopeActivity(
-  correlationId: string,
   seqs: readonly string[],
   readAt: number,
 ): readonly ConversationActivity[] {
   const client = useTRPCClient();
   const { data = NO_ACTIVITY } = useQuery({
-    queryKey: ["conversation-deeds", correlationId, seqs.join(" "), readAt],
+    queryKey: ["conversation-deeds", seqs.join(" "), readAt],
     queryFn: async () => {
       const answers = chunksOf(seqs.slice(0, SEQS_MAX)).map((chunk) =>
-        client.conversations.deeds.query({ correlationId, seqs: chunk }),
+        client.conversations.deeds.query({ seqs: chunk }),
       );
       return (await Promise.all(answers)).flat();
     },

@@ -4,6 +4,7 @@ import { mostUrgentRemains, mostUrgentShownAs } from "@sagascope/core/internal/s
 import { type ReactNode, useState } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
+import { StoryCutNote } from "@/components/story-cut-note.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -55,7 +56,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
         consequence="Its instances may still be running."
         rows={10}
       >
-        {({ letters }) => (
+        {({ letters, story }) => (
           <>
             <SubjectTabs subject={subject} current={section ?? "timeline"} />
             {diagnosis === undefined ? (
@@ -71,8 +72,13 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
             ) : (
               !shown && <DiagnosisPanel diagnosis={diagnosis} />
             )}
+            {story?.isCut && <StoryCutNote subject={story.subject} />}
             {section === "dead-letters" ? (
-              <OpenLettersCard letters={letters} diagnosis={diagnosis} />
+              <OpenLettersCard
+                subject={subject}
+                letters={story?.letters ?? letters}
+                diagnosis={diagnosis}
+              />
             ) : (
               <TimelineCard subject={subject} />
             )}

@@ -38,7 +38,7 @@ export const diagnose = defineCommand({
       : "";
     invocation.output.result(
       found,
-      `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}`,
+      `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}${storyText(subject, found)}`,
     );
   },
 });
@@ -94,4 +94,38 @@ function positionsText(
     ]),
     "no instances",
   );
+}
+
+const STORY_ROWS_MAX = 20;
+
+/** The rest of the subject's story: who began it, its other instances, and the dead letters that the diagnosis does not name. */
+function storyText(subject: string, { story, diagnosis }: SubjectReport): string {
+  if (story === undefined) return "";
+  const origin = story.subject === subject ? story.startedBy : story.subject;
+  const instances = story.instances
+    .filter((one) => one.subject !== subject)
+    .map((one) => [
+      one.subject,
+      one.machineId,
+      shownStatusOf(one),
+      one.relation === "own" ? "origin" : one.relation,
+    ]);
+  const letters = story.letters
+    .filter(({ id }) => !diagnosis?.causes.some(({ letterId }) => letterId === id))
+    .map((one) => [one.id, one.subject, one.consumer, shortened(one.error)]);
+  return [
+    origin !== undefined && `started by ${origin}`,
+    firstRowsText(["SUBJECT", "MACHINE", "STATUS", "RELATION"], instances),
+    firstRowsText(["DEAD LETTER", "SUBJECT", "CONSUMER", "ERROR"], letters),
+    story.isCut &&
+      "The story is too large to read in full, so instances or dead letters may be missing.",
+  ]
+    .flatMap((part) => (part ? `\n\n${part}` : []))
+    .join("");
+}
+
+function firstRowsText(heads: readonly string[], rows: readonly string[][]): string {
+  const more = rows.length - STORY_ROWS_MAX;
+  const table = tableText(heads, rows.slice(0, STORY_ROWS_MAX), "", ["DEAD LETTER", "SUBJECT"]);
+  return more > 0 ? `${table}\nand ${more} more; --json prints all` : table;
 }

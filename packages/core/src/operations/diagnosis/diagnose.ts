@@ -87,7 +87,10 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
   const started = facts.instances.filter(
     (one) => one.subject !== subject && story.subjects.includes(one.subject),
   );
-  const found = started.flatMap((one) => [...causesOf(facts, one), ...lettersBelow(facts, one)]);
+  // An instance that waits for another adds nothing to the cause in that one.
+  const found = started
+    .flatMap((one) => [...causesOf(facts, one), ...lettersBelow(facts, one)])
+    .filter(({ links }) => links[0]?.kind !== "awaits-event");
   const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
   const unreported = facts.letters
     .filter((letter) => story.letterIds.has(letter.id) && letter.subject !== subject)
@@ -103,8 +106,8 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
 }
 
 /** An instance that only listens for a further event does not keep a story open. */
-function isUnfinishedWork({ status, links, problem }: FoundCause): boolean {
-  if (status === "finished" || links[0]?.kind === "awaits-event") return false;
+function isUnfinishedWork({ status, problem }: FoundCause): boolean {
+  if (status === "finished") return false;
   if (problem.kind === "awaits-event")
     return problem.producer === "external" || problem.step !== undefined;
   return problem.kind !== "unexplained" && problem.kind !== "stuck";

@@ -1,5 +1,6 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
+import { isLongLived } from "../story/long-lived.ts";
 import {
   awaitedEvents,
   awaitedRoutes,
@@ -123,7 +124,11 @@ function examineRoute(
     };
   const links: readonly Link[] = [...visit.links, { kind: "awaits-event", at, event }];
   const candidates = producersOf(facts, visit, route);
-  const untraced = candidates.filter((one) => isUntraced(facts, route, one));
+  const isOpenToAll = route.isKeyed && hasManySenders(facts, visit, candidates);
+  const untraced = candidates.filter(
+    (one) =>
+      (isOpenToAll && one.instance?.subject !== visit.subject) || isUntraced(facts, route, one),
+  );
   const producers = candidates
     .filter((one) => !untraced.includes(one))
     .map((one) => ({
@@ -135,7 +140,7 @@ function examineRoute(
     .filter(({ topic, types }) => topic === route.topic && types.includes(event))
     .map(({ name }) => name);
   if (untraced.length > 0 && services.length === 0) {
-    const machines = untraced.map(({ machineId }) => machineId);
+    const machines = [...new Set(untraced.map(({ machineId }) => machineId))];
     const problem = { ...awaitsEvent(at, event, "none"), machines };
     return { causes: [causeOf(visit, at, "waiting", problem)], producers };
   }
@@ -189,6 +194,26 @@ function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
         .filter((one) => declaresType(one.chart, route.type))
         .map((instance) => ({ machineId, subject: instance.subject, instance }));
     });
+}
+
+/**
+ * Whether the known producers say nothing about who will send the instance its next event: it serves many stories, or it
+ * is one of several in a batch.
+ */
+function hasManySenders(
+  { story, instances }: SubjectFacts,
+  { instance }: Visit,
+  producers: readonly Position[],
+): boolean {
+  if (instance === undefined) return false;
+  if (isLongLived(instance.chart, null)) return true;
+  const hasTwin = (one: Position, all: readonly Position[]): boolean =>
+    all.some(({ machineId, subject }) => machineId === one.machineId && subject !== one.subject);
+  if (!producers.some((one) => hasTwin(one, producers))) return false;
+  return (
+    hasTwin(instance, instances) ||
+    producers.every(({ subject }) => story?.subjects.includes(subject) === false)
+  );
 }
 
 function findStart(

@@ -49,11 +49,17 @@ async function readBeginning(
 /** The nearest older subject that may have started this one. */
 async function findOrigin(
   source: StorySource,
-  { subject, own: [first], conversation }: Beginning,
+  { subject, own: started, conversation }: Beginning,
 ): Promise<Beginning | undefined> {
+  const [first] = started;
   if (first?.isLongLived) return undefined;
   const opener = conversation?.instances[0]?.subject ?? subject;
-  const origins = [...(await source.listOrigins(subject)), ...(opener === subject ? [] : [opener])];
+  const mayBeCaused = ({ start }: MetInstance): boolean =>
+    start !== null &&
+    (start.subject !== subject || (start.machineId === null && start.causationId !== null));
+  const causes =
+    first === undefined || started.some(mayBeCaused) ? await source.listOrigins(subject) : [];
+  const origins = [...causes, ...(opener === subject ? [] : [opener])];
   const instances = await source.listInstances([...new Set(origins)]);
   for (const origin of origins) {
     const own = instances.filter((one) => one.subject === origin);
@@ -177,10 +183,14 @@ function toStory(found: Findings, { kept }: Selection, isCut: boolean): Story {
 }
 
 function participantsOf(found: Findings, envelopes: readonly StoryEnvelope[]): StoryInstance[] {
+  const isPublisher = ({ machineId, subject, atMs }: StoryEnvelope): boolean =>
+    found.instances
+      .get(subject)
+      ?.some((one) => one.machineId === machineId && one.lifeStartMs <= atMs) === true;
   const touched = new Set(
-    envelopes.flatMap(({ machineId, subject, consumers }) => [
-      `${machineId}\n${subject}`,
-      ...consumers
+    envelopes.flatMap((envelope) => [
+      ...(isPublisher(envelope) ? [`${envelope.machineId}\n${envelope.subject}`] : []),
+      ...envelope.consumers
         .filter(({ outcome, revision }) => outcome !== "handled" || revision !== null)
         .map((one) => `${one.name}\n${one.subject}`),
     ]),

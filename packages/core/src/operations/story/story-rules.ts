@@ -32,8 +32,12 @@ export function selectEnvelopes(found: Findings): Selection {
       isCaused: causes.has(envelope.causationId),
       isInBatch: envelope.machineId !== null && sizes.get(batchOf(envelope)) !== 1,
     });
-    if (verdict !== "omit") kept.push(envelope);
+    if (verdict === "keep") {
+      const consumers = envelope.consumers.filter(({ subject }) => found.subjects.has(subject));
+      kept.push({ ...envelope, consumers });
+    }
     if (verdict !== "follow") continue;
+    kept.push(envelope);
     followed.push(envelope);
     causes.add(envelope.id);
   }

@@ -7,10 +7,12 @@ export interface MetInstance extends Position {
   readonly isLongLived: boolean;
   readonly correlationId: string;
   readonly startedAtMs: number;
+  /** What its machine published under its subject before this time belongs to an earlier instance. */
+  readonly lifeStartMs: number;
   /** The subject of the saga that runs it as a child. */
   readonly parent: string | null;
   /** The event that created it; null if that has expired or is hidden. */
-  readonly start: Pick<StoryEnvelope, "seq" | "subject"> | null;
+  readonly start: Pick<StoryEnvelope, "seq" | "subject" | "machineId" | "causationId"> | null;
   /** The other subjects under which the producer of `start` has sent it events. */
   readonly otherSenders: readonly string[];
 }

@@ -4,15 +4,12 @@ import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
-import { paths } from "@/lib/paths.ts";
-import { ButtonLink } from "@/ui/button.tsx";
 import { StateChip, ToneChip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import type { Conversation, Summary } from "../conversation.ts";
-
-const PARTICIPANTS_SHOWN = 4;
+import { ParticipantLinks } from "./participant-links.tsx";
 
 /** Shows the subject, envelope counts, problems and participating machines. */
 export function ConversationTitle(props: {
@@ -22,44 +19,25 @@ export function ConversationTitle(props: {
   const { conversation, summary } = props;
   const { envelopes, services, tookMs, gaps } = summary;
   const { waitingCount, letterCount, participants, participantCount } = conversation;
+  const deciding = participants.filter(({ relation }) => relation !== "shared");
   // Show a status only if all participating instances are loaded, since an instance that is not loaded could have a
   // more urgent status.
   const status =
     participantCount === participants.length
-      ? mostUrgentStatus(withoutListeners(participants))
+      ? mostUrgentStatus(withoutListeners(deciding))
       : undefined;
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];
   const owner = consumers.length === 1 ? consumers[0] : formatPlural(consumers.length, "consumer");
   const subject = conversation.subject ?? participants[0]?.subject;
-  // The instances of the conversation's own subject have tabs.
-  const others = participants.filter((one) => one.subject !== subject);
-  const more =
-    participantCount - participants.length + Math.max(0, others.length - PARTICIPANTS_SHOWN);
-  const shown = others.slice(0, PARTICIPANTS_SHOWN);
   return (
     <>
       <PageTitle
         title={summary.subject}
         mono
-        actions={
-          <>
-            {shown.map(({ machineId, subject }) => (
-              <ButtonLink
-                key={`${machineId}/${subject}`}
-                href={paths.instance(machineId, subject)}
-                after="arrow"
-              >
-                Open {machineId}
-              </ButtonLink>
-            ))}
-            {more > 0 && (
-              <span className="text-12 text-ink-3">and {formatPlural(more, "instance")} more</span>
-            )}
-          </>
-        }
+        actions={<ParticipantLinks conversation={conversation} subject={subject} />}
       >
-        {status && <StatusBadge status={status} shownAs={mostUrgentShownAs(participants)} />}
-        <StatusCaveat instance={participants.find((one) => one.displayStatus === status)} />
+        {status && <StatusBadge status={status} shownAs={mostUrgentShownAs(deciding)} />}
+        <StatusCaveat instance={deciding.find((one) => one.displayStatus === status)} />
         <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
         <span className="text-13 text-ink-2">
           {formatPlural(envelopes, "envelope")},{" "}

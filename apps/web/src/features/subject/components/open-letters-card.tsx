@@ -2,7 +2,6 @@ import type { SubjectDiagnosis } from "@sagascope/core/internal";
 import { workLabel } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { headlineOf, pathText } from "@/components/diagnosis/cause-words.ts";
-import { causesInChildren } from "@/components/diagnosis/child-letters.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
@@ -11,10 +10,16 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 
-/** The subject's open dead letters, including those of its child sagas, and of relays, feeds and other non-machine consumers. */
-export function OpenLettersCard(props: Pick<SubjectDiagnosis, "letters" | "diagnosis">) {
-  const { letters } = props;
-  const inChildren = causesInChildren(props);
+/** The open dead letters of a subject's story, including those of child sagas, and of relays, feeds and other non-machine consumers. */
+export function OpenLettersCard(
+  props: Pick<SubjectDiagnosis, "letters" | "diagnosis"> & { readonly subject: string },
+) {
+  const inChildren = (props.diagnosis?.causes ?? []).filter(
+    ({ letterId, links }) => letterId !== undefined && links[0]?.kind === "child",
+  );
+  const letters = props.letters.filter(
+    ({ id }) => !inChildren.some(({ letterId }) => letterId === id),
+  );
   return (
     <Card label="Open dead letters" className="overflow-hidden">
       <CardHeader title="Open dead letters" sub="oldest first" />
@@ -22,9 +27,13 @@ export function OpenLettersCard(props: Pick<SubjectDiagnosis, "letters" | "diagn
         <EmptyState title="This subject has no open dead letters." />
       )}
       <ul>
-        {letters.map(({ id, error, consumer, eventType, attempts, lastSeenAt }) => (
+        {letters.map(({ id, error, consumer, subject, eventType, attempts, lastSeenAt }) => (
           <Row key={id} id={id} title={error}>
-            {[consumer, workLabel(eventType), attempts > 0 && formatPlural(attempts, "attempt")]
+            {[
+              subject === props.subject ? consumer : `${consumer} (${subject})`,
+              workLabel(eventType),
+              attempts > 0 && formatPlural(attempts, "attempt"),
+            ]
               .filter(Boolean)
               .join(", ")}
             , <Time at={lastSeenAt} show="age" />

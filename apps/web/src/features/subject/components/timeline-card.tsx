@@ -22,7 +22,7 @@ const APPEARANCES = {
   resolution: { glyph: "st-done", tone: "green" },
 } as const satisfies Record<Entry["kind"], { glyph: GlyphName; tone: Tone }>;
 
-/** The subject's history across all machines, oldest first. */
+/** The history of the subject's story, oldest first. */
 export function TimelineCard({ subject }: { readonly subject: string }) {
   const trpc = useTRPC();
   const query = useLiveQuery(
@@ -58,7 +58,11 @@ export function TimelineCard({ subject }: { readonly subject: string }) {
   );
 }
 
-function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonly entry: Entry }) {
+function EntryRow({
+  entry: { kind, at, actor, subject, title, detail, href },
+}: {
+  readonly entry: Entry;
+}) {
   const { glyph, tone } = APPEARANCES[kind];
   return (
     <li className="border-line not-last:border-b">
@@ -74,6 +78,7 @@ function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonl
             {title} <span className="text-ink-3">{detail}</span>
           </span>
         </span>
+        {subject && <span className="mono max-w-48 truncate text-ink-2">{subject}</span>}
       </Link>
     </li>
   );

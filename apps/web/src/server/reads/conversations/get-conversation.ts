@@ -1,9 +1,22 @@
-import { isEventOfLetter, withDisplayStatus } from "@sagascope/core/internal";
+import {
+  isEventOfLetter,
+  letterIdsOf,
+  type Story,
+  withDisplayStatus,
+} from "@sagascope/core/internal";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
+import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
+import {
+  type ConversationKey,
+  type ConversationScope,
+  isInScope,
+  readScope,
+  scopeValues,
+} from "./conversation-scope.ts";
 
 /** A pending delivery to a machine or relay. */
 export interface WaitingDelivery {
@@ -34,15 +47,17 @@ export interface Participant {
   readonly displayStatus: DisplayStatus;
   readonly phase: string;
   readonly states: readonly string[];
+  /** Set if it is part of the story. */
+  readonly relation?: Story["instances"][number]["relation"] | undefined;
 }
 
 /**
- * Everything that shares a correlation id, except the envelopes themselves. Envelopes can be numerous, so `getSkeleton`
+ * Everything that shares a correlation id or a story, except the envelopes themselves. Envelopes can be numerous, so `getSkeleton`
  * reads them in pages.
  */
 export interface Conversation {
   readonly correlationId: string;
-  /** The first envelope's subject. */
+  /** The story's subject, or else the first envelope's. */
   readonly subject: string | null;
   /** The number of recorded envelopes, including duplicates. */
   readonly recorded: number;
@@ -56,51 +71,52 @@ export interface Conversation {
   readonly letterCount: number;
   readonly participants: readonly Participant[];
   readonly participantCount: number;
+  /** Whether its story is too large to read in full. */
+  readonly isCut: boolean;
+  /** The story's envelopes from outside with another correlation id. `envelopes.get` needs `ref`, because senders choose ids. */
+  readonly joined: readonly { readonly id: string; readonly ref: string }[];
 }
 
 const WAITING_MAX = 1_000;
 const LETTERS_MAX = 500; // lower than `WAITING_MAX`, because each dead letter carries an error text
 const PARTICIPANTS_MAX = 100;
 
+const SUMMARISE = `
+  SELECT (SELECT subject FROM sagascope.event e WHERE ${isInScope("e")} ORDER BY seq LIMIT 1) AS subject,
+         count(*)::int AS recorded, min(recorded_at) AS "startedAt", max(recorded_at) AS "lastAt"
+  FROM sagascope.event e WHERE ${isInScope("e")}`;
+
+type Totals = Pick<Conversation, "subject" | "recorded" | "startedAt" | "lastAt">;
+
 /** @throws {EnvelopeNotFoundError} if no envelope or instance has this correlation id */
 export async function getConversation(
   prisma: PrismaClient,
   correlationId: string,
+  wanted?: ConversationKey["story"],
 ): Promise<Conversation> {
-  const open = { correlationId, resolvedAt: null };
-  const [first, recorded, waiting, letters, letterCount, participants, participantCount] =
-    await Promise.all([
-      prisma.event.findFirst({
-        where: { correlationId },
-        select: { subject: true },
-        orderBy: { seq: "asc" },
-      }),
-      prisma.event.aggregate({
-        where: { correlationId },
-        _count: { _all: true },
-        _min: { recordedAt: true },
-        _max: { recordedAt: true },
-      }),
-      listWaiting(prisma, correlationId),
-      listLetters(prisma, correlationId),
-      prisma.deadLetter.count({ where: open }),
-      listParticipants(prisma, correlationId),
-      prisma.instance.count({ where: { correlationId } }),
-    ]);
-  if (first === null && participants.length === 0) {
+  const scope = await readScope(prisma, { correlationId, story: wanted });
+  const { story } = scope;
+  const [[totals], waiting, letters, participants] = await Promise.all([
+    prisma.$queryRawUnsafe<[Totals]>(SUMMARISE, ...scopeValues(scope)),
+    listWaiting(prisma, scope),
+    listLetters(prisma, scope),
+    listParticipants(prisma, scope),
+  ]);
+  if (totals.recorded === 0 && participants.participantCount === 0) {
     throw new EnvelopeNotFoundError("correlation id", correlationId);
   }
   return {
     correlationId,
-    subject: first?.subject ?? null,
-    recorded: recorded._count._all,
-    startedAt: recorded._min.recordedAt,
-    lastAt: recorded._max.recordedAt,
+    ...totals,
+    subject: story?.subject ?? totals.subject,
     ...waiting,
-    letters,
-    letterCount,
-    participants,
-    participantCount,
+    ...letters,
+    ...participants,
+    isCut: story?.isCut ?? false,
+    joined: (story?.envelopes ?? [])
+      .filter((one, at, all) => all.findIndex(({ id }) => id === one.id) === at)
+      .filter((one) => one.machineId === null && one.correlationId !== correlationId)
+      .map(({ id, seq }) => ({ id, ref: disambiguatedEventRef(id, seq) })),
   };
 }
 
@@ -110,16 +126,19 @@ export async function getConversation(
  */
 async function listWaiting(
   prisma: PrismaClient,
-  correlationId: string,
+  scope: ConversationScope,
 ): Promise<Pick<Conversation, "waiting" | "waitingCount">> {
-  const rows = await prisma.$queryRaw<
+  const rows = await prisma.$queryRawUnsafe<
     (WaitingDelivery & { readonly seq: bigint; readonly total: number })[]
-  >`
+  >(
+    `
     SELECT e.seq, e.id AS "eventId", d.sink, d.kind, d.attempts, d.due_at AS "dueAt", count(*) OVER ()::int AS total
     FROM sagascope.event e
     JOIN sagascope.delivery d ON d.event_seq = e.seq AND d.event_at = e.recorded_at
-    WHERE e.correlation_id = ${correlationId}
-    ORDER BY d.id LIMIT ${WAITING_MAX}`;
+    WHERE ${isInScope("e")}
+    ORDER BY d.id LIMIT ${WAITING_MAX}`,
+    ...scopeValues(scope),
+  );
   const refOf = await readEventRefs(
     prisma,
     rows.map(({ seq, eventId }) => ({ seq, id: eventId })),
@@ -135,25 +154,31 @@ async function listWaiting(
 
 /**
  * A conversation's open dead letters. `envelope_id` is returned as null if the conversation has an event with that id
- * that is not known to be the dead letter's event.
+ * that is not known to be the dead letter's event. $3 and $4 are a story's subjects and dead letters.
  */
 const LIST_LETTERS = `
-  SELECT d.id, d.consumer, d.source, d.cause_title AS "causeTitle", d.attempts, e.seq,
+  SELECT d.id, d.consumer, d.source, d.cause_title AS "causeTitle", d.attempts, d.total, e.seq,
          CASE WHEN e.seq IS NULL OR e.is_own THEN d.envelope_id END AS "envelopeId"
-  FROM (SELECT * FROM sagascope.dead_letter WHERE correlation_id = $1 AND resolved_at IS NULL
+  FROM (SELECT *, count(*) OVER ()::int AS total FROM sagascope.dead_letter
+        WHERE (correlation_id = $1::text OR subject = ANY($3::text[]) OR id = ANY($4::text[])) AND resolved_at IS NULL
         ORDER BY captured_at LIMIT ${LETTERS_MAX}) d
   LEFT JOIN LATERAL (
     SELECT e.seq, ${isEventOfLetter("e", "d")} IS TRUE AS is_own FROM sagascope.event e
-    WHERE e.id = d.envelope_id AND e.correlation_id = $1 ORDER BY is_own DESC, e.seq LIMIT 1) e ON true
+    WHERE e.id = d.envelope_id AND ${isInScope("e")} ORDER BY is_own DESC, e.seq LIMIT 1) e ON true
   ORDER BY d.captured_at`;
 
 async function listLetters(
   prisma: PrismaClient,
-  correlationId: string,
-): Promise<ConversationLetter[]> {
-  const rows = await prisma.$queryRawUnsafe<(ConversationLetter & { seq: bigint | null })[]>(
+  scope: ConversationScope,
+): Promise<Pick<Conversation, "letters" | "letterCount">> {
+  const { story } = scope;
+  const rows = await prisma.$queryRawUnsafe<
+    (ConversationLetter & { seq: bigint | null; total: number })[]
+  >(
     LIST_LETTERS,
-    correlationId,
+    ...scopeValues(scope),
+    [...(story?.subjects.keys() ?? [])],
+    story ? letterIdsOf(story) : [],
   );
   const eventOf = ({ seq, envelopeId: id }: (typeof rows)[number]) =>
     seq === null || id === null ? undefined : { seq, id };
@@ -161,19 +186,27 @@ async function listLetters(
     prisma,
     rows.flatMap((row) => eventOf(row) ?? []),
   );
-  return rows.map((row) => {
-    const { seq: _seq, ...letter } = row;
+  const letters = rows.map((row) => {
+    const { seq: _seq, total: _total, ...letter } = row;
     const event = eventOf(row);
     return event === undefined ? letter : { ...letter, envelopeId: refOf(event) };
   });
+  return { letters, letterCount: rows[0]?.total ?? 0 };
 }
 
 async function listParticipants(
   prisma: PrismaClient,
-  correlationId: string,
-): Promise<Participant[]> {
+  { correlationId, story }: ConversationScope,
+): Promise<Pick<Conversation, "participants" | "participantCount">> {
+  const known = story?.instances ?? [];
+  const byMachine = [...new Set(known.map(({ machineId }) => machineId))].map((machineId) => ({
+    machineId,
+    subject: { in: known.flatMap((one) => (one.machineId === machineId ? one.subject : [])) },
+  }));
+  const where = { OR: [...(correlationId === null ? [] : [{ correlationId }]), ...byMachine] };
+  const take = PARTICIPANTS_MAX + Math.min(known.length, PARTICIPANTS_MAX);
   const rows = await prisma.instance.findMany({
-    where: { correlationId },
+    where,
     select: {
       machineId: true,
       subject: true,
@@ -182,10 +215,17 @@ async function listParticipants(
       machineVersion: { select: { version: true } },
     },
     orderBy: { startedAt: "asc" },
-    take: PARTICIPANTS_MAX,
+    take,
   });
-  return withDisplayStatus(
+  const participants = await withDisplayStatus(
     fromPrisma(prisma),
-    rows.map(({ machineVersion, ...row }) => ({ ...row, version: machineVersion.version })),
+    rows.map(({ machineVersion, ...row }) => ({
+      ...row,
+      version: machineVersion.version,
+      relation: known.find(({ subject }) => subject === row.subject)?.relation,
+    })),
   );
+  const participantCount =
+    rows.length < take ? participants.length : await prisma.instance.count({ where });
+  return { participants, participantCount };
 }

@@ -5,6 +5,13 @@ import { encodeSkeleton, type SkeletonPage } from "../../../lib/conversation-ske
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 import { withParent } from "../observers/with-parent.ts";
+import {
+  type ConversationKey,
+  type ConversationScope,
+  isInScope,
+  readScope,
+  scopeValues,
+} from "./conversation-scope.ts";
 import { IS_REPLY, linkReplies } from "./link-replies.ts";
 
 /** Envelopes per page. A larger page would block the event loop for over 100 ms. */
@@ -26,10 +33,10 @@ interface Row {
 const COLUMNS = `seq::text, id, type, source, topic, machine_id AS "machineId", machine_version AS "machineVersion",
   floor(extract(epoch FROM recorded_at) * 1000)::float8 AS "atMs", ${IS_REPLY} AS "isReply"`;
 
-/** $1 correlation id, $2 position to continue after, $3 row limit. */
+/** $1 and $2 the scope, $3 position to continue after, $4 row limit. */
 const READ_PAGE = `
   SELECT ${COLUMNS}, causation_id AS "causationId"
-  FROM sagascope.event WHERE correlation_id = $1 AND event.seq > $2::bigint ORDER BY event.seq LIMIT $3`;
+  FROM sagascope.event WHERE ${isInScope("event")} AND event.seq > $3::bigint ORDER BY event.seq LIMIT $4`;
 
 /**
  * The metadata of a conversation's envelopes, in recorded order, 10,000 per page. An envelope that commits late can
@@ -38,12 +45,13 @@ const READ_PAGE = `
  */
 export async function getSkeleton(
   { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
-  input: { readonly correlationId: string; readonly after: string },
+  input: ConversationKey & { readonly after: string },
 ): Promise<SkeletonPage> {
-  const { rows } = await pool.query<Row>(READ_PAGE, [input.correlationId, input.after, PAGE + 1]);
+  const scope = await readScope(prisma, input);
+  const { rows } = await pool.query<Row>(READ_PAGE, [...scopeValues(scope), input.after, PAGE + 1]);
   const page = await withOwnCauses({ pool, prisma }, rows.slice(0, PAGE));
-  const outside = await readOutsideCauses(pool, input.correlationId, page);
-  const linked = await linkReplies(pool, input.correlationId, [...outside, ...page]);
+  const outside = await readOutsideCauses(pool, scope, page);
+  const linked = await linkReplies(pool, scope, [...outside, ...page]);
   const nameOf = await nameObserved(
     prisma,
     linked.map(({ topic }) => topic),
@@ -66,18 +74,18 @@ const CAUSE_SEQ = causeSeqOf(
 );
 const OUTSIDE_CAUSES_MAX = 500;
 
-/** $1 correlation id, $2 the positions of the effects. A cause's own cause is kept only if it is in the conversation. */
+/** $1 and $2 the scope, $3 the positions of the effects. A cause's own cause is kept only if it is in the conversation. */
 const READ_OUTSIDE_CAUSES = `
   SELECT ${COLUMNS},
-    (SELECT own.id FROM sagascope.event own WHERE own.id = event.causation_id AND own.correlation_id = $1 LIMIT 1) AS "causationId"
+    (SELECT own.id FROM sagascope.event own WHERE own.id = event.causation_id AND ${isInScope("own")} LIMIT 1) AS "causationId"
   FROM sagascope.event
-  WHERE correlation_id <> $1 AND event.seq = ANY(ARRAY(SELECT ${CAUSE_SEQ} FROM sagascope.event e WHERE e.seq = ANY($2::bigint[])))
+  WHERE NOT ${isInScope("event")} AND event.seq = ANY(ARRAY(SELECT ${CAUSE_SEQ} FROM sagascope.event e WHERE e.seq = ANY($3::bigint[])))
   ORDER BY event.seq`;
 
-/** The events with another correlation id that made an instance publish one of `rows`. */
+/** The events outside the scope that made an instance publish one of `rows`. */
 async function readOutsideCauses(
   pool: pg.Pool,
-  correlationId: string,
+  scope: ConversationScope,
   rows: readonly Row[],
 ): Promise<readonly Row[]> {
   const ids = new Set(rows.map(({ id }) => id));
@@ -88,7 +96,7 @@ async function readOutsideCauses(
   const onePerCause = new Map(effects.map(({ causationId, seq }) => [causationId, seq]));
   if (onePerCause.size === 0) return [];
   const seqs = [...onePerCause.values()].slice(0, OUTSIDE_CAUSES_MAX);
-  return (await pool.query<Row>(READ_OUTSIDE_CAUSES, [correlationId, seqs])).rows;
+  return (await pool.query<Row>(READ_OUTSIDE_CAUSES, [...scopeValues(scope), seqs])).rows;
 }
 
 const FIND_CAUSES = `

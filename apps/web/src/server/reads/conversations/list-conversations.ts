@@ -1,4 +1,4 @@
-import { withDisplayStatus } from "@sagascope/core/internal";
+import { readLongLivedCharts, withDisplayStatus } from "@sagascope/core/internal";
 import { withoutListeners } from "@sagascope/core/internal/sagas";
 import type { Remains, ShownAs } from "@sagascope/core/internal/status";
 import {
@@ -55,7 +55,7 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
     orderBy: { startedAt: "desc" },
     take: RELATED_MAX,
   });
-  const [envelopes, letters, instances] = await Promise.all([
+  const [envelopes, letters, instances, longLived] = await Promise.all([
     prisma.event.groupBy({
       by: ["correlationId"],
       where: { correlationId: { in: ids } },
@@ -67,6 +67,10 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
       _count: { _all: true },
     }),
     withDisplayStatus(fromPrisma(prisma), related),
+    readLongLivedCharts(
+      fromPrisma(prisma),
+      related.map(({ chartId }) => chartId),
+    ),
   ]);
   const countOf = (rows: typeof letters | typeof envelopes, id: string) =>
     rows.find((row) => row.correlationId === id)?._count._all ?? 0;
@@ -74,18 +78,22 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
     const own = instances.filter((instance) => instance.correlationId === correlationId).reverse();
     const [first] = own;
     if (!first) return [];
+    // A customer's basket outlives the order that happened to start it.
+    const deciding = own.filter(
+      (one) => one.subject === first.subject || !longLived.has(one.chartId),
+    );
     return {
       correlationId,
       subject: first.subject,
-      displayStatus: mostUrgentStatus(withoutListeners(own)) ?? first.displayStatus,
-      retries: own.find(({ retries }) => retries)?.retries,
+      displayStatus: mostUrgentStatus(withoutListeners(deciding)) ?? first.displayStatus,
+      retries: deciding.find(({ retries }) => retries)?.retries,
       remains: mostUrgentRemains(own),
       shownAs: mostUrgentShownAs(own),
       machines: [...new Set(own.map(({ machineId }) => machineId))],
       envelopes: countOf(envelopes, correlationId),
       openLetters: countOf(letters, correlationId),
-      active: own.filter(({ status }) => status === "active").length,
-      stuck: own.filter(({ displayStatus }) => displayStatus === "stuck").length,
+      active: deciding.filter(({ status }) => status === "active").length,
+      stuck: deciding.filter(({ displayStatus }) => displayStatus === "stuck").length,
       startedAt: first.startedAt,
       updatedAt: new Date(Math.max(...own.map(({ updatedAt }) => updatedAt.getTime()))),
     };

@@ -58,11 +58,12 @@ const LIST_CONSUMING_STEPS = `
 
 type WithCause<Row> = Row & { readonly causeId: string };
 
-/** The activity of some envelopes of a conversation, in a fixed number of queries. Unknown positions are omitted. */
+/** The activity of some envelopes, in a fixed number of queries. Positions that are unknown or outside the given conversation are omitted. */
 export async function listEnvelopeActivity(
   prisma: PrismaClient,
-  input: { readonly correlationId: string; readonly seqs: readonly string[] },
+  input: { readonly correlationId?: string | undefined; readonly seqs: readonly string[] },
 ): Promise<EnvelopeActivity[]> {
+  const { correlationId = null } = input;
   // Each life of a subject has the same revisions. An event was published by the transition that is nearest in time.
   const events = await prisma.$queryRaw<EventRow[]>`
     SELECT e.seq::text, e.id, h.revision, h.event, h.cause_kind AS kind, h.chart_id AS "chartId"
@@ -70,8 +71,8 @@ export async function listEnvelopeActivity(
     LEFT JOIN LATERAL (
       SELECT * FROM sagascope.history WHERE machine_id = e.machine_id AND subject = e.subject AND revision = e.revision
       ORDER BY greatest(at - e.recorded_at, e.recorded_at - at) LIMIT 1) h ON true
-    WHERE e.seq = ANY(${input.seqs.map(BigInt)}::bigint[]) AND (e.correlation_id = ${input.correlationId} OR EXISTS (
-      SELECT FROM sagascope.event caused WHERE caused.causation_id = e.id AND caused.correlation_id = ${input.correlationId}))
+    WHERE e.seq = ANY(${input.seqs.map(BigInt)}::bigint[]) AND (${correlationId}::text IS NULL OR e.correlation_id = ${correlationId} OR EXISTS (
+      SELECT FROM sagascope.event caused WHERE caused.causation_id = e.id AND caused.correlation_id = ${correlationId}))
     ORDER BY e.seq`;
   const ids = events.map(({ id }) => id);
   const taken = await prisma.$queryRawUnsafe<

@@ -13,18 +13,24 @@ const ATTEMPTS_MAX = 50;
 /** No index leads from an instance to a command that took no transition, so this many of the latest are searched. */
 const SEARCHED_MAX = 20_000;
 
-/** The real commands that operators gave for a subject's instances, their descendants and their dead letters, latest first. */
+/**
+ * The real commands that operators gave for a subject's instances, their descendants and their dead letters, latest first.
+ *
+ * @param others - further subjects to include
+ */
 export async function listAttempts(
   prisma: PrismaClient,
   subject: string,
+  others: readonly string[] = [],
 ): Promise<readonly Attempt[]> {
+  const subjects = [subject, ...others];
   const rows = await prisma.$queryRaw<StoredAttempt[]>`
     WITH family AS MATERIALIZED (
-      SELECT machine_id, subject FROM sagascope.instance WHERE subject = ${subject}
+      SELECT machine_id, subject FROM sagascope.instance WHERE subject = ANY(${subjects}::text[])
       UNION SELECT d.machine_id, d.subject FROM sagascope.instance i
-            CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d WHERE i.subject = ${subject}
+            CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d WHERE i.subject = ANY(${subjects}::text[])
     ), letters AS MATERIALIZED (
-      SELECT l.* FROM (SELECT subject FROM family UNION SELECT ${subject}::text) AS f
+      SELECT l.* FROM (SELECT subject FROM family UNION SELECT unnest(${subjects}::text[])) AS f
       CROSS JOIN LATERAL (
         SELECT id, subject, event_type FROM sagascope.dead_letter d WHERE subject = f.subject AND NOT ${Prisma.raw(isOfEarlierLife("d"))} OFFSET 0) AS l
     ), found AS MATERIALIZED (
@@ -36,7 +42,7 @@ export async function listAttempts(
           AND at >= ${Prisma.raw(lifeStart("f.machine_id", "f.subject"))} OFFSET 0) AS h
       UNION SELECT id FROM (
         SELECT id, target, dry_run FROM sagascope.operator_command
-        WHERE requested_at >= (SELECT min(started_at) FROM sagascope.instance WHERE subject = ${subject})
+        WHERE requested_at >= (SELECT min(started_at) FROM sagascope.instance WHERE subject = ANY(${subjects}::text[]))
         ORDER BY requested_at DESC LIMIT ${SEARCHED_MAX}) AS latest
       WHERE NOT dry_run AND ((target ->> 'machineId', target ->> 'subject') IN (SELECT * FROM family)) IS TRUE)
     SELECT c.id, c.kind, c.actor, c.reason, c.status, c.target, c.parameters, c.result AS report, c.requested_at AS at,

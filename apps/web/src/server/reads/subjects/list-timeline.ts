@@ -1,5 +1,14 @@
-import { type DisplayRedaction, descendantsOf } from "@sagascope/core/internal";
+import {
+  type DisplayRedaction,
+  descendantsOf,
+  isOfEarlierLife,
+  letterIdsOf,
+  mainSubjectsOf,
+  readStory,
+  type Story,
+} from "@sagascope/core/internal";
 import { workLabel } from "@sagascope/core/internal/sagas";
+import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { itemSuffix, TERMINATE_EVENT, triggerWords } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
@@ -15,7 +24,6 @@ import { listAttempts } from "./list-attempts.ts";
 
 const ENTRIES_MAX = 200;
 const OCCURRENCES_MAX = 20;
-const MACHINES_MAX = 200;
 /** Read one extra row, to detect truncation. */
 const take = ENTRIES_MAX + 1;
 
@@ -26,52 +34,73 @@ export interface TimelineEntry {
   readonly at: Date;
   /** The machine, consumer, event source or operator. */
   readonly actor: string;
+  /** Set if it happened under another subject of the story, other than a child saga's. */
+  readonly subject?: string | undefined;
   readonly title: string;
   readonly detail: string;
   readonly href: string;
 }
 
 /**
- * The most recent history of a subject across all machines, with the failures and repairs of its child sagas, oldest first;
+ * The most recent history of a subject's story, with the failures and repairs of its child sagas, oldest first;
  * `more` if earlier entries exist.
  */
 export async function listTimeline(
   prisma: PrismaClient,
   subject: string,
 ): Promise<{ readonly entries: readonly TimelineEntry[]; readonly more: boolean }> {
-  const [redaction, instances, children] = await Promise.all([
+  const [redaction, story] = await Promise.all([
     readRedaction(prisma),
-    prisma.instance.findMany({
-      where: { subject },
-      select: { machineId: true },
-      take: MACHINES_MAX,
-    }),
-    listTroubledChildren(prisma, subject),
+    readStory(fromPrisma(prisma), subject),
   ]);
-  const own = instances.map(({ machineId }) => ({ machineId, subject }));
-  const family = [...own, ...children];
-  const steps = await listOwnSteps(prisma, family);
+  const subjects = [...new Set([subject, ...mainSubjectsOf(story)])];
+  const children = await listTroubledChildren(prisma, subjects);
+  const family = [...story.instances.filter((one) => subjects.includes(one.subject)), ...children];
+  const shared = story.instances.filter(({ relation }) => relation === "shared").slice(-take);
+  const steps = await listOwnSteps(prisma, [...family, ...shared]);
+  const isChild = (of: string | undefined): boolean => children.some((one) => one.subject === of);
   const parts = await Promise.all([
     listSteps(prisma, {
-      OR: steps.map((of) => (of.subject === subject ? of : { ...of, causeKind: "command" })),
+      OR: steps.map((of) => {
+        if (subjects.includes(of.subject)) return of;
+        return isChild(of.subject)
+          ? { ...of, causeKind: "command" }
+          : { ...of, revision: { in: revisionsOf(story, of) } };
+      }),
     }),
-    listEvents(prisma, subject),
-    listActions(prisma, subject),
+    listEvents(prisma, story),
+    listActions(prisma, subject, subjects),
     listFailures(prisma, family, redaction),
-    listLetters(prisma, [subject, ...children.map((child) => child.subject)], redaction),
+    listLetters(
+      prisma,
+      [...subjects, ...children.map((child) => child.subject)],
+      letterIdsOf(story),
+      redaction,
+    ),
   ]);
   const entries = parts
     .flatMap((part) => part.toReversed())
+    .map(({ subject: of, ...entry }) =>
+      of === subject || isChild(of) ? entry : { ...entry, subject: of },
+    )
     .sort((one, other) => one.at.getTime() - other.at.getTime());
   return { entries: entries.slice(-ENTRIES_MAX), more: entries.length > ENTRIES_MAX };
 }
 
-/** The subject's descendants that have a dead letter or a failed call. */
-function listTroubledChildren(prisma: PrismaClient, subject: string): Promise<Key[]> {
+/** The transitions of a shared instance that the story's envelopes caused. */
+function revisionsOf({ envelopes }: Story, { machineId, subject }: Key): number[] {
+  return envelopes
+    .flatMap(({ consumers }) => consumers)
+    .filter((one) => one.name === machineId && one.subject === subject)
+    .flatMap(({ revision }) => revision ?? []);
+}
+
+/** The subjects' descendants that have a dead letter or a failed call. */
+function listTroubledChildren(prisma: PrismaClient, subjects: string[]): Promise<Key[]> {
   return prisma.$queryRaw<Key[]>`
     SELECT d.machine_id AS "machineId", d.subject
     FROM sagascope.instance i CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d
-    WHERE i.subject = ${subject} AND (
+    WHERE i.subject = ANY(${subjects}::text[]) AND (
       EXISTS (SELECT FROM sagascope.dead_letter l WHERE l.subject = d.subject OFFSET 0)
       OR EXISTS (
         SELECT FROM sagascope.effect e
@@ -108,6 +137,7 @@ async function listSteps(
     kind: "step",
     at,
     actor: machineId,
+    subject,
     title: `→ ${states.join(", ")}`,
     detail: `${event === TERMINATE_EVENT ? "terminated without compensation" : triggerWords(event)}${causeKind === "command" ? ", by an operator" : ""}`,
     href: paths.instance(machineId, subject, { rev: revision }),
@@ -153,14 +183,19 @@ async function withoutLastBackoffs<Row extends Transition>(
     });
 }
 
-async function listActions(prisma: PrismaClient, ofSubject: string): Promise<TimelineEntry[]> {
-  const attempts = await listAttempts(prisma, ofSubject);
+async function listActions(
+  prisma: PrismaClient,
+  ofSubject: string,
+  others: string[],
+): Promise<TimelineEntry[]> {
+  const attempts = await listAttempts(prisma, ofSubject, others);
   return attempts.map(
     ({ id, at, actor, action, reason, result, machineId, subject, letterId }) => ({
       id: `action ${id}`,
       kind: "action",
       at,
       actor,
+      subject,
       title: `${action}: ${result}`,
       detail: reason === undefined ? "" : `“${reason}”`,
       href:
@@ -171,27 +206,17 @@ async function listActions(prisma: PrismaClient, ofSubject: string): Promise<Tim
   );
 }
 
-async function listEvents(prisma: PrismaClient, subject: string): Promise<TimelineEntry[]> {
-  const rows = await prisma.event.findMany({
-    where: { subject },
-    select: {
-      seq: true,
-      id: true,
-      type: true,
-      source: true,
-      topic: true,
-      machineId: true,
-      correlationId: true,
-      recordedAt: true,
-    },
-    orderBy: { seq: "desc" },
-    take,
-  });
+async function listEvents(prisma: PrismaClient, story: Story): Promise<TimelineEntry[]> {
+  const rows = story.envelopes
+    .filter(({ subject }) => story.subjects.get(subject) !== "child")
+    .slice(-take)
+    .reverse();
   const refOf = await readEventRefs(prisma, rows);
   return rows.map((row) => ({
     id: `event ${row.seq}`,
     kind: "event",
-    at: row.recordedAt,
+    at: new Date(row.atMs),
+    subject: row.subject,
     actor: row.machineId ?? row.source,
     title: row.type,
     detail: `${row.machineId === null ? "received on" : "published to"} ${row.topic}`,
@@ -235,6 +260,7 @@ async function listFailures(
           kind: "failure",
           at,
           actor: row.machineId,
+          subject: row.subject,
           title: `${labels(row).call(row.src)}${itemSuffix(row.ref)} failed`,
           detail: `attempt ${attempt}: ${message || name}`,
           href: paths.instance(row.machineId, row.subject),
@@ -247,14 +273,19 @@ async function listFailures(
 async function listLetters(
   prisma: PrismaClient,
   subjects: string[],
+  letterIds: string[],
   redaction: DisplayRedaction,
 ): Promise<TimelineEntry[]> {
+  const latest = await prisma.$queryRaw<{ id: string }[]>`
+    SELECT id FROM sagascope.dead_letter d WHERE subject = ANY(${subjects}::text[]) AND NOT ${Prisma.raw(isOfEarlierLife("d"))}
+    ORDER BY last_seen_at DESC LIMIT ${take}`;
   const rows = await prisma.deadLetter.findMany({
-    where: { subject: { in: subjects } },
+    where: { id: { in: [...latest.map(({ id }) => id), ...letterIds] } },
     select: {
       id: true,
       machineId: true,
       consumer: true,
+      subject: true,
       eventType: true,
       causeTitle: true,
       errors: true,
@@ -276,7 +307,7 @@ async function listLetters(
   return rows.flatMap((row): TimelineEntry[] => {
     const { id, consumer: actor, capturedAt, resolvedAt, resolution } = row;
     const eventType = workLabel(row.eventType);
-    const shared = { actor, href: paths.deadLetter(id) };
+    const shared = { actor, subject: row.subject, href: paths.deadLetter(id) };
     // Describe each failure from its own occurrence row, because the dead letter's row holds only the latest error.
     const failures =
       row.deadLetterOccurrences.length > 0

@@ -3,7 +3,7 @@
 import { lifeStart } from "../instances/life-sql.ts";
 
 /** Whether two rows with the same id are one event that its sender sent twice. */
-function isRepeat(one: string, other: string): string {
+export function isRepeat(one: string, other: string): string {
   const columns = (event: string) =>
     `(${event}.source, ${event}.topic, ${event}.type, ${event}.subject)`;
   return `${columns(one)} = ${columns(other)}`;

@@ -1,8 +1,8 @@
 import { deriveStory } from "../../../operations/story/derive-story.ts";
 import { isLongLived } from "../../../operations/story/long-lived.ts";
-import type { Story } from "../../../operations/story/story.ts";
+import type { Story, StoryEnvelope } from "../../../operations/story/story.ts";
 import type { MetInstance } from "../../../operations/story/story-source.ts";
-import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
+import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import type { Sql } from "../sql.ts";
 import { ADVANCE, LIST_INSTANCES, LIST_ORIGINS, SAMPLE_CONVERSATION } from "./story-statements.ts";
 
@@ -22,10 +22,29 @@ export function readStory(sql: Sql, subject: string): Promise<Story> {
         return rows.map((row) => row.subject);
       },
       advance: ({ subjects, causes, correlationId = null, known }) =>
-        readRow(sql, ADVANCE, [subjects, causes.map(({ seq }) => seq), correlationId, known]),
+        readRow(sql, ADVANCE, [
+          subjects,
+          causes.length === 0 ? null : JSON.stringify(causes.map(toCause)),
+          correlationId,
+          known,
+        ]),
     },
     subject,
   );
+}
+
+/** Those of the chart ids whose instances are long-lived, for a list that cannot read a story per row. */
+export async function readLongLivedCharts(
+  sql: Sql,
+  chartIds: readonly number[],
+): Promise<ReadonlySet<number>> {
+  const versions = await sql.query<ChartVersion>(
+    "list versions",
+    `SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = ANY ($1::int[])`,
+    [[...new Set(chartIds)]],
+  );
+  const charts = await readCharts(sql, versions);
+  return new Set([...charts].flatMap(([id, { chart }]) => (isLongLived(chart, null) ? id : [])));
 }
 
 async function listInstances(sql: Sql, subjects: readonly string[]): Promise<MetInstance[]> {
@@ -39,6 +58,10 @@ async function listInstances(sql: Sql, subjects: readonly string[]): Promise<Met
     const chart = charts.get(version.id)?.chart;
     return { ...row, isLongLived: chart !== undefined && isLongLived(chart, startEvent) };
   });
+}
+
+function toCause({ seq, id, source, topic, type, subject }: StoryEnvelope): object {
+  return { seq, id, source, topic, type, subject };
 }
 
 async function readRow<Row extends object>(

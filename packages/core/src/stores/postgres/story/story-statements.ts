@@ -1,10 +1,11 @@
 // Every read starts from a key and has a limit. `LIMIT` and `OFFSET 0` also keep the planner on the indexes.
+// For a limited role, each mention of `sagascope.event` is expensive to plan, so these statements have as few as possible.
 
 import { STORY_LIMITS } from "../../../operations/story/story.ts";
 import { childOfCall, parentOfRow } from "../instances/family-sql.ts";
-import { isInLife, isOwnEvent, isOwnStep, lifeStart, lifeStartOf } from "../instances/life-sql.ts";
+import { isOwnEvent, lifeStart, lifeStartOf } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
-import { isDeliveredAs, isEventOfLetter, isOnlyCandidate } from "../outbox/event-identity.ts";
+import { isRepeat } from "../outbox/event-identity.ts";
 
 const ENVELOPES = STORY_LIMITS.envelopes + 1;
 const SUBJECTS = STORY_LIMITS.subjects + 1;
@@ -18,6 +19,9 @@ const STEPS_MAX = 100;
 const CAUSES_MAX = 8;
 
 const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
+
+const onlyIf = (condition: string, query: string): string =>
+  `(SELECT * FROM (${query} OFFSET 0) part WHERE ${condition})`;
 
 const columnsOf = (event: string): string =>
   [
@@ -35,49 +39,59 @@ const columnsOf = (event: string): string =>
     .map((column) => `${event}.${column}`)
     .join(", ");
 
-/** The event that caused a transition. A replay, and a release before 0.3, has stored only its id. */
-const causeOf = (step: string): string => `
-  SELECT ${columnsOf("c")} FROM sagascope.event c WHERE c.seq = ${step}.cause_seq
-  UNION ALL
-  SELECT ${columnsOf("c")} FROM sagascope.event c
-  WHERE ${step}.cause_seq IS NULL AND ${step}.cause_kind = 'event' AND c.id = ${step}.cause_id
-    AND ${isOnlyCandidate("c", `${step}.subject`, `${step}.at`)}
-  LIMIT 1`;
+/**
+ * The event that a row with the columns of `REFERENCE` names. A dead letter, its replay and a release before 0.3 store only
+ * an id, which senders choose. It counts if an event with that id has the row's subject, or if all have the same subject.
+ */
+const eventOf = (row: string): string => `
+  SELECT ${columnsOf("c")} FROM (
+    SELECT *, min(subject) OVER () = max(subject) OVER () AS is_certain FROM (
+      SELECT ${columnsOf("c")} FROM sagascope.event c
+      WHERE c.seq = ${row}.cause_seq OR (c.id = CASE WHEN ${row}.cause_seq IS NULL THEN ${row}.cause_id END AND c.recorded_at <= ${row}.at)
+      LIMIT ${SUBJECTS}) named) c
+  WHERE is_certain OR c.subject = ${row}.subject ORDER BY c.seq DESC LIMIT 1`;
 
-const STEP = "h.subject, h.at, h.event, h.cause_kind, h.cause_id, h.cause_seq";
+const REFERENCE = "h.subject, h.at, h.cause_id, h.cause_seq";
 
-const FIRST_STEP = `SELECT ${STEP} FROM sagascope.history h WHERE ${isOwnStep("h", "i")} AND h.revision = 1 LIMIT 1`;
+/** Whether no other event has this one's id. */
+const hasUniqueId = (event: string): string =>
+  `NOT EXISTS (SELECT FROM sagascope.event rival WHERE rival.id = ${event}.id AND NOT ${isRepeat("rival", event)} OFFSET 0)`;
 
-/** The events that a subject's machines have yet to handle, or have dead-lettered. */
+const instancesOf = (subject: string): string =>
+  `SELECT i.*, ${lifeStartOf("i")} AS life_start FROM sagascope.instance i WHERE i.subject = ${subject} LIMIT ${MACHINES_MAX}`;
+
+/** The transitions that events have caused in `i`, a row of `instancesOf`. */
+const STEPS = `
+  FROM sagascope.history h
+  WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.at >= i.life_start AND h.cause_kind = 'event'`;
+
+/** A `REFERENCE` to each event that a subject's machines have yet to handle, or have dead-lettered. */
 const unhandledBy = (subject: string): string => `
-  (SELECT e.* FROM (
-     SELECT event_seq, event_at FROM sagascope.delivery
-     WHERE hashtext(subject) = hashtext(${subject}) AND subject = ${subject} AND kind = 'queue' LIMIT ${ENVELOPES}) d
-   CROSS JOIN LATERAL (
-     SELECT ${columnsOf("e")} FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at LIMIT 1) e)
+  (SELECT subject, event_at, NULL::text, event_seq FROM sagascope.delivery
+   WHERE hashtext(subject) = hashtext(${subject}) AND subject = ${subject} AND kind = 'queue' LIMIT ${ENVELOPES})
   UNION ALL
-  (SELECT e.* FROM (
-     SELECT * FROM sagascope.dead_letter WHERE subject = ${subject} AND resolved_at IS NULL LIMIT ${ENVELOPES}) l
-   CROSS JOIN LATERAL (
-     SELECT ${columnsOf("e")} FROM sagascope.event e WHERE e.id = l.envelope_id AND ${isDeliveredAs("e", "l")} LIMIT 1) e)`;
+  (SELECT subject, captured_at, envelope_id, NULL FROM (SELECT * FROM sagascope.dead_letter WHERE subject = ${subject} OFFSET 0) l
+   WHERE resolved_at IS NULL AND source = 'envelope' LIMIT ${ENVELOPES})`;
 
 /** $1 the subjects. */
 export const LIST_INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.status = 'active' AS "isActive", i.correlation_id AS "correlationId",
-         (extract(epoch FROM i.started_at) * 1000)::float8 AS "startedAtMs", ${parentOfRow("i")} ->> 'subject' AS parent,
+         (extract(epoch FROM i.started_at) * 1000)::float8 AS "startedAtMs",
+         floor(extract(epoch FROM i.life_start) * 1000)::float8 AS "lifeStartMs", ${parentOfRow("i")} ->> 'subject' AS parent,
          (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version,
-         opening.event AS "startEvent",
-         CASE WHEN began.seq IS NOT NULL THEN json_build_object('seq', began.seq::text, 'subject', began.subject) END AS start,
-         ARRAY(SELECT DISTINCT sent.subject FROM (
-                 SELECT ${STEP} FROM sagascope.history h
-                 WHERE began.subject <> i.subject AND ${isOwnStep("h", "i")} AND h.revision BETWEEN 2 AND ${STEPS_MAX} OFFSET 0) later
-               CROSS JOIN LATERAL (${causeOf("later")}) sent
-               WHERE sent.subject NOT IN (i.subject, began.subject)
-                 AND (sent.machine_id = began.machine_id OR sent.type = began.type)) AS "otherSenders"
-  FROM unnest($1::text[]) AS s (subject)
-  CROSS JOIN LATERAL (SELECT * FROM sagascope.instance WHERE subject = s.subject LIMIT ${MACHINES_MAX}) i
-  LEFT JOIN LATERAL (${FIRST_STEP}) opening ON true
-  LEFT JOIN LATERAL (${causeOf("opening")}) began ON true
+         opening.event AS "startEvent", opening.start, coalesce(opening.senders, '{}') AS "otherSenders"
+  FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (${instancesOf("s.subject")}) i
+  LEFT JOIN LATERAL (
+    WITH taken AS MATERIALIZED (
+      SELECT step.revision, step.event, e.*
+      FROM (SELECT ${REFERENCE}, h.revision, h.event ${STEPS} AND h.revision <= ${STEPS_MAX} ORDER BY h.revision OFFSET 0) step
+      LEFT JOIN LATERAL (${eventOf("step")}) e ON true)
+    SELECT event, CASE WHEN seq IS NOT NULL THEN json_build_object(
+             'seq', seq::text, 'subject', subject, 'machineId', machine_id, 'causationId', causation_id) END AS start,
+           ARRAY(SELECT DISTINCT sent.subject FROM taken sent
+                 WHERE began.subject <> i.subject AND sent.subject NOT IN (i.subject, began.subject)
+                   AND (sent.machine_id = began.machine_id OR sent.type = began.type)) AS senders
+    FROM taken began WHERE revision = 1 LIMIT 1) opening ON true
   ORDER BY i.started_at, i.machine_id`;
 
 /** $1 the correlation id. */
@@ -91,12 +105,12 @@ export const SAMPLE_CONVERSATION = `
 /** $1 the subject. Causes are matched by id alone, because the story of each origin is then read forwards. */
 export const LIST_ORIGINS = `
   WITH RECURSIVE chain AS (
-    SELECT seq, subject, causation_id, 0 AS depth FROM (
-      SELECT began.* FROM (SELECT * FROM sagascope.instance WHERE subject = $1 LIMIT ${MACHINES_MAX}) i
-      CROSS JOIN LATERAL (${FIRST_STEP}) opening CROSS JOIN LATERAL (${causeOf("opening")}) began
+    SELECT e.seq, e.subject, e.causation_id, 0 AS depth FROM (
+      SELECT step.* FROM (${instancesOf("$1")}) i CROSS JOIN LATERAL (SELECT ${REFERENCE} ${STEPS} AND h.revision = 1 LIMIT 1) step
       UNION ALL
       (SELECT * FROM (${unhandledBy("$1")}) unhandled
        WHERE NOT EXISTS (SELECT FROM sagascope.instance WHERE subject = $1) LIMIT 1)) starts
+    CROSS JOIN LATERAL (${eventOf("starts")}) e
     UNION
     SELECT cause.*, depth + 1 FROM chain CROSS JOIN LATERAL (
       SELECT * FROM (SELECT seq, subject, causation_id FROM sagascope.event WHERE id = chain.causation_id LIMIT ${SUBJECTS}) named
@@ -110,42 +124,42 @@ const OF_SUBJECTS = `
     SELECT ${columnsOf("e")} FROM sagascope.event e WHERE e.subject = s.subject ORDER BY e.seq DESC LIMIT ${ENVELOPES}) e
   WHERE NOT EXISTS (SELECT FROM members i WHERE i.subject = e.subject AND i.is_reused AND NOT ${isOwnEvent("e", "i")} OFFSET 0)`;
 
-const HANDLED = `
-  SELECT e.* FROM members i CROSS JOIN LATERAL (
-    SELECT ${STEP} FROM sagascope.history h
-    WHERE ${isOwnStep("h", "i")} AND h.cause_kind = 'event' AND h.revision > i.revision - ${ENVELOPES} OFFSET 0) step
-  CROSS JOIN LATERAL (${causeOf("step")}) e WHERE e.subject <> i.subject`;
+const RECEIVED = `
+  SELECT e.* FROM (
+    SELECT step.* FROM members i CROSS JOIN LATERAL (SELECT ${REFERENCE} ${STEPS} AND h.revision > i.revision - ${ENVELOPES} OFFSET 0) step
+    UNION ALL
+    SELECT unhandled.* FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (${unhandledBy("s.subject")}) unhandled) received
+  CROSS JOIN LATERAL (${eventOf("received")}) e`;
 
-/** Senders choose ids, so an id that several events have counts only if the publisher's history confirms it. */
+/** An id that several events have counts as the cause only if the publisher's history confirms it. */
 const CAUSED = `
-  SELECT e.* FROM unnest($2::bigint[]) AS k (seq)
-  CROSS JOIN LATERAL (SELECT ${columnsOf("c")} FROM sagascope.event c WHERE c.seq = k.seq LIMIT 1) cause
+  SELECT ${columnsOf("e")} FROM json_to_recordset($2::text::json)
+    AS cause (seq bigint, id text, source text, topic text, type text, subject text)
   CROSS JOIN LATERAL (
-    SELECT ${columnsOf("e")} FROM sagascope.event e
+    SELECT ${columnsOf("e")}, e.revision FROM sagascope.event e
     WHERE e.causation_id = cause.id AND e.seq <> ALL ($4::bigint[]) LIMIT ${SUBJECTS}) e
-  WHERE ${isOnlyCandidate("cause", "e.subject", "e.recorded_at")} OR EXISTS (
-    SELECT FROM sagascope.history h
-    WHERE h.cause_kind = 'event' AND h.cause_id = cause.id AND h.cause_seq = cause.seq AND h.machine_id = e.machine_id
-      AND h.subject = e.subject AND e.correlation_id = cause.correlation_id OFFSET 0)`;
+  WHERE ${hasUniqueId("cause")} OR cause.seq = (
+    SELECT h.cause_seq FROM sagascope.history h
+    WHERE h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision <= e.revision AND h.cause_id = cause.id
+    ORDER BY h.at DESC LIMIT 1)`;
 
 const CORRELATED = `
-  SELECT * FROM (
-    SELECT ${columnsOf("e")} FROM sagascope.event e WHERE e.correlation_id = $3::text ORDER BY e.seq LIMIT ${ENVELOPES}) e
+  SELECT * FROM conversation e
   WHERE e.machine_id IS NULL AND NOT EXISTS (SELECT FROM sagascope.event c WHERE c.id = e.causation_id OFFSET 0)
-    AND NOT EXISTS (SELECT FROM members i WHERE i.is_reused AND NOT ${isInLife("e.recorded_at", "i")} OFFSET 0)`;
+    AND NOT EXISTS (SELECT FROM members i WHERE i.is_reused AND e.recorded_at < i.life_start OFFSET 0)`;
 
 const CONSUMERS = `
   (SELECT h.machine_id AS name, true AS "isMachine", h.subject, 'handled' AS outcome, NULL AS "letterId",
           CASE WHEN h.at >= ${lifeStart("h.machine_id", "h.subject")} THEN h.revision END AS revision
    FROM sagascope.history h
-   WHERE h.cause_kind = 'event' AND h.cause_id = e.id AND coalesce(h.cause_seq = e.seq, ${isOnlyCandidate("e", "h.subject", "h.at")})
+   WHERE h.cause_kind = 'event' AND h.cause_id = e.id AND coalesce(h.cause_seq = e.seq, e.is_unique OR h.subject = e.subject)
    LIMIT ${MACHINES_MAX})
   UNION ALL
   (SELECT sink, kind = 'queue', subject, 'pending', NULL, NULL FROM sagascope.delivery WHERE event_seq = e.seq LIMIT ${MACHINES_MAX})
   UNION ALL
   (SELECT l.consumer, l.machine_id IS NOT NULL, l.subject, 'failed', l.id, NULL
    FROM (SELECT * FROM sagascope.dead_letter WHERE envelope_id = e.id OFFSET 0) l
-   WHERE l.resolved_at IS NULL AND ${isEventOfLetter("e", "l")} LIMIT ${MACHINES_MAX})`;
+   WHERE l.resolved_at IS NULL AND (e.is_unique OR l.subject = e.subject) LIMIT ${MACHINES_MAX})`;
 
 const CHILDREN = `
   SELECT child.subject FROM members i CROSS JOIN LATERAL (
@@ -153,24 +167,30 @@ const CHILDREN = `
     WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND ${childOfCall("e")} IS NOT NULL LIMIT ${ENVELOPES}) child
   GROUP BY 1 LIMIT ${SUBJECTS}`;
 
-/** One round. $1 subjects, $2 the positions of causes, $3 a correlation id, $4 the positions to leave out. */
+/**
+ * One round. $1 subjects, $2 causes as JSON, $3 a correlation id, $4 the positions to leave out. Planning takes longer than
+ * running, so each part has a constant condition by which the planner skips it if it has no input.
+ */
 export const ADVANCE = `
   WITH members AS MATERIALIZED (
-    SELECT i.*, EXISTS (
+    SELECT i.machine_id, i.subject, i.revision, i.started_at, i.life_start, EXISTS (
       SELECT FROM sagascope.history h
-      WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.at < ${lifeStartOf("i")} OFFSET 0) AS is_reused
-    FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (
-      SELECT machine_id, subject, revision, started_at FROM sagascope.instance WHERE subject = s.subject LIMIT ${MACHINES_MAX}) i
+      WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.at < i.life_start OFFSET 0) AS is_reused
+    FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (${instancesOf("s.subject")}) i
+  ), conversation AS MATERIALIZED (
+    SELECT ${columnsOf("e")} FROM sagascope.event e WHERE e.correlation_id = $3::text ORDER BY e.seq LIMIT ${ENVELOPES}
   ), met AS MATERIALIZED (
     SELECT * FROM (
-      (${OF_SUBJECTS}) UNION ALL (${HANDLED}) UNION ALL (${CAUSED}) UNION ALL (${CORRELATED})
-      UNION ALL SELECT e.* FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (${unhandledBy("s.subject")}) e) e
+      ${onlyIf("cardinality($1::text[]) > 0", `(${OF_SUBJECTS}) UNION ALL (${RECEIVED})`)}
+      UNION ALL ${onlyIf("$2::text IS NOT NULL", CAUSED)}
+      UNION ALL ${onlyIf("$3::text IS NOT NULL", CORRELATED)}) e
     WHERE seq <> ALL ($4::bigint[]) LIMIT ${ROWS_MAX})
   SELECT ${list(`
     SELECT e.seq::text, e.id, e.type, e.topic, e.source, e.subject, e.machine_id AS "machineId", e.correlation_id AS "correlationId",
            e.causation_id AS "causationId", floor(extract(epoch FROM e.recorded_at) * 1000) AS "atMs", ${list(CONSUMERS)} AS consumers
-    FROM (SELECT DISTINCT ON (seq) * FROM met ORDER BY seq DESC LIMIT ${ENVELOPES}) e`)} AS envelopes,
+    FROM (SELECT *, ${hasUniqueId("e")} AS is_unique
+          FROM (SELECT DISTINCT ON (seq) * FROM met ORDER BY seq DESC LIMIT ${ENVELOPES}) e OFFSET 0) e`)} AS envelopes,
     ARRAY(${CHILDREN}) AS children,
     (SELECT count(*) = ${ROWS_MAX} OR count(DISTINCT seq) >= ${ENVELOPES} FROM met)
       OR EXISTS (SELECT FROM members WHERE revision > ${ENVELOPES})
-      OR EXISTS (SELECT FROM sagascope.event WHERE correlation_id = $3::text OFFSET ${ENVELOPES}) AS "isCut"`;
+      OR (SELECT count(*) FROM conversation) = ${ENVELOPES} AS "isCut"`;

@@ -5,7 +5,7 @@ import { ConversationView } from "./conversation-view.tsx";
 
 export const metadata: Metadata = { title: "Conversation" };
 
-/** `/conversations/{correlation id}?event=` */
+/** `/conversations/{correlation id}?subject=&event=` */
 export default async function Conversation({
   params,
 }: PageProps<"/conversations/[correlationId]">) {

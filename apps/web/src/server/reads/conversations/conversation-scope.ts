@@ -1,0 +1,63 @@
+import { readStory, type Story } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
+import type { PrismaClient } from "@sagascope/database";
+
+/** Selects a conversation. */
+export interface ConversationKey {
+  readonly correlationId: string;
+  /** Read the story of this subject instead. Without a subject, add the story that the conversation is part of, if any. */
+  readonly story?: { readonly subject?: string | undefined } | undefined;
+}
+
+/** The envelopes with a correlation id, those of a story, or both. */
+export interface ConversationScope {
+  readonly correlationId: string | null;
+  readonly story?: Story;
+}
+
+/** SQL for whether an event is in the scope that {@link scopeValues} passes as $1 and $2. The planner drops an unused half. */
+export function isInScope(event: string): string {
+  return `(($1::text IS NOT NULL AND ${event}.correlation_id = $1) OR (cardinality($2::bigint[]) > 0 AND ${event}.seq = ANY($2)))`;
+}
+
+export function scopeValues({
+  correlationId,
+  story,
+}: ConversationScope): [string | null, string[]] {
+  return [correlationId, story?.envelopes.map(({ seq }) => seq) ?? []];
+}
+
+const SUBJECTS_SAMPLED = 1_000;
+
+/** The subjects of a conversation's first envelopes that have an instance, in order. */
+const LIST_SUBJECTS = `
+  SELECT subject FROM (
+    SELECT subject, min(seq) AS seq FROM (
+      SELECT subject, seq FROM sagascope.event WHERE correlation_id = $1 ORDER BY seq LIMIT ${SUBJECTS_SAMPLED}) e GROUP BY 1) s
+  WHERE EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = s.subject OFFSET 0) ORDER BY seq`;
+
+export async function readScope(
+  prisma: PrismaClient,
+  key: ConversationKey,
+): Promise<ConversationScope> {
+  const { correlationId } = key;
+  if (key.story === undefined) return { correlationId };
+  const sql = fromPrisma(prisma);
+  if (key.story.subject !== undefined) {
+    const story = await readStory(sql, key.story.subject);
+    // A child saga is drawn with its family.
+    if (story.isChild || story.envelopes.length === 0) return { correlationId };
+    // A conversation is read in pages, so it can supply what the story's limits have left out.
+    const whole = story.isCut && story.ownsConversation ? story.correlationId : undefined;
+    return { correlationId: whole ?? null, story };
+  }
+  const rows = await sql.query<{ subject: string }>("list subjects", LIST_SUBJECTS, [
+    correlationId,
+  ]);
+  const story = rows[0] && (await readStory(sql, rows[0].subject));
+  if (story === undefined || story.isCut || story.isLongLived) return { correlationId };
+  const isPart =
+    story.envelopes.some((one) => one.correlationId === correlationId) &&
+    rows.every(({ subject }) => story.instances.some((one) => one.subject === subject));
+  return isPart ? { correlationId, story } : { correlationId };
+}
