@@ -371,7 +371,7 @@ it.each([
 it("a saga that is paused at its failed child names the grandchild's error, and is resumed", async () => {
   shop.errors.set("declare", refusal);
   await client.start(release, "r-1");
-  const diagnosis = await diagnosisAt("r-1", "stuck");
+  const diagnosis = await diagnosisAt("r-1", "paused");
   expect(pathOf(diagnosis)).toEqual(["release ship", "shipment clear", "customs declare"]);
   expect(diagnosis.causes).toMatchObject([
     {

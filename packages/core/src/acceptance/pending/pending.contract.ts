@@ -88,7 +88,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       };
       const nothing = async () => ({ found: "nothing" });
       const revoked = () =>
-        Promise.reject(new Error("revoked: password=hunter2", { cause: new Error("a\0b") }));
+        Promise.reject(new Error("password=hunter2 was revoked", { cause: new Error("a\0b") }));
       await shop.start();
 
       await lastAfter(nothing);
@@ -104,7 +104,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       expect(recovered).toEqual({ found: "pending", at: backend.clock.now().toISOString() });
 
       expect(await lastAfter(revoked)).not.toHaveProperty("isFailing");
-      const error = expect.stringMatching(/^revoked: password=\*{3}: a.*b$/);
+      const error = expect.stringMatching(/^password=\*{3} was revoked: a.*b$/);
       expect(await lastAfter(revoked)).toMatchObject({ found: "failure", error, isFailing: true });
     });
 

@@ -61,16 +61,16 @@ const isStuck = (traits: string, work: WorkConditions): string => `
       SELECT FROM sagascope.delivery d
       WHERE hashtext(d.subject) = hashtext(i.subject) AND d.subject = i.subject AND d.sink = i.machine_id)))`;
 
-/**
- * Whether an instance has a late timer or call, or has exceeded its time budget. A call that waits for a service's
- * limit is not late, and the time budget does not cover compensation.
- */
-const IS_OVERDUE = `
+/** Whether an instance has a late timer or call. A call that waits for a service's limit is not late. */
+export const HAS_LATE_WORK = `
   EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND t.due_at < ${LATE})
   OR EXISTS (
     SELECT FROM sagascope.effect e
     WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue IN ('', '${LARGE_QUEUE}') AND e.due_at < ${LATE}
-      AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))
+      AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))`;
+
+/** Whether an instance has late work, or has exceeded its time budget, which does not cover compensation. */
+const IS_OVERDUE = `${HAS_LATE_WORK}
   OR (i.phase = 'running' AND coalesce(i.resumed_at, i.started_at) < ${LATE} - (
     SELECT v.time_budget_ms FROM sagascope.machine_version v WHERE v.id = i.chart_id) * interval '1 ms')`;
 

@@ -2,6 +2,7 @@
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import {
   HAS_DEAD_INPUT,
+  HAS_LATE_WORK,
   HAS_NO_PENDING_WORK,
   IS_HELD,
   isTerminated,
@@ -63,10 +64,10 @@ export const stopKeysSql = (traits: string): string => `
   SELECT machine_id, subject FROM sagascope.dead_letter WHERE resolved_at IS NULL AND reason = 'paused'
   UNION SELECT machine_id, subject FROM (${ABOVE_TROUBLED_CHILDREN}) ancestors WHERE ${traits} -> 'parents' <> '[]'`;
 
-/** The `Stop` of a row `i` of `sagascope.instance`, or null. */
+/** The `Stop` of a row `i` of `sagascope.instance`, or null. With late work, a paused saga stays overdue: that needs a worker. */
 export const stopSql = (traits: string): string => `
   (CASE WHEN i.status <> 'active' OR i.phase = 'failed' OR (${IS_HELD}) THEN NULL
-        WHEN ${IS_PAUSED} THEN 'paused'
+        WHEN ${IS_PAUSED} THEN CASE WHEN NOT (${HAS_LATE_WORK}) THEN 'paused' END
         WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN (SELECT min(${STOP_OF_CHILD}) ${OWN_CALLS}) END)`;
 
 /** Whether a family has open unknown outcomes, all of which are known to have taken effect, and no other doubt. */
