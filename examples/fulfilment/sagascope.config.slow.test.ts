@@ -15,6 +15,9 @@ describe("the shop project", () => {
       "paperwork",
       "payment",
       "purchase",
+      "sale",
+      "settlement",
+      "shipment",
       "warehouse",
     ]);
   });
@@ -43,12 +46,12 @@ describe("the shop project", () => {
     }
   });
 
-  it("has a publishing machine for every event type that it consumes from the topic 'events'", () => {
+  it("has a producer for every event type that it consumes from the topic 'events'", () => {
     const { unsaid } = choreographyOfProject(project);
     expect(new Set(unsaid.map(({ topic }) => topic))).toEqual(new Set(["commands"]));
   });
 
-  it("records the carrier's parcel events without handling them", async () => {
+  it("records the carrier's scans without handling them", async () => {
     const engine = createMemoryEngine(project);
     const scanned = createEnvelope({
       type: "parcel.scanned",

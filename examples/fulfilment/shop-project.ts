@@ -4,6 +4,9 @@ import { order } from "./machines/order.ts";
 import { paperwork } from "./machines/paperwork.ts";
 import { payment } from "./machines/payment.ts";
 import { purchase } from "./machines/purchase.ts";
+import { sale } from "./machines/sale.ts";
+import { settlement } from "./machines/settlement.ts";
+import { shipment } from "./machines/shipment.ts";
 import { warehouse } from "./machines/warehouse.ts";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 
@@ -31,6 +34,20 @@ const routes: readonly Route[] = [
   { topic: "events", type: "payment.captured", machine: "warehouse" },
   { topic: "events", type: "order.completed", machine: "warehouse" },
   { topic: "events", type: "order.cancelled", machine: "warehouse" },
+
+  // These machines have different subjects, so `keyFrom` names the field that identifies the receiving instance.
+  { topic: "commands", type: "shop.sale.open", machine: "sale" },
+  { topic: "events", type: "sale.opened", machine: "settlement", keyFrom: "/data/paymentId" },
+  { topic: "events", type: "sale.paid", machine: "shipment", keyFrom: "/data/shipmentId" },
+  { topic: "events", type: "parcel.collected", machine: "shipment", starts: false },
+  { topic: "events", type: "parcel.delivered", machine: "shipment", starts: false },
+  ...["settlement.succeeded", "settlement.declined", "shipment.delivered"].map((type) => ({
+    topic: "events",
+    type,
+    machine: "sale",
+    keyFrom: "/data/orderId",
+    starts: false,
+  })),
 ];
 
 /**
@@ -42,14 +59,14 @@ export function shopOn(broker: Broker | undefined): Project {
   return defineProject({
     name: "shop",
     topics: ["commands", "events"],
-    // Declaring an observer lets another service publish to `events`; its events need no route and are only recorded.
-    // The carrier publishes parcel tracking there, so that tracking appears in the order's conversation.
+    // Declaring an observer lets another service publish to `events`; an event without a route is only recorded.
+    // The carrier publishes parcel tracking there.
     observers: [
       {
         name: "carrier",
         topic: "events",
         source: "/carrier",
-        types: ["parcel.scanned", "parcel.delivered"],
+        types: ["parcel.collected", "parcel.scanned", "parcel.delivered"],
       },
     ],
     // Declared schemas are the contract for consumers. For event types without one, the AsyncAPI pages infer a schema
@@ -77,6 +94,9 @@ export function shopOn(broker: Broker | undefined): Project {
       paperwork,
       payment,
       { ...purchase, compatibleWith: ["1", "2"] },
+      sale,
+      settlement,
+      shipment,
       warehouse,
     ],
     ...(broker === undefined

@@ -30,6 +30,11 @@ export async function bookShipment(call: OutsideCall, destination: Destination) 
   return { shipmentId: textIn(acceptedBody(reply), "shipmentId") };
 }
 
+/** Book a tracked pickup. The carrier then sends webhooks whose subject is the call's subject. */
+export async function bookPickup(call: OutsideCall, destination: Destination): Promise<void> {
+  acceptedBody(await callWorld("carrier/pickups", call, destination));
+}
+
 /** Cancel this order's collection. Also succeeds if none was booked. */
 export async function cancelShipment(call: OutsideCall): Promise<void> {
   acceptedBody(await callWorld("carrier/cancellations", call, {}));

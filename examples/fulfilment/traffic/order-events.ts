@@ -20,7 +20,7 @@ export interface CloudEvent {
   readonly source: string;
   readonly subject: string;
   readonly time: string;
-  readonly correlationid: string;
+  readonly correlationid?: string;
   readonly data: object;
 }
 
@@ -56,11 +56,11 @@ export function orderEvents(seed: number, number: number): readonly TimedEvent[]
       data,
     },
   });
-  return EVENTS[scenarioOf(seed, number)](order, at);
+  return EVENTS[scenarioOf(seed, number)](order, at, number);
 }
 
 type At = (name: string, type: string, data: object, afterMs?: number) => TimedEvent;
-type Story = (order: OrderDetails, at: At) => readonly TimedEvent[];
+type Story = (order: OrderDetails, at: At, number: number) => readonly TimedEvent[];
 
 const EVENTS: Readonly<Record<Scenario, Story>> = {
   "order-happy": (order, at) => [at("place", PLACE, order)],
@@ -71,6 +71,14 @@ const EVENTS: Readonly<Record<Scenario, Story>> = {
     at("cancel", CANCEL, { reason: "ordered by mistake" }, 700),
   ],
   "order-stuck": (order, at) => [at("place", PLACE, paidWith(order, ISSUER_DOWN_CARD))],
+  "sale-happy": (order, at, number) => [
+    at("open", "shop.sale.open", {
+      ...order,
+      orderId: `order-${number}`,
+      paymentId: `payment-${number}`,
+      shipmentId: `shipment-${number}`,
+    }),
+  ],
   "saga-happy": (order, at) => [at("start", START, order)],
   "saga-compensated": (order, at) => [at("start", START, sentNowhere(order))],
   "saga-stuck": (order, at) => [at("start", START, sentNowhere(paidWith(order, NO_REFUND_CARD)))],

@@ -22,11 +22,12 @@ const RETRYABLE_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
 export async function postEvents(
   endpoint: ShopEventEndpoint,
   events: readonly CloudEvent[],
+  topic = "commands",
 ): Promise<PostOutcome> {
   const [only] = events;
   const single = events.length === 1;
   try {
-    const response = await fetch(`${endpoint.url}/api/events/commands`, {
+    const response = await fetch(`${endpoint.url}/api/events/${topic}`, {
       method: "POST",
       headers: {
         authorization: `Bearer ${endpoint.token}`,

@@ -1,12 +1,14 @@
 import { seededRandom } from "../seeded-random.ts";
 
 /**
- * The order scenarios and their frequencies in percent. Some orders use the choreography (`order`, `payment`,
- * `warehouse`), and the others use the saga `fulfil` or `purchase`.
+ * The order scenarios and their frequencies in percent. Some orders use a choreography,
+ * and the others use the saga `fulfil` or `purchase`.
  */
 export const SCENARIO_PERCENT = {
+  // The choreography of `sale`, `settlement` and `shipment`, each under its own subject.
+  "sale-happy": 10,
   // Scenarios for the choreography of `order`, `payment` and `warehouse`.
-  "order-happy": 40,
+  "order-happy": 30,
   "order-declined": 5, // the card is declined: cancelled
   "order-sold-out": 4, // paid, then sold out: cancelled and refunded
   "order-cancelled": 3, // the customer cancels shortly after ordering
@@ -42,6 +44,7 @@ const OPENING: Readonly<Record<number, Scenario>> = {
   44: "purchase-compensated",
   45: "purchase-unknown",
   46: "purchase-pending",
+  47: "sale-happy",
 };
 
 /** Choose the scenario of order `number`. */

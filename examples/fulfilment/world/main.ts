@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import { whenAskedToStop } from "../when-asked-to-stop.ts";
 import { serveWorld } from "./serve-world.ts";
+import { sendTracking } from "./tracking.ts";
 import { createWebhook } from "./webhook.ts";
 import { createWorld } from "./world.ts";
 
@@ -41,6 +42,10 @@ function start(seed: number, port: number, calm: boolean): void {
         setTimeout(() => world.call("card/confirmations", "", { order }), CONFIRM_MS).unref();
     },
     onConfirmed: (order, key) => void webhook.deliver(order, key),
+    onPickupBooked(shipmentId) {
+      const { SAGASCOPE_URL: url, SAGASCOPE_INGEST_TOKEN: token } = process.env;
+      if (url && token) void sendTracking({ url, token }, shipmentId);
+    },
   });
   const server = serveWorld(world);
   server.once("error", (error) => {

@@ -50,6 +50,7 @@ export const OPERATIONS: ReadonlyMap<string, Operation> = new Map<string, Operat
   ["carrier/manifest-entries", { company: "carrier", carryOut: done("entryId", "E") }],
   ["carrier/manifest-removals", { company: "carrier", carryOut: removeFromManifest }],
   ["carrier/shipments", { company: "carrier", carryOut: ship }],
+  ["carrier/pickups", { company: "carrier", carryOut: done("pickupId", "U") }],
   ["carrier/quotes", { company: "carrier", carryOut: done("tariff", "T") }],
   ["carrier/cancellations", { company: "carrier", carryOut: done("cancellationId", "X") }],
   ["mail/messages", { company: "mail", carryOut: done("messageId", "M") }],

@@ -27,10 +27,11 @@ export interface World {
   calls(order?: string): readonly CallRecord[];
 }
 
-/** Notified about the payments that need their customer's confirmation. */
-export interface PaymentListener {
+/** Notified about the payments that need their customer's confirmation, and about booked pickups. */
+export interface WorldListener {
   onPending?(order: string): void;
   onConfirmed?(order: string, key: string): void;
+  onPickupBooked?(shipmentId: string): void;
 }
 
 /**
@@ -41,7 +42,7 @@ export function createWorld(
   seed: number,
   calm: boolean,
   nowMs: () => number,
-  listener: PaymentListener = {},
+  listener: WorldListener = {},
 ): World {
   const startedMs = nowMs();
   const log = createCallLog();
@@ -90,6 +91,8 @@ export function createWorld(
         isDown(company) || fault === "fails"
           ? unavailable(company)
           : (call.answer ?? operation.carryOut({ body, conditions: now, random, sinceFirstMs }));
+      if (path === "carrier/pickups" && answer.status < 400 && call.answer === undefined)
+        listener.onPickupBooked?.(call.order);
       if (answer.status < 500) call.answer = answer;
       if (answer.status === ACCEPTED && !unconfirmed.has(call.order)) {
         unconfirmed.set(call.order, call);

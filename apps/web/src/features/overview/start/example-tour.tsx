@@ -9,11 +9,12 @@ const DISMISSED_KEY = "sagascope-example-dismissed";
 /** The example's traffic always begins with these orders. */
 const LINKS = [
   { label: "Find order 42", href: paths.subject("order-42") },
+  { label: "Follow order 47 to the carrier", href: paths.subject("order-47") },
   { label: "Repair an unknown charge", href: paths.instance("purchase", "order-45") },
   { label: "Read a service’s AsyncAPI page", href: paths.asyncapiOf("payment") },
 ];
 
-/** Three things to try in the example shop. The browser remembers that they were dismissed. */
+/** Things to try in the example shop. The browser remembers that they were dismissed. */
 export function ExampleTour() {
   const [isDismissed, setIsDismissed] = useState(wasDismissed);
   if (isDismissed) return null;

@@ -1,0 +1,20 @@
+import { assign, type MachineDefinition } from "@sagascope/core";
+import chart from "../charts/settlement.json" with { type: "json" };
+import { type CaptureAnswer, captureCard, type Payment } from "../services/card.ts";
+import type { Answered, Heard } from "./seen-events.ts";
+
+/** Captures the payment of a sale. Its subject is the payment's id. */
+export const settlement: MachineDefinition = {
+  chart,
+  logic: {
+    actions: { takePayment: assign(({ event }: Heard<Payment>) => ({ ...event.payload })) },
+    guards: { isApproved: ({ event }: Answered<CaptureAnswer>) => event.output.approved },
+    services: {
+      settlePayment: (call) => {
+        const { card, total, currency } = call.context;
+        return captureCard(call, { card, total, currency });
+      },
+    },
+  },
+  services: { settlePayment: { timeoutMs: 20_000, attemptsMax: 8, backoffMs: 1_000 } },
+};
