@@ -108,3 +108,25 @@ it("project check fails if the new code could not finish an ended saga's compens
   await cli("dlq", "resolve", deadLetterId, "--no-dry-run", "--yes", "--reason", "refunded");
   expect(await cli("project", "check", "--project", RENAMED)).toMatchObject({ code: 0 });
 });
+
+it("project check warns of a shared topic before the project is deployed, and still passes", async () => {
+  const database = await createTestDatabase();
+  onTestFinished(() => database.drop());
+  const states = { open: { on: { RING: { meta: { publish: "bell.rang" } } } } };
+  const bell = {
+    topic: "raised.commands",
+    chart: { id: "bell", initial: "open", states },
+    logic: {},
+  };
+  await registerProject(
+    fromPgPool(database.pool),
+    defineProject({ name: "desk", machines: [bell] }),
+  );
+  const argv = ["project", "check", "--project", FILE];
+  expect(await runHere({ DATABASE_URL: database.url }, argv)).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(
+      /warning: .*'desk'.*'bell.rang'.*name: "raised.commands", onUnknown: "ignore"/,
+    ),
+  });
+});

@@ -5,6 +5,7 @@ import {
   RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type {
@@ -274,4 +275,34 @@ it("the timeline of a step that was called once shows no retry", async () => {
     .map(({ title, detail }) => `${title} ${detail}`);
   expect(steps).toContain("→ undo clear on ship failed");
   expect(steps.join()).not.toMatch(/retry ship|backoff/);
+});
+
+it("gives the fix for the events of a shared topic, but not for a mistyped event", async () => {
+  const routes = [{ topic: "commands", type: "MAIL", machine: "mail", event: "sagascope.start" }];
+  const machines = [
+    sagaBuilder("mail")
+      .step("send", { invoke: async () => 1 })
+      .machine(),
+  ];
+  await registerProject(
+    fromPgPool(database.pool),
+    defineProject({ name: "post", machines, routes }),
+  );
+  for (const type of ["MAIL", "STRAT"]) await publish(database.pool, "commands", type, "shared-1");
+  const lines = async () =>
+    (await api().incidents.list({})).incidents
+      .flatMap(({ parts }) => parts)
+      .flatMap((part) =>
+        part.kind === "letters" && part.work.reason === "unknown_event"
+          ? [[part.work.name, part.sharedTopic?.line]]
+          : [],
+      )
+      .sort();
+  await expect.poll(lines, { timeout: 60_000 }).toEqual([
+    [
+      "MAIL",
+      'topics: [{ name: "commands", onUnknown: "ignore" }, { name: "events", onUnknown: "ignore" }],',
+    ],
+    ["STRAT", undefined],
+  ]);
 });
