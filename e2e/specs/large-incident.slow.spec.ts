@@ -93,6 +93,15 @@ test("500 causes are one row below an unknown charge, and a read-only role can o
   await viewer.close();
 });
 
+test("a notification's link opens its row, or says that the incident is gone", async () => {
+  await page.goto("/?incident=gone");
+  await expect(page.getByText("The linked incident is not listed.")).toBeVisible();
+  await expect(page.getByText("Nobody would be notified of an incident.")).toBeVisible();
+  const id = await rowAt("ticket").locator("[data-row]").getAttribute("data-row");
+  await page.goto(`/?incident=${id}`);
+  await expect(rowAt("ticket").getByRole("button", { expanded: true })).toBeFocused();
+});
+
 test("an event that would fail again unchanged does not lead with Replay", async () => {
   await page.goto("/");
   await page.getByRole("button", { name: "Review 2 dead letters" }).click();

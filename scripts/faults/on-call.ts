@@ -17,7 +17,9 @@ import { fromPgPool } from "../../packages/core/src/stores/postgres/sql.ts";
 const IN_NEED = `
   SELECT consumer AS machine, subject, reason,
          reason = 'unknown_outcome' OR (reason = 'dead_letter_state' AND states = '{compensationFailed}') AS "isCritical",
-         (SELECT regexp_replace(split_part(ref, '[', 1), '^compensate_', '') FROM sagascope.effect WHERE id = effect_id) AS step
+         regexp_replace(split_part(coalesce(
+           substring(work_key FROM '^call:.*/([^/]+)/[0-9]+$'), (SELECT ref FROM sagascope.effect WHERE id = effect_id)),
+           '[', 1), '^compensate_', '') AS step
   FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
 
 /** Shortens the wait between the alerts of an outage. */
