@@ -61,6 +61,7 @@ const ADDRESSES = [
   "/choreography",
   "/choreography?at=machine:payment",
   "/choreography?view=table",
+  `/choreography?subject=${ORDER}&findings=1`,
   "/dead-letters",
   "/dead-letters?state=resolved&q=nothing-like-it",
   "/dead-letters/no-such-letter",

@@ -215,6 +215,8 @@ export type Problem = ProblemBase &
       }
     | (AwaitedReply & {
         readonly kind: "awaits-reply";
+        /** The reply that completes the request. */
+        readonly success?: string | undefined;
         readonly deadline?: string | undefined;
         /** The relay that has yet to deliver the command. */
         readonly relay?: string | undefined;

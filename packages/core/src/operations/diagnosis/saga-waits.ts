@@ -119,7 +119,7 @@ function requestCause(
   const deadline = timerDueAt?.toISOString();
   return {
     status: "waiting",
-    problem: { kind: "awaits-reply", ...awaited, deadline, relay },
+    problem: { kind: "awaits-reply", ...awaited, success: request.success, deadline, relay },
     root,
   };
 }

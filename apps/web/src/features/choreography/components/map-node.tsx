@@ -81,7 +81,7 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
       {mark?.isCallout && (
         <span
           className={cx(
-            "pointer-events-none absolute top-full left-1/2 -mt-1 -translate-x-1/2 rounded-1 bg-current px-1.5 leading-[19px] font-strong whitespace-nowrap",
+            "pointer-events-none absolute top-full left-1/2 -mt-1 -translate-x-1/2 rounded-1 bg-current px-1.5 w-max max-w-[calc(100%+56px)] py-0.5 text-center leading-[15px] font-strong wrap-anywhere",
             TONE_TEXT[mark.tone],
           )}
         >

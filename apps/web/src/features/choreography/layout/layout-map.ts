@@ -29,7 +29,7 @@ const OPTIONS = {
   "elk.spacing.edgeLabel": "2",
   "elk.spacing.componentComponent": "32",
   "elk.layered.spacing.nodeNodeBetweenLayers": "58",
-  "elk.layered.spacing.edgeNodeBetweenLayers": "18",
+  "elk.layered.spacing.edgeNodeBetweenLayers": "22",
   "elk.layered.spacing.edgeEdgeBetweenLayers": "8",
   "elk.layered.nodePlacement.strategy": "NETWORK_SIMPLEX",
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",

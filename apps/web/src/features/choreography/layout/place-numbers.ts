@@ -34,7 +34,8 @@ export function placeNumbers(
       (point) => !obstacles.some((box) => overlap(box, squareAt(point))),
     );
     const alone = free.find(
-      (point) => !others.some(([from, to]) => crosses(from, to, squareAt(point))),
+      (point) =>
+        !others.some(([from, to]) => crosses(from, to, squareAt(point, NUMBER_RADIUS + 1))),
     );
     placed.set(id, alone ?? free[0] ?? pointAlong(points, 0.5));
   }

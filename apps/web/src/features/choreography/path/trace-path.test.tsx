@@ -150,8 +150,8 @@ describe("a subject's path", () => {
       "Next: signed an unknown producer to shipment",
     ],
     [
-      { kind: "awaits-reply", command: "book", service: "carrier" },
-      "Next: reply to book carrier to shipment",
+      { kind: "awaits-reply", command: "book", service: "carrier", success: "booked" },
+      "Next: booked carrier to shipment",
     ],
     [{ kind: "call", src: "label" }, "Next: shipment.dispatched shipment to order"],
     [{ kind: "dead-end" }, undefined],

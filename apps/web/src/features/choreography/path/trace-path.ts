@@ -42,9 +42,7 @@ export interface TracedPath {
 }
 
 export function tracePath(graph: MapGraph, path: SubjectPath): TracedPath {
-  const expected = (path.diagnosis?.causes ?? []).flatMap((cause) =>
-    expectedBy(graph, path, cause),
-  );
+  const expected = (path.diagnosis?.causes ?? []).flatMap((cause) => expectedBy(graph, cause));
   return { steps: stepsOf(graph, path.envelopes), expected: distinct(expected) };
 }
 
@@ -153,14 +151,10 @@ function receiversOf(
 }
 
 /** The diagnosis's chain of awaited events, from its far end back to the subject. */
-function expectedBy(
-  graph: MapGraph,
-  path: SubjectPath,
-  cause: DiagnosedCause,
-): readonly ExpectedEvent[] {
+function expectedBy(graph: MapGraph, cause: DiagnosedCause): readonly ExpectedEvent[] {
   const { links, at, problem, status } = cause;
   if (status === "finished" || problem.kind === "dead-end") return [];
-  const next = awaitedAt(graph, path, cause).map((one) => ({
+  const next = awaitedAt(graph, cause).map((one) => ({
     ...one,
     to: `machine:${at.machineId}`,
     isNext: true,
@@ -181,7 +175,6 @@ function expectedBy(
 
 function awaitedAt(
   graph: MapGraph,
-  { instances }: SubjectPath,
   { at, problem }: DiagnosedCause,
 ): readonly Pick<ExpectedEvent, "type" | "from">[] {
   const incoming = graph.links.filter(({ to }) => to === `machine:${at.machineId}`);
@@ -195,13 +188,9 @@ function awaitedAt(
   if (problem.kind === "awaits-event") return withProducers(problem.event);
   if (problem.kind === "awaits-timer") return problem.events.flatMap(withProducers);
   if (problem.kind !== "awaits-reply") return [];
-  const from = `service:${problem.service}`;
-  const { awaits = [] } =
-    instances.find((one) => one.machineId === at.machineId && one.subject === at.subject) ?? {};
-  const replies = awaits.filter(({ type }) =>
-    incoming.some((link) => link.from === from && link.type === type),
-  );
-  return [{ from, type: replies[0]?.type ?? `reply to ${problem.command}` }];
+  return [
+    { from: `service:${problem.service}`, type: problem.success ?? `reply to ${problem.command}` },
+  ];
 }
 
 function distinct<Item>(items: readonly Item[]): Item[] {
