@@ -222,7 +222,7 @@ export function lastLookupText({ found, error, misses }: LastLookup): string {
   if (found === "pending") return "found the call still pending";
   const result = found === "nothing" ? "found no such call" : `failed (${error})`;
   const count = misses?.count ?? 0;
-  return count > 1 ? `${result}; ${count} lookups in a row have not found it` : result;
+  return count > 1 ? `${result}; ${count} lookups in a row were unsuccessful` : result;
 }
 
 /** What the replay of a dead letter does. */

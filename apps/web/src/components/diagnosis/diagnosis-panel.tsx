@@ -214,6 +214,10 @@ function CauseRow(
   const { cause, run, hasForm } = props;
   const { letterId, machineId, subject, isFailedSaga, canRetryNow, status, path, actions } = cause;
   const offersDryRun = !hasForm && !isHidden(cause, props.diagnosis.hiddenMachines);
+  // Asking also ends the backoff of the instance's other calls, which needs a dry run.
+  const alsoRetries = props.diagnosis.causes.some(
+    (one) => one.canRetryNow && one.machineId === machineId && one.subject === subject,
+  );
   const isElsewhere = machineId !== undefined && machineId !== props.machineId;
   return (
     <div className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2">
@@ -255,6 +259,7 @@ function CauseRow(
       )}
       {props.mayOperate &&
         cause.problem.kind === "pending" &&
+        !alsoRetries &&
         actions.some(({ kind }) => kind === "ask-now") && (
           <AskNow {...cause.at} lastLookup={cause.problem.lastLookup} />
         )}

@@ -125,7 +125,7 @@ function Summary({ job }: { readonly job: Job }) {
       summary.letters < job.letters ? `, for the first ${formatCount(summary.letters)}` : "";
     return (
       <>
-        {calls && (
+        {calls && actionOf(job) !== "ask-now" && (
           <p className="mt-2 text-12 wrap-anywhere">
             Would call <b className="font-strong">{calls.join(", ")}</b>
             {part}. A dry run cannot tell whether a call succeeds.

@@ -97,9 +97,10 @@ async function listTargets(
   const applies = isRestart
     ? Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`
     : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
+  // A job that only asks about pending calls must not start another call's attempt.
   const retrying =
-    action.kind === "retry" && filter.lookups === undefined
-      ? Prisma.sql`AND ${isAmong(Prisma.raw(RETRYING_KEYS))}`
+    action.kind === "retry"
+      ? Prisma.sql`AND (${isAmong(Prisma.raw(RETRYING_KEYS))}) = ${filter.lookups === undefined}::boolean`
       : Prisma.empty;
   const ofCause =
     cause === undefined

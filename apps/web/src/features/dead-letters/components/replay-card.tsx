@@ -89,7 +89,7 @@ export function ReplayCard({
   const warning = action === "resolve" && !isAnswering && resolutionWarning(reason);
   const mayDryRun = may(isState ? "operate" : "dryRun");
   const mayConfirm = may(isState ? "operate" : "replay");
-  const predictsMain = mayDryRun && (action === main || !mustChoose || !mayConfirm || !isOpen);
+  const predictsMain = mayDryRun && (action !== undefined || !mayConfirm || !isOpen);
   const canSkip =
     isState && chart && sagaModelOf(chart) && instance && hasFailedToCompensate(instance);
   return (

@@ -154,7 +154,7 @@ function Descriptions({ actions }: { readonly actions: readonly OperatorAction[]
       <p>
         {actions.length > 0
           ? "Choose an action to see its dry run."
-          : "This instance needs no action."}
+          : "None of the usual actions applies to this instance."}
       </p>
       {actions.map(actionWords).map(({ label, description }) => (
         <p key={label} className="text-12 text-ink-2">
