@@ -1,4 +1,5 @@
 // https://github.com/PagerDuty/developer-docs/tree/main/docs/events-API-v2
+import { createHash } from "node:crypto";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { AlertMessage, PagerDutyChannel } from "../alert-channel.ts";
 import { NoticeRejectedError, ReceiverStatusError } from "./errors.ts";
@@ -29,10 +30,15 @@ export async function sendPagerDuty(
   await Promise.all([...keys].map((key) => post({ event_action: "resolve", dedup_key: key })));
 }
 
-/** PagerDuty only logs a trigger whose key is open, so greater harm needs a key of its own to page anyone. */
+/**
+ * PagerDuty only logs a trigger whose key is open, so greater harm, or harm at another step of an outage, needs a key of its
+ * own to page anyone. Names are hashed, because a key has at most 255 characters.
+ */
 function dedupKeyOf({ alertId, incident }: AlertMessage, noticeId: string): string {
   const id = alertId ?? `test-${noticeId}`;
-  return incident === undefined ? id : `${id}/${incident.harm}`;
+  if (incident === undefined) return id;
+  const place = createHash("sha256").update(`${incident.saga}/${incident.step}`).digest("hex");
+  return `${id}/${incident.harm}/${place.slice(0, 8)}`;
 }
 
 function triggerOf(message: AlertMessage): JsonObject {

@@ -146,7 +146,7 @@ describe("PagerDuty", () => {
     const pager = await startPager();
     await pager.send(OF_INCIDENT);
     await pager.send({ ...OF_INCIDENT, kind: "recovered" }, [OF_INCIDENT, OF_INCIDENT]);
-    const keys = { routing_key: routingKey, dedup_key: "a/unknown-outcome" };
+    const keys = { routing_key: routingKey, dedup_key: "a/unknown-outcome/5e28efe4" };
     expect(pager.events()).toMatchObject([
       {
         ...keys,
@@ -163,18 +163,17 @@ describe("PagerDuty", () => {
     ]);
   });
 
-  it("pages again when the harm rises, and resolves both alerts", async () => {
+  it("pages again when the harm rises or reaches another step, and resolves every alert", async () => {
     const pager = await startPager();
     const mild: AlertMessage = { ...OF_INCIDENT, incident: { ...INCIDENT, harm: "retrying" } };
-    await pager.send(mild);
-    await pager.send(OF_INCIDENT);
-    await pager.send({ ...mild, kind: "recovered" }, [mild, OF_INCIDENT]);
-    expect(pager.actions().toSorted()).toEqual([
-      "resolve a/retrying",
-      "resolve a/unknown-outcome",
-      "trigger a/retrying",
-      "trigger a/unknown-outcome",
-    ]);
+    const raised = [mild, OF_INCIDENT, { ...OF_INCIDENT, incident: { ...INCIDENT, step: "tip" } }];
+    for (const message of raised) await pager.send(message);
+    const keys = new Set(pager.events().map((event) => event.dedup_key));
+    expect(keys.size).toBe(3);
+    await pager.send({ ...mild, kind: "recovered" }, raised);
+    expect(pager.actions().slice(3).toSorted()).toEqual(
+      [...keys].map((key) => `resolve ${key}`).toSorted(),
+    );
   });
 
   it("has nothing open after a test", async () => {
