@@ -20,6 +20,12 @@ const CAUSES_MAX = 8;
 
 const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
 
+/**
+ * A limit whose value the planner cannot see, so that it expects a tenth of the rows. With its usual estimate, an
+ * application's own pool would spend seconds on JIT compilation.
+ */
+const hiddenLimit = (rows: number): string => `LIMIT (SELECT ${rows})`;
+
 const onlyIf = (condition: string, query: string): string =>
   `(SELECT * FROM (${query} OFFSET 0) part WHERE ${condition})`;
 
@@ -133,8 +139,9 @@ const RECEIVED = `
 
 /** An id that several events have counts as the cause only if the publisher's history confirms it. */
 const CAUSED = `
-  SELECT ${columnsOf("e")} FROM json_to_recordset($2::text::json)
-    AS cause (seq bigint, id text, source text, topic text, type text, subject text)
+  SELECT ${columnsOf("e")} FROM (
+    SELECT * FROM json_to_recordset($2::text::json) AS given (seq bigint, id text, source text, topic text, type text, subject text)
+    ${hiddenLimit(ENVELOPES)}) cause
   CROSS JOIN LATERAL (
     SELECT ${columnsOf("e")}, e.revision FROM sagascope.event e
     WHERE e.causation_id = cause.id AND e.seq <> ALL ($4::bigint[]) LIMIT ${SUBJECTS}) e
@@ -184,7 +191,7 @@ export const ADVANCE = `
       ${onlyIf("cardinality($1::text[]) > 0", `(${OF_SUBJECTS}) UNION ALL (${RECEIVED})`)}
       UNION ALL ${onlyIf("$2::text IS NOT NULL", CAUSED)}
       UNION ALL ${onlyIf("$3::text IS NOT NULL", CORRELATED)}) e
-    WHERE seq <> ALL ($4::bigint[]) LIMIT ${ROWS_MAX})
+    WHERE seq <> ALL ($4::bigint[]) ${hiddenLimit(ROWS_MAX)})
   SELECT ${list(`
     SELECT e.seq::text, e.id, e.type, e.topic, e.source, e.subject, e.machine_id AS "machineId", e.correlation_id AS "correlationId",
            e.causation_id AS "causationId", floor(extract(epoch FROM e.recorded_at) * 1000) AS "atMs", ${list(CONSUMERS)} AS consumers
