@@ -30,7 +30,7 @@ function panelOf({ side, align, isList }: MenuProps) {
     sideOffset: 6,
     collisionPadding: 8,
     className: cx(
-      "z-20 rounded-3 bg-surface p-[5px] text-13 text-ink shadow-2 outline-none!",
+      "z-40 rounded-3 bg-surface p-[5px] text-13 text-ink shadow-2 outline-none!",
       isList ? "max-h-80 max-w-[90vw] min-w-58 overflow-y-auto" : "w-58",
     ),
   } as const;

@@ -4,6 +4,7 @@ import {
   fromXState,
   NonRetryableError,
   type Project,
+  sagaBuilder,
 } from "@sagascope/core";
 import { enqueueActions, setup } from "xstate";
 
@@ -58,6 +59,16 @@ const batch = setup({}).createMachine({
   },
 });
 
+const saga = (id: string) =>
+  sagaBuilder(id)
+    .step("prepare", { invoke: async () => id, pivot: true })
+    .step("print", {
+      async invoke() {
+        if (id === "packing") throw new NonRetryableError("no postcode");
+      },
+    })
+    .machine();
+
 const keyed = (id: string, ...types: string[]) =>
   types.map((type) => ({ topic: "events", type, machine: id, keyFrom: `/data/${id}` }));
 const external = (id: string, ...types: string[]) =>
@@ -96,6 +107,8 @@ export function storyShop(): Project {
         idle: { on: { "carrier.book": { actions: "keep" }, close: "closed" } },
         closed: END,
       }),
+      saga("invoice"),
+      saga("packing"),
       fromXState(batch, { topic: "events", emits: ["imported"] }),
     ],
     routes: [
@@ -107,6 +120,12 @@ export function storyShop(): Project {
       ...external("shipment", "carrier.delivered", "carrier.scanned"),
       ...keyed("basket", "order.placed"),
       ...keyed("manifest", "carrier.book"),
+      ...["invoice", "packing"].map((id) => ({
+        topic: "partners",
+        type: id,
+        machine: id,
+        event: "sagascope.start",
+      })),
       ...external("batch", "import"),
     ],
     observers: [

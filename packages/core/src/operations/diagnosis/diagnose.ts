@@ -56,7 +56,7 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
     diagnosis: toDiagnosis(
       facts,
       [...found, ...lateHarmOf(inquiry, instance), ...below],
-      effectsOf(facts, [instance]),
+      effectsOf(facts, [instance, ...blockedElsewhere(facts, found)]),
     ),
   }));
   const causes = own.flatMap(({ found }) => found);
@@ -71,7 +71,10 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   ];
   all.push(...causesElsewhere(inquiry, all));
   return {
-    diagnosis: all.length === 0 ? undefined : toDiagnosis(facts, all, effectsOf(facts, sources)),
+    diagnosis:
+      all.length === 0
+        ? undefined
+        : toDiagnosis(facts, all, effectsOf(facts, [...sources, ...blockedElsewhere(facts, all)])),
     instances,
     letters,
   };
@@ -111,6 +114,16 @@ function isUnfinishedWork({ status, problem }: FoundCause): boolean {
   if (problem.kind === "awaits-event")
     return problem.producer === "external" || problem.step !== undefined;
   return problem.kind !== "unexplained" && problem.kind !== "stuck";
+}
+
+/** The instances under other subjects whose families need the repair, so that their effects are shown with it. */
+function blockedElsewhere(facts: SubjectFacts, causes: readonly FoundCause[]): InstanceFacts[] {
+  const tops = causes
+    .filter(({ status }) => status === "blocked")
+    .map(
+      ({ links, at }) => links[links.findLastIndex(({ kind }) => kind !== "child") + 1]?.at ?? at,
+    );
+  return facts.instances.filter((one) => one.subject !== facts.subject && tops.some(isAt(one)));
 }
 
 function effectsOf(

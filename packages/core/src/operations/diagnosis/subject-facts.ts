@@ -57,7 +57,7 @@ export interface InstanceFacts extends Position {
   /** What `ledger` was derived from, for the checks that advice must pass. Not masked, and never shown. */
   readonly reading?: SagaLedger | undefined;
   /**
-   * What remains in effect of the `ledger` of one of the subject's own instances, or of a saga that such a machine has invoked.
+   * What remains in effect of the `ledger` of one of the story's instances, or of a saga that such a machine has invoked.
    * A long list is cut.
    */
   readonly effects?:

@@ -150,6 +150,16 @@ it("gives each order only its own dead letter of a start that failed", async () 
   expect(diagnosis?.summary).toContain("payment (broken) cannot publish it");
 });
 
+it("lists the effects of the saga that needs the repair, and not those of a healthy one", async () => {
+  await send("invoice", "order-2");
+  await send("packing", "shipment-2");
+  await eventually("the dead letter", async () => (await report("order-2")).story?.letters[0]);
+  const { diagnosis } = await report("order-2");
+  expect(diagnosis?.inEffect.map(({ path }) => path[0])).toMatchObject([
+    { machineId: "packing", step: "prepare" },
+  ]);
+});
+
 it("keeps the orders of a batch apart", async () => {
   await send("import", "batch-1", { numbers: [10, 11] });
   for (const n of [12, 13]) await place(n, {}, "upload");

@@ -24,7 +24,7 @@ export interface SubjectReport extends SubjectDiagnosis {
     readonly remains?: Remains;
     readonly shownAs?: ShownAs;
   })[];
-  /** The story that the subject belongs to. A console before 0.8 sends none. */
+  /** The story that the subject belongs to. Absent if nothing is recorded for it, and from a console before 0.8. */
   readonly story?: StoryReport;
 }
 
@@ -54,6 +54,8 @@ export async function diagnoseSubject(
     ...found,
     instances,
     displayStatus: mostUrgentStatus(withoutListeners(instances)),
-    story: await reportStory(sql, story, facts, instances),
+    ...((found.diagnosis !== undefined || story.envelopes.length > 0) && {
+      story: await reportStory(sql, story, facts, instances),
+    }),
   };
 }

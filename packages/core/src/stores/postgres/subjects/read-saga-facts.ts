@@ -41,8 +41,9 @@ export interface FailedRow {
 
 /** How a saga belongs to the subject that is diagnosed. */
 interface Role extends Pick<SubjectFacts, "letters"> {
+  /** Whether it is the subject's own, or heads a family elsewhere in its story. `letters` are those of its family. */
   readonly isOwn: boolean;
-  /** Whether one of the subject's machines has invoked it. Such a machine has no ledger that would list its steps. */
+  /** Whether a machine that is not a saga has invoked it. Such a machine has no ledger that would list its steps. */
   readonly isInvoked: boolean;
 }
 

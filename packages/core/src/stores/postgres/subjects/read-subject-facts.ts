@@ -131,14 +131,21 @@ export async function readSubjectFacts(
     const chart = chartOf(at);
     return chart !== undefined && sagaModelOf(chart) !== undefined;
   };
+  const parents = new Map(children.map(({ child, parent }) => [child.subject, parent.subject]));
+  const isWithin = (inner: string | undefined, outer: string): boolean =>
+    inner !== undefined && (inner === outer || isWithin(parents.get(inner), outer));
   const instances: InstanceFacts[] = [];
   for (const { chartId, failed, ...stored } of row.instances) {
     const version = versions.get(chartId);
     if (version === undefined) continue;
     const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
     const parent = children.find(({ child }) => isAt(child)(instance))?.parent;
-    const isInvoked = parent?.subject === subject && !isSaga(parent);
-    const shown = { letters, isOwn: instance.subject === subject, isInvoked };
+    const isOwn =
+      instance.subject === subject ||
+      (parent === undefined && instance.subject !== story.startedBy);
+    const isInvoked = parent !== undefined && !isSaga(parent);
+    const family = letters.filter((letter) => isWithin(letter.subject, instance.subject));
+    const shown = { letters: family, isOwn, isInvoked };
     instances.push(await withSagaFacts(sql, shown, instance, failed, redaction));
   }
   return {
