@@ -16,16 +16,14 @@ export interface SubjectPath
   readonly envelopes: readonly (Story["envelopes"][number] & { readonly service: string | null })[];
 }
 
-/** @param isPartial - whether the handles can read only some machines */
 export async function getSubjectPath(
   { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
   subject: string,
-  isPartial: boolean,
 ): Promise<SubjectPath> {
   const sql = fromPg(pool);
   const story = await readStory(sql, subject);
   const [report, nameSender] = await Promise.all([
-    diagnoseSubject(sql, story.subject, { isPartial, story }),
+    diagnoseSubject(sql, story.subject, { story }),
     nameObserved(
       prisma,
       story.envelopes.map(({ topic }) => topic),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { NotByMachineError } from "../../access/errors.ts";
 import { getChoreography } from "../../reads/choreography/get-choreography.ts";
 import { getSubjectPath } from "../../reads/choreography/get-subject-path.ts";
 import { readProcedure, router } from "../init.ts";
@@ -10,7 +11,8 @@ export const choreographyRouter = router({
   /** The envelopes of a subject's story with their consumers, and where it waits or has failed. */
   path: readProcedure()
     .input(z.object({ subject: z.string().min(1).max(2_048) }))
-    .query(({ ctx, input }) =>
-      getSubjectPath(ctx, input.subject, ctx.actor.machines !== undefined),
-    ),
+    .query(({ ctx, input }) => {
+      if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
+      return getSubjectPath(ctx, input.subject);
+    }),
 });
