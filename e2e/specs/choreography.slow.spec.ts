@@ -9,20 +9,20 @@ test.describe("the choreography map", () => {
     till,
   }) => {
     await choreography.open();
-    await choreography.find.fill("order-470");
+    await choreography.find.fill("order-4763");
     await page.keyboard.press("Enter");
     await expect(page.getByText("Nothing is recorded for this subject.")).toBeVisible();
-    await till.placeOrder("order-470");
-    await expect(choreography.path("order-470")).toContainText("payment.captured");
+    await till.placeOrder("order-4763");
+    await expect(choreography.path("order-4763")).toContainText("payment.captured");
 
-    await instance.open("order", "order-470");
+    await instance.open("order", "order-4763");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     await page.getByRole("link", { name: "Map", exact: true }).click();
-    await expect(page).toHaveURL(/\/choreography\?subject=order-470$/);
-    await expect(choreography.place("machine", "payment")).toHaveAttribute("data-mark", "taken");
+    await expect(page).toHaveURL(/\/choreography\?subject=order-4763$/);
+    await expect(choreography.place("machine", "order")).toHaveAttribute("data-mark", "taken");
 
     await shell.place("Choreography").click();
-    await expect(choreography.path("order-470")).toBeHidden();
+    await expect(choreography.path("order-4763")).toBeHidden();
     await expect(choreography.title).toHaveText("Choreography");
     for (const name of ["order", "payment", "warehouse", "fulfil"]) {
       await expect(choreography.place("machine", name)).toBeVisible();

@@ -138,6 +138,14 @@ describe("a subject's path", () => {
     expect(graph.links.at(-1)).toMatchObject({ from: "machine:packing", to: "relay:bus" });
   });
 
+  it("lists another project's dead letter on a shared topic, without drawing it as a relay", () => {
+    const { text, graph } = follow([
+      sent("packing", "warehouse.pick", by("ordering", { ...FAILURE, isMachine: false })),
+    ]);
+    expect(text).toEqual(["1 warehouse.pick packing to ordering (dead letter), warehouse"]);
+    expect(graph).toEqual(SHOP);
+  });
+
   it("adds a sender that the map does not have, instead of crediting the usual producer", () => {
     const { text, graph } = follow([sent(null, "carrier.pickedUp", by("shipment"))]);
     expect(text).toEqual(["1 carrier.pickedUp /desk to shipment"]);

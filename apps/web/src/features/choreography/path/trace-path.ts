@@ -6,6 +6,9 @@ import type { MapGraph } from "../scene/map-scene.ts";
 
 type Envelope = SubjectPath["envelopes"][number];
 
+/** Begins the id of a consumer that is only listed, such as a project that dead-letters an event without a route. */
+const UNDRAWN = "undrawn:";
+
 export interface Receiver {
   /** A node's id. */
   readonly to: string;
@@ -55,7 +58,7 @@ export function withPath(graph: MapGraph, { steps, expected }: TracedPath): MapG
   const hops = [
     ...steps.flatMap(({ from, receivers, envelope: { topic, type } }) =>
       receivers
-        .filter(({ outcome }) => outcome !== "pending")
+        .filter(({ to, outcome }) => outcome !== "pending" && !to.startsWith(UNDRAWN))
         .map(({ to }) => ({ from, to, topic, type })),
     ),
     ...expected.flatMap(({ from, to, type }) =>
@@ -130,8 +133,10 @@ function receiversOf(
   links: readonly MapLink[],
 ): readonly Receiver[] {
   const externalId = (name: string): string =>
-    nodes.find((node) => node.kind !== "machine" && node.name === name)?.id ?? `relay:${name}`;
-  const isForwarded = consumers.every(({ isMachine }) => isMachine);
+    nodes.find((node) => node.kind !== "machine" && node.name === name)?.id ?? `${UNDRAWN}${name}`;
+  const isForwarded = consumers.every(
+    ({ name, isMachine }) => isMachine || externalId(name).startsWith(UNDRAWN),
+  );
   const hasNoTransport = unheard.some((one) => one.topic === topic && one.type === type);
   const declared = links
     .filter(({ event, isWholeTopic }) => event === null && !isWholeTopic && !hasNoTransport)
