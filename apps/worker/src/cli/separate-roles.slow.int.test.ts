@@ -151,6 +151,7 @@ it("installation, work, retention, erasure and an upgrade need only the document
   expect(findings.filter(({ state }) => state !== "ok").map(({ what }) => what)).toEqual([
     "workers",
     "admins",
+    "incident alerts",
   ]);
 
   expect(await migrate(urlOf("operator"), withNextMigration(migrationsBefore("3")))).toEqual([
@@ -228,7 +229,8 @@ describe.each(await listRestrictions())("a member with %s", (restriction) => {
     const faults = async () =>
       (await checkDatabaseState(urlOf("worker"))).filter(
         ({ what, state }) =>
-          state !== "ok" && !["workers", "admins", "oldest release"].includes(what),
+          state !== "ok" &&
+          !["workers", "admins", "oldest release", "incident alerts"].includes(what),
       );
     await migrate(urlOf("owner"), migrationsBefore(LZ4));
     await cli("worker", "migrate");
