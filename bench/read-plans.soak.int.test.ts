@@ -34,6 +34,10 @@ let capture: StatementCapture;
 beforeAll(async () => {
   database = await createTestDatabase();
   const { pool } = database;
+  // As in the console's own sessions.
+  await pool.query(
+    `ALTER DATABASE "${new URL(database.url).pathname.slice(1)}" SET jit = off; SET jit = off`,
+  );
   for (const { machineId, version, chart } of SEED_CHARTS) {
     await pool.query(
       `INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
