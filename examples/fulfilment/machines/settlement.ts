@@ -11,7 +11,7 @@ export const settlement: MachineDefinition = {
     guards: { isApproved: ({ event }: Answered<CaptureAnswer>) => event.output.approved },
     services: {
       settlePayment: (call) => {
-        const { card, total, currency } = call.context;
+        const { card, total, currency } = call.context as Payment; // `sale` has validated it
         return captureCard(call, { card, total, currency });
       },
     },

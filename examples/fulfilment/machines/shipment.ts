@@ -1,6 +1,6 @@
 import { assign, type JsonObject, type MachineDefinition } from "@sagascope/core";
 import chart from "../charts/shipment.json" with { type: "json" };
-import { bookPickup } from "../services/carrier.ts";
+import { bookPickup, type Destination } from "../services/carrier.ts";
 import type { Heard } from "./seen-events.ts";
 
 /** Books the pickup of a sale's parcel, and follows the carrier's webhooks. Its subject is the shipment's id. */
@@ -8,7 +8,11 @@ export const shipment: MachineDefinition = {
   chart,
   logic: {
     actions: { takeShipment: assign(({ event }: Heard<JsonObject>) => ({ ...event.payload })) },
-    services: { bookPickup: (call) => bookPickup(call, { address: call.context.address }) },
+    services: {
+      // `sale` has validated the address.
+      bookPickup: (call) =>
+        bookPickup(call, { address: call.context.address } as unknown as Destination),
+    },
   },
   services: { bookPickup: { timeoutMs: 20_000, attemptsMax: 8, backoffMs: 1_000 } },
 };

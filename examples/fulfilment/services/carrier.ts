@@ -1,7 +1,7 @@
 import type { OrderDetails } from "../order-details.ts";
 import { acceptedBody, callWorld, type OutsideCall, textIn } from "./call-world.ts";
 
-type Destination = Pick<OrderDetails, "address">;
+export type Destination = Pick<OrderDetails, "address">;
 
 export async function printLabel(call: OutsideCall, destination: Destination) {
   const reply = await callWorld("carrier/labels", call, destination);
