@@ -85,7 +85,10 @@ export async function beginAlertEvaluation(
 }
 
 /** @returns the number of changes */
-async function updateAlerts({ store, owner, logger }: AlertWatchOptions, now: Date): Promise<number> {
+async function updateAlerts(
+  { store, owner, logger }: AlertWatchOptions,
+  now: Date,
+): Promise<number> {
   const changes = await evaluateRules(store, logger, now);
   if (changes.length > 0) await store.apply(owner, changes, now);
   await store.forget(RETENTION_MS);

@@ -17,8 +17,8 @@ import { checkConnections } from "./check-connections.ts";
 import { checkDueWork } from "./check-due-work.ts";
 import { checkGrowth } from "./check-growth.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
-import { checkNotifications } from "./check-notifications.ts";
 import { checkIncidentAlerts } from "./check-incident-alerts.ts";
+import { checkNotifications } from "./check-notifications.ts";
 import { checkOldestRelease, checkReleases } from "./check-releases.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
