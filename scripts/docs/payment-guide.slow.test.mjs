@@ -102,6 +102,15 @@ describe("3-D Secure", () => {
     expect(await shop.books()).toEqual(books);
   });
 
+  it.each([1, 2])("that is passed never leads back to the bank if %i reads fail", async (count) => {
+    const shop = await placeOrder("pm_3ds");
+    shop.settle("payment_intents", "succeeded");
+    shop.stripe.failingReads = count;
+    expect(await shop.guide.onReturn("o-1")).toBe("/processing");
+    await shop.engine.advance(MINUTE_MS);
+    expect(await shop.books()).toEqual(SHIPPED);
+  });
+
   it("redirects the customer although Stripe's response was lost", async () => {
     const shop = await placeOrder("pm_3ds", { faults: { payment_intents: "500 after" } });
     expect([shop.page, shop.stripe.posts.payment_intents]).toEqual([BANK, 1]);
@@ -128,6 +137,26 @@ describe("a SEPA debit", () => {
     shop.settle("payment_intents", status);
     await shop.notify();
     expect([await shop.books(), shop.stripe.posts.payment_intents]).toEqual([books, 1]);
+  });
+
+  it("is read by its id, about once an hour", async () => {
+    const shop = await placeOrder("pm_sepa");
+    await shop.engine.advance(5 * DAY_MS);
+    expect(shop.stripe.reads.list).toBe(0);
+    expect(shop.stripe.reads.retrieve).toBeLessThan(160);
+  });
+
+  it("of a restarted order is not taken for the refunded one", async () => {
+    const refusals = [refuseParcel];
+    const shop = await placeOrder("pm_sepa", { onShip: () => refusals.pop()?.() });
+    shop.settle("payment_intents", "succeeded");
+    await shop.notify();
+    shop.stripe.faults.payment_intents = "500 after";
+    await shop.operate({ kind: "restart" });
+    expect(await shop.books()).toEqual({ ...WAITING, charges: 1, refunds: 1 });
+    shop.settle("payment_intents", "succeeded");
+    await shop.notify();
+    expect(await shop.books()).toEqual({ ...SHIPPED, charges: 2, refunds: 1 });
   });
 
   it("of a cancelled order is refunded once it has succeeded", async () => {
@@ -216,6 +245,107 @@ describe("a webhook", () => {
     await shop.notify([]);
     expect(await shop.books()).toEqual(UNNOTICED);
   });
+
+  it.each([
+    ["another service", { saga: "subscription", subject: "o-1", key: "subscription/o-1/charge/1" }],
+    ["a service with other subjects", { saga: "subscription", subject: "a\nb", key: "" }],
+    ["an unknown order", { saga: "order", subject: "o-2", key: "order/o-2/charge/1" }],
+  ])("for %s is accepted, and does nothing", async (_, metadata) => {
+    const shop = await paidDebit();
+    const event = shop.stripe.events.at(-1);
+    event.data.object.metadata = metadata;
+    expect(await shop.deliver(event)).toBe(204);
+    await shop.notify([]);
+    expect(await shop.books()).toEqual(UNNOTICED);
+    expect(await shop.engine.findInstance("order", "o-2")).toBeUndefined();
+  });
+});
+
+describe("a payment that is taken back before it ships", () => {
+  const CHECKING = { ...UNPAID, state: "steps.checkPayment", charges: 1, letters: ["paused"] };
+
+  /** An order that has paused without learning of its payment. It is retried after `change`. */
+  async function retryAfter(change) {
+    const shop = await placeOrder("pm_card", { faults: { payment_intents: "outage after" } });
+    await shop.engine.advance(HOUR_MS);
+    shop.stripe.isDown = false;
+    change(shop.stripe, shop.stripe.books.payment_intents[0]);
+    await shop.operate({ kind: "resume" });
+    return shop;
+  }
+
+  const refundAll = (status) => (stripe, payment) => stripe.refundByHand(payment, 500, status);
+  const refundPart = (stripe, payment) => stripe.refundByHand(payment, 100);
+  const dispute = (stripe, payment) => stripe.dispute(payment);
+
+  async function cancel(shop) {
+    await shop.engine.client.cancel("order", "o-1");
+    await shop.engine.advance(1_000);
+    await shop.operate({ kind: "resume" });
+  }
+
+  it.each([
+    ["succeeded", "undone", REFUNDED],
+    ["failed", "applied", SHIPPED],
+    ["canceled", "applied", SHIPPED],
+  ])("by a refund that has %s leaves the charge %s", async (status, state, books) => {
+    const shop = await retryAfter(refundAll(status));
+    expect([await shop.books(), (await shop.ledger()).state]).toEqual([books, state]);
+  });
+
+  it("by more refunds than fit on a page fails the order", async () => {
+    const shop = await retryAfter((stripe, payment) => {
+      for (let count = 0; count < 125; count += 1) stripe.refundByHand(payment, 4);
+    });
+    expect(await shop.books()).toEqual({ ...REFUNDED, refunds: 125 });
+    expect(await shop.guide.onReturn("o-1")).toBe("/cancelled");
+  });
+
+  it.each([
+    ["succeeded", REFUNDED],
+    ["failed", NOT_REFUNDED],
+  ])("by a pending refund waits until that has %s", async (status, books) => {
+    const shop = await retryAfter(refundAll("pending"));
+    expect(await shop.books()).toEqual(REFUNDING);
+    shop.settle("refunds", status);
+    await shop.engine.advance(HOUR_MS);
+    expect([await shop.books(), shop.stripe.books.refunds.length]).toEqual([books, 1]);
+  });
+
+  it.each([
+    ["a partial refund", refundPart, 1],
+    ["a dispute", dispute, 0],
+  ])("by %s pauses the order, and a skip ships it", async (_, change, refunds) => {
+    const shop = await retryAfter(change);
+    expect(await shop.books()).toEqual({ ...CHECKING, refunds });
+    await shop.operate({ kind: "skip" });
+    expect(await shop.books()).toEqual({ ...SHIPPED, refunds });
+  });
+
+  it("by a partial refund gets the rest back if the order is cancelled", async () => {
+    const shop = await retryAfter(refundPart);
+    await cancel(shop);
+    expect(await shop.books()).toEqual({ ...REFUNDED, refunds: 2 });
+    expect(shop.stripe.books.refunds).toMatchObject([{ amount: 100 }, { amount: 400 }]);
+  });
+
+  it("by a dispute is not refunded if the order is cancelled", async () => {
+    const shop = await retryAfter(dispute);
+    await cancel(shop);
+    expect(await shop.books()).toEqual(NOT_REFUNDED);
+    expect(JSON.stringify(await shop.engine.openLetters())).toContain('"code":"charge_disputed"');
+    await shop.operate({ kind: "skip", answer: "undone" });
+    expect(await shop.books()).toEqual({ ...UNPAID, charges: 1 });
+  });
+
+  it("is not assumed while Stripe cannot be asked", async () => {
+    const shop = await placeOrder("pm_card", { failingReads: Infinity });
+    await shop.engine.advance(HOUR_MS);
+    expect([shop.page, await shop.books()]).toEqual(["/paid", CHECKING]);
+    shop.stripe.failingReads = 0;
+    await shop.operate({ kind: "resume" });
+    expect(await shop.books()).toEqual(SHIPPED);
+  });
 });
 
 describe("a refund", () => {
@@ -260,6 +390,18 @@ describe("a refund", () => {
     expect(await shop.books()).toEqual({ ...UNPAID, charges: 1 });
   });
 
+  it("whose request was lost is not confused with a partial refund by hand", async () => {
+    const shop = await placeOrder("pm_card", {
+      faults: { refunds: "outage before" },
+      onShip: refuseParcel,
+    });
+    await shop.engine.advance(3 * DAY_MS);
+    shop.stripe.isDown = false;
+    shop.stripe.refundByHand(shop.stripe.books.payment_intents[0], 100);
+    await shop.operate({ kind: "resume" });
+    expect(await shop.books()).toEqual({ ...REFUNDED, refunds: 2 });
+  });
+
   it("of an unknown outcome fails until the provider has been asked", async () => {
     const shop = await placeOrder("pm_card", { faults: { payment_intents: "outage after" } });
     await shop.engine.client.cancel("order", "o-1");
@@ -293,6 +435,43 @@ describe("a reversal after success", () => {
     await shop.notify(twice(shop));
     expect(shop.reports).toEqual(["refund.failed refunds_1"]);
     expect([(await shop.books()).letters, (await shop.ledger()).state]).toEqual([[], "undone"]);
+  });
+
+  it("by a failed refund from Stripe's dashboard is reported", async () => {
+    const shop = await placeOrder("pm_card");
+    shop.stripe.refundByHand(shop.stripe.books.payment_intents[0], 100, "failed");
+    await shop.notify();
+    expect(shop.reports).toEqual(["refund.failed refunds_1"]);
+  });
+
+  it.each([
+    ["another service", { saga: "subscription", subject: "s-1" }],
+    ["no saga", {}],
+  ])("of a payment of %s is accepted, and not reported", async (_, metadata) => {
+    const shop = await placeOrder("pm_card");
+    const payment = Object.assign(shop.stripe.books.payment_intents[0], { metadata });
+    shop.stripe.refundByHand(payment, 100, "failed");
+    shop.stripe.dispute(payment);
+    for (const event of shop.stripe.events.slice(-2)) expect(await shop.deliver(event)).toBe(204);
+    await shop.notify([]);
+    expect(shop.reports).toEqual([]);
+  });
+
+  it("of a charge without a payment intent is accepted, and not reported", async () => {
+    const shop = openShop();
+    shop.stripe.dispute({ id: null });
+    expect(await shop.deliver(shop.stripe.events[0])).toBe(204);
+    await shop.notify([]);
+    expect(shop.reports).toEqual([]);
+  });
+
+  it("is not acknowledged until Stripe has said whose payment it concerns", async () => {
+    const shop = await placeOrder("pm_card");
+    shop.stripe.dispute(shop.stripe.books.payment_intents[0]);
+    shop.stripe.failingReads = 1;
+    await expect(shop.notify()).rejects.toThrow("api_error");
+    await shop.notify();
+    expect(shop.reports).toHaveLength(1);
   });
 });
 

@@ -1,6 +1,7 @@
 // The shop of docs/how-to/take-a-payment.md: its code as printed, on the memory engine and the stand-in for Stripe.
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
+import { createMemoryDatabase } from "../../packages/core/src/stores/memory/memory-database.ts";
 import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-engine.ts";
 import * as sagascope from "../../packages/sagascope/src/index.ts";
 import { fromRoot } from "../steps/paths.mjs";
@@ -43,10 +44,25 @@ function createPool() {
   };
 }
 
-/** `onShip` runs before the carrier accepts a parcel, and may throw. */
-export function openShop({ onShip } = {}) {
+/** Save an engine's rows. The result starts an engine on them, at the time of its call. */
+function backUp({ project, clock, database }) {
+  const tables = Object.entries(database).flatMap(([name, table]) =>
+    table.entries ? [[name, [...table.entries()]]] : [],
+  );
+  return () => {
+    // The sequences go on, so that new rows cannot take the ids of restored ones.
+    const { next, last } = database;
+    const restored = Object.assign(createMemoryDatabase({ clock }), { next, last });
+    for (const [name, rows] of tables) for (const [key, row] of rows) restored[name].put(key, row);
+    return createMemoryEngine(project, { clock, database: restored });
+  };
+}
+
+/** `onShip` runs before the carrier accepts a parcel, and may throw. `machines` are added to the guide's. */
+export function openShop({ onShip, machines = [] } = {}) {
   const stripe = createStripe(() => engine.clock.now().getTime());
   const [parcels, reports] = [[], []];
+  const keysBeforeRestore = new Set();
   const guide = loadGuide({
     stripe: stripe.client,
     webhookSecret: WEBHOOK_SECRET,
@@ -54,16 +70,19 @@ export function openShop({ onShip } = {}) {
     // The engine needs the guide's sagas before it has a client.
     client: new Proxy({}, { get: (_, method) => engine.client[method] }),
     carrier: {
-      async ship(address) {
+      async ship(address, key) {
         await onShip?.();
-        parcels.push(address);
+        // Only a restore is a reason to repeat a key that has succeeded.
+        if (!keysBeforeRestore.has(key)) parcels.push({ address, key });
       },
     },
     accounts: { report: async (type, id) => void reports.push(`${type} ${id}`) },
   });
-  const machines = [guide.order, guide.reversal];
-  const project = sagascope.defineProject({ name: "shop", machines });
-  const engine = createMemoryEngine(project);
+  const project = sagascope.defineProject({
+    name: "shop",
+    machines: [guide.order, guide.reversal, ...machines],
+  });
+  let engine = createMemoryEngine(project);
   const countOf = (objects) => objects.filter(({ status }) => status === "succeeded").length;
   const deliver = async (event, secret) =>
     (await guide.onWebhook(stripe.requestOf(event, secret))).status;
@@ -74,7 +93,17 @@ export function openShop({ onShip } = {}) {
   return {
     guide,
     project,
-    engine,
+    get engine() {
+      return engine;
+    },
+    /** @returns a function that restores the backup. Stripe and the carrier keep their books. */
+    backUp() {
+      const restore = backUp(engine);
+      return () => {
+        engine = restore();
+        for (const { key } of parcels) keysBeforeRestore.add(key);
+      };
+    },
     stripe,
     reports,
     deliver,
@@ -94,7 +123,7 @@ export function openShop({ onShip } = {}) {
       state: (await engine.findInstance("order", "o-1")).states.join(),
       charges: countOf(stripe.books.payment_intents),
       refunds: countOf(stripe.books.refunds),
-      parcels: [...parcels],
+      parcels: parcels.map(({ address }) => address),
       letters: (await engine.openLetters()).map(({ reason }) => reason),
     }),
   };

@@ -1,6 +1,6 @@
 // A stand-in for the part of Stripe's API that the payment guide uses. It is the `stripe` package's `fetch`, so nothing connects.
 // As Stripe documents, it stores the first response under its idempotency key, even an error, and forgets the key after 24 hours.
-// A list has the newest objects first, and no delay.
+// A list has the newest objects first, and no delay. A payment stays `succeeded` when it is refunded or disputed.
 import Stripe from "stripe";
 
 export const WEBHOOK_SECRET = "whsec_local";
@@ -23,11 +23,13 @@ const invalid = (code) => failure(400, "invalid_request_error", code);
 
 /**
  * - `faults` holds the fault of the next new key, by collection. While `isDown`, every connection is reset.
+ * - `failingReads` is the number of GET requests that will get a 500. `reads` counts those requests.
  * - `refundStatus` is the first status of a refund.
  * - `events` holds the webhooks, which the test delivers. `beforeResponse` runs when a POST has taken effect.
  */
 export function createStripe(nowMs) {
   const stored = new Map();
+  const disputed = new Set();
   const books = { payment_intents: [], refunds: [] };
   const standIn = {
     books,
@@ -36,6 +38,8 @@ export function createStripe(nowMs) {
     isDown: false,
     refundStatus: "succeeded",
     posts: { payment_intents: 0, refunds: 0 },
+    reads: { list: 0, retrieve: 0 },
+    failingReads: 0,
     beforeResponse: async () => {},
   };
 
@@ -90,9 +94,34 @@ export function createStripe(nowMs) {
     const payment_intent = form.get("payment_intent");
     if (findPayment(payment_intent)?.status !== "succeeded")
       return invalid("payment_intent_unexpected_state");
-    const refund = add("refunds", form, { payment_intent });
-    settle(refund, standIn.refundStatus);
-    return ok(refund);
+    if (disputed.has(payment_intent)) return invalid("charge_disputed");
+    const amount = books.refunds
+      .filter((one) => one.payment_intent === payment_intent)
+      .filter(({ status }) => status !== "failed" && status !== "canceled")
+      .reduce((left, one) => left - one.amount, findPayment(payment_intent).amount);
+    if (amount === 0) return invalid("charge_already_refunded");
+    return ok(addRefund(form, { payment_intent, amount }, standIn.refundStatus));
+  }
+
+  function addRefund(form, fields, status) {
+    const refund = add("refunds", form, fields);
+    settle(refund, status);
+    return refund;
+  }
+
+  function retrieve(id, query) {
+    const payment = findPayment(id);
+    if (!payment) return failure(404, "invalid_request_error", "resource_missing");
+    const charge = { id: `charge_of_${id}`, disputed: disputed.has(id) };
+    const isExpanded = query.get("expand[0]") === "latest_charge";
+    return ok({ ...payment, latest_charge: isExpanded ? charge : charge.id });
+  }
+
+  function read(collection, id, query) {
+    standIn.reads[id ? "retrieve" : "list"] += 1;
+    if (standIn.failingReads === 0) return id ? retrieve(id, query) : list(collection, query);
+    standIn.failingReads -= 1;
+    return failure(500, "api_error");
   }
 
   const findPayment = (id) => books.payment_intents.find((one) => one.id === id);
@@ -138,7 +167,7 @@ export function createStripe(nowMs) {
   function answer(url, { method, headers, body }) {
     const { pathname, searchParams } = new URL(url);
     const [, , collection, id, verb] = pathname.split("/");
-    if (method === "GET") return list(collection, searchParams);
+    if (method === "GET") return read(collection, id, searchParams);
     if (verb === "cancel") return cancel(id);
     return post(collection, new Headers(headers).get("idempotency-key"), new URLSearchParams(body));
   }
@@ -160,8 +189,13 @@ export function createStripe(nowMs) {
   return Object.assign(standIn, {
     client,
     settle,
-    dispute: ({ id }) =>
-      emit("charge.dispute.created", { id: `dispute_of_${id}`, payment_intent: id, metadata: {} }),
+    dispute({ id }) {
+      disputed.add(id);
+      emit("charge.dispute.created", { id: `dispute_of_${id}`, payment_intent: id, metadata: {} });
+    },
+    /** Refund in Stripe's dashboard, which sets no metadata. */
+    refundByHand: ({ id }, amount, status = "succeeded") =>
+      addRefund([], { payment_intent: id, amount }, status),
     /** The request with which Stripe delivers an event. */
     requestOf(event, secret = WEBHOOK_SECRET) {
       const payload = JSON.stringify(event, null, 2);
