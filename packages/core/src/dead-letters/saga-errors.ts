@@ -15,3 +15,17 @@ export function isLateReport(errorName: string | null | undefined): boolean {
 export function isOutcomeReport(errorName: string | undefined): boolean {
   return isLateReport(errorName) || errorName === "UnknownOutcome" || errorName === "Rejected";
 }
+
+/**
+ * Whether an error is the engine's report of anything that a service has answered late. Besides {@link isLateReport}, that
+ * covers a rejected compensation, and an `UnknownOutcome` that records an answer instead of the lack of one.
+ */
+export function reportsLateAnswer(error: {
+  readonly name: string;
+  readonly message: string;
+}): boolean {
+  const { name, message } = error;
+  // A replayed compensation can throw an error with any name.
+  if (!isOutcomeReport(name) || !message.startsWith("step '")) return false;
+  return name !== "UnknownOutcome" || !message.includes("' may have taken effect");
+}

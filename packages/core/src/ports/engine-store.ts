@@ -19,6 +19,7 @@ import type {
   InstanceRecord,
   InstanceWork,
   KeyCall,
+  LateReport,
   LetterRecord,
   PastAction,
   PastLetter,
@@ -362,6 +363,8 @@ export interface CommandStore {
   findPast?(key: InstanceKey): Promise<SagaPast>;
   /** What is known of an unknown outcome, if that has changed, or it was reported again, since it was selected for this job. */
   findNewEvidence?(jobId: string, letterId: string): Promise<LetterEvidence | undefined>;
+  /** The latest late report of a command's dead letter. Without this method, a resolution neither checks nor mentions it. */
+  findLateReport?(commandId: string, letterId: string): Promise<LateReport | undefined>;
   /** The latest actions on these instances and their dead letters, newest first. */
   listLastActions?(keys: readonly InstanceKey[]): Promise<readonly PastAction[]>;
   /** Release a claimed command for its shard's new owner. Without this method, that worker waits for the claim to expire. */

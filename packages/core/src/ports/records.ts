@@ -175,6 +175,14 @@ export interface LetterRecord {
   readonly isOfEarlierLife?: true;
 }
 
+/** An occurrence of a dead letter that reports a service's late answer. */
+export interface LateReport extends Pick<ErrorRecord, "name" | "message"> {
+  /** The occurrence's number, counting from 1. */
+  readonly occurrence: number;
+  /** Whether it arrived after the command was requested or, in a job, after the dead letter was selected. */
+  readonly isNew: boolean;
+}
+
 /** An operator command that this worker has claimed. */
 export interface CommandRecord {
   readonly id: string;

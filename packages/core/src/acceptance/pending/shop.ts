@@ -6,7 +6,7 @@ import type { InstanceAction } from "../../operations/instances/instance-action.
 import { defineProject } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { runRound } from "../../runtime/round.ts";
-import { createRoundContext } from "../../runtime/run-once.ts";
+import { createRoundContext, type OnceRunnerOptions } from "../../runtime/run-once.ts";
 import { createTally, isQuiet } from "../../runtime/run-result.ts";
 import { createMortality } from "../mortal-engine.ts";
 import type { Backend } from "../simulation/worker.ts";
@@ -16,8 +16,11 @@ const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 const BY = { project: "shop", actor: "operator", reason: "checked", dryRun: false };
 
 /** The first machine is the order, whose subject is `o-1`. */
-export async function openShop(backend: Backend, ...first: readonly MachineDefinition[]) {
-  const { client, clock } = backend;
+export async function openShop(
+  backend: Backend & Pick<OnceRunnerOptions, "sleepers">,
+  ...first: readonly MachineDefinition[]
+) {
+  const { client, clock, sleepers } = backend;
   let serial = 0;
   let worker = await startWorker(first);
 
@@ -40,7 +43,7 @@ export async function openShop(backend: Backend, ...first: readonly MachineDefin
     const stores = mortality.wrapStores({ ...own, effects });
     await stores.workers.register({ host: "test", pid: 0, version: "0", machines: [] });
     const options = { project, charts, stores, clock, timers: clock, logger: silentLogger };
-    const context = createRoundContext({ ...options, keys: KEYS }, () => undefined);
+    const context = createRoundContext({ ...options, sleepers, keys: KEYS }, () => undefined);
     return {
       leave: () => stores.workers.leave(),
       async run(): Promise<void> {

@@ -1,7 +1,13 @@
 // Generates the cells of a troubled state, and judges each interleaving by the sequential orders of the same moves.
 import { COMMANDS, type Command, JOBS, type Move, request, WRITERS } from "./moves.ts";
 import type { Outcome } from "./outcome.ts";
-import { bringIntoTrouble, type Play, type Played, playAll } from "./play.ts";
+import {
+  bringIntoTrouble,
+  isResolutionAndWriter,
+  type Play,
+  type Played,
+  playAll,
+} from "./play.ts";
 import type { Stage } from "./stage.ts";
 import type { Trouble } from "./troubles.ts";
 
@@ -118,7 +124,11 @@ export async function judgeCells(
     );
     const move = race.moves[race.first];
     const canWait = move.decision !== undefined || (isCommand(move) && !race.isInside);
-    if (isMatched || !canWait) return orders;
+    if (isMatched) return orders;
+    // A resolution that is requested before a late report commits, and runs after it, is refused.
+    if (race.first === 1 && race.isInside && isResolutionAndWriter(race))
+      orders.push({ moves: race.moves, first: 0, heldAt: 0 });
+    if (!canWait) return orders;
     const waiting = { ...race, heldAt: 0 };
     return [...orders, waiting, ...(move.decision ? [{ ...waiting, isSent: true }] : [])];
   };

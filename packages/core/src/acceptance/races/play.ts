@@ -1,7 +1,7 @@
 // Plays two moves on a family of their own: one after the other, or one while a write of the other is held.
 import { PENDING_TICKS, TICK_MS } from "../simulation/scenario.ts";
 import { serve } from "./bank.ts";
-import { commandNamed, type Move, type Start } from "./moves.ts";
+import { commandNamed, type Move, type Start, WRITERS } from "./moves.ts";
 import { type Outcome, readOutcomes } from "./outcome.ts";
 import type { Family, Stage } from "./stage.ts";
 import { bug, TIMEOUT_MS, type Trouble } from "./troubles.ts";
@@ -39,6 +39,10 @@ export interface Played {
   readonly writeCount: number;
   /** Whether requests waited at the bank between the moves. */
   readonly hasCalls: boolean;
+}
+
+export function isResolutionAndWriter({ moves: [command, other] }: Play): boolean {
+  return command.kind.startsWith("resolve") && WRITERS.includes(other);
 }
 
 export async function bringIntoTrouble(
@@ -140,6 +144,8 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
   const other = async () => {
     await stage.idle();
     if (handsOver) await stage.handOver();
+    // The database's clock stands still, and a resolution compares the time of its request with that of a late report.
+    if (heldAt === 0 && isResolutionAndWriter(play)) await stage.backend.advance(1);
     await land(1 - first);
   };
   let crossing: Promise<void> | undefined;

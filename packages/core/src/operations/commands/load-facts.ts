@@ -12,6 +12,7 @@ import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import { isOfFailedStep } from "../letters/lost-timeouts.ts";
 import { parentCommandIn } from "../letters/parent-command-letter.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
+import { loadLateReport, newEvidenceOf } from "./late-report.ts";
 import { keyOfOwner, type Member, type RepairFacts } from "./repair-facts.ts";
 
 type Members = readonly FamilyMember[];
@@ -19,12 +20,17 @@ type Members = readonly FamilyMember[];
 /**
  * Read a command's facts, with one read for each level of its family.
  *
+ * @param planned - if the command is planned again: its dead letter, as the first plan read it
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function loadFacts(
   deps: OperationDependencies,
-  { kind, target: { letterId, machineId, subject }, parameters: { jobId } }: CommandRecord,
+  command: CommandRecord,
+  planned?: LetterRecord,
 ): Promise<RepairFacts> {
+  const { kind, target, parameters } = command;
+  const { letterId, machineId, subject } = target;
+  const { jobId } = parameters;
   const letter = letterId === undefined ? undefined : await deps.commands.findLetter(letterId);
   const [key, parent] =
     machineId !== undefined && subject !== undefined
@@ -48,11 +54,14 @@ export async function loadFacts(
   for (const one of stored.toReversed())
     byKey.set(laneKey(one), await withLedger(deps, one, member));
   // Read after the members, whose versions cover the same rows, so that any later evidence makes the commit conflict.
-  const newEvidence =
+  const ofJob =
     kind === "resolve" && typeof jobId === "string" && letter?.reason === "unknown_outcome"
       ? await deps.commands.findNewEvidence?.(jobId, letter.id)
       : undefined;
-  return { letter, newEvidence, members: stored.flatMap((one) => member(one) ?? []), member };
+  const lateReport = await loadLateReport(deps, command, letter, planned);
+  const newEvidence = jobId === undefined ? undefined : (ofJob ?? newEvidenceOf(lateReport));
+  const members = stored.flatMap((one) => member(one) ?? []);
+  return { letter, newEvidence, lateReport, members, member };
 }
 
 /**

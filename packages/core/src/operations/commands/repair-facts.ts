@@ -1,7 +1,7 @@
 import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
-import type { FamilyMember, LetterRecord, PastCall } from "../../ports/records.ts";
+import type { FamilyMember, LateReport, LetterRecord, PastCall } from "../../ports/records.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
 
 /** A member of a command's family. Its `past` has the ledgers of its children. */
@@ -18,6 +18,8 @@ export interface RepairFacts {
   readonly letter: LetterRecord | undefined;
   /** For a job's resolution: the dead letter's evidence, if it has changed since the selection. */
   readonly newEvidence?: LetterEvidence | undefined;
+  /** For a resolution that is not bound to a dry run: the dead letter's latest late report. */
+  readonly lateReport?: LateReport | undefined;
   /** The ancestors from the root down, the command's own instance, its descendants, and the consumers of a restart. */
   readonly members: readonly Member[];
   member(key: InstanceKey | undefined): Member | undefined;

@@ -1,6 +1,6 @@
 import { CommitConflictError, ResultMissingError, SHARD_LEASE } from "../../ports/errors.ts";
 import { ifUnchanged } from "../../ports/family-members.ts";
-import type { CommandRecord, EffectRecord } from "../../ports/records.ts";
+import type { CommandRecord, EffectRecord, LetterRecord } from "../../ports/records.ts";
 import { commandFinished, type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { answerVerify, VERIFY_COMMAND } from "../deploy/answer-verify.ts";
 import { INSTANCE_ACTIONS } from "../instances/instance-action.ts";
@@ -48,8 +48,10 @@ async function planAndCommit(
   deps: OperationDependencies,
   command: CommandRecord,
 ): Promise<CommandOutcome> {
+  let planned: LetterRecord | undefined;
   for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
-    const facts = await loadFacts(deps, command);
+    const facts = await loadFacts(deps, command, planned);
+    planned ??= facts.letter;
     const plan = withoutOldKeys(command, await planCommand({ ...deps, facts }, command));
     if (plan.isUnderWay) return NOTHING;
     if (plan.commit === undefined) {

@@ -12,6 +12,7 @@ import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { findStepCall, firstRevisionOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
+import { lateReportFindings } from "../commands/late-report.ts";
 import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
@@ -54,6 +55,7 @@ export function planResolution(
     "the saga still waits at this step, so its timeout is set again: if that ends, the saga may compensate";
   return {
     findings: [
+      ...lateReportFindings(facts),
       ...(timers.length > 0 ? [finding("Wait", "warning", timesOut)] : []),
       ...findings,
       ...checks,

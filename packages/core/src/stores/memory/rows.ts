@@ -6,7 +6,12 @@ import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Found, KeyNote } from "../../ports/key-notes.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
 import type { PendingState } from "../../ports/pending-calls.ts";
-import type { ChartRecord, CommandRecord, InstanceRecord } from "../../ports/records.ts";
+import type {
+  ChartRecord,
+  CommandRecord,
+  InstanceRecord,
+  LateReport,
+} from "../../ports/records.ts";
 import type { LetterSelection, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 import type {
   EffectWrite,
@@ -207,6 +212,8 @@ export interface LetterRow extends NewDeadLetter {
   readonly lastSeenAtMs: number;
   readonly occurrences: number;
   readonly sentOccurrence?: number;
+  /** The latest occurrence that reports a late answer. */
+  readonly lateReport?: Omit<LateReport, "isNew">;
   readonly resolvedAtMs: number | undefined;
   readonly resolution: string | undefined;
   readonly earlierAnswers?: readonly string[] | undefined;
@@ -218,6 +225,8 @@ export interface CommandRow extends CommandRecord {
   readonly shard: number | undefined;
   readonly status: "waiting" | "running" | "done" | "refused" | "failed";
   readonly requestedAtMs: number;
+  /** How many occurrences its dead letter had at the request or selection. A test's clock may stand still, so times cannot order them. */
+  readonly knownOccurrences?: number | undefined;
   readonly claimedBy?: string;
   readonly claimedUntilMs: number | undefined;
   readonly result: JsonObject | undefined;
@@ -233,6 +242,8 @@ export interface SelectionItem {
   readonly letterId: string;
   readonly subject: string;
   readonly turn: number;
+  /** How many occurrences the dead letter had when it was selected. */
+  readonly occurrences: number;
 }
 
 export interface JobRow extends Omit<ReplayJobRecord, "unusedRateMs"> {

@@ -72,13 +72,7 @@ export async function playTurn(
       };
       taken.push(one);
       const meanwhile = cross?.(one);
-      // Unless it is bound to its dry run, as in the console, a resolution also closes the report that has crossed it.
-      const { command } = action;
-      const isBound = meanwhile && command.kind === "resolve" && command.answer === undefined;
-      const sent = isBound
-        ? { ...command, target: { seen: report.seen, ...command.target } }
-        : command;
-      const commandId = await request(world, sent, false);
+      const commandId = await request(world, action.command, false);
       one.commandId = commandId;
       if (meanwhile) await desk.beforeCommit(commandId, meanwhile);
     }

@@ -1,6 +1,7 @@
 import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../../dead-letters/letter.ts";
+import { reportsLateAnswer } from "../../../dead-letters/saga-errors.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import { answerOfResolution, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import { noWork } from "../../../ports/work-counts.ts";
@@ -30,7 +31,13 @@ export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
   }
   const errors = errorsOf(db, letter);
   const added = deliveryIdsOf(letter);
+  const last = errors.at(-1);
+  const occurrence = (before?.occurrences ?? 0) + 1;
   const seen = {
+    ...(last &&
+      reportsLateAnswer(last) && {
+        lateReport: { name: last.name, message: last.message, occurrence },
+      }),
     ...(added.length > 0 && { deliveryIds: [...added, ...known] }),
     errors,
     lastSeenAtMs: db.nowMs(),

@@ -68,6 +68,11 @@ export function memoryCommandStore(
     },
     findCalls: async (key, refs, upToRevision) => findCalls(db, key, refs, upToRevision),
     findPast: async (key) => findPast(db, key),
+    findLateReport: async (commandId, letterId) => {
+      const report = db.letters.rows().find(({ id }) => id === letterId)?.lateReport;
+      const known = db.commands.get(commandId)?.knownOccurrences ?? 0;
+      return report && { ...report, isNew: report.occurrence > known };
+    },
     listLastActions: async (keys) => listLastActions(db, keys),
 
     releaseCommand: async (commandId) => {

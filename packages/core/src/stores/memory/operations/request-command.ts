@@ -21,6 +21,8 @@ export function requestCommand(db: MemoryDatabase, request: CommandRequest): str
   const checked = checkedRequest(request);
   const id = newId();
   const { project, kind, target, parameters, dryRun, force, reason, actor } = checked;
+  const letter =
+    "letterId" in target ? db.letters.rows().find((row) => row.id === target.letterId) : undefined;
   db.transaction(() => {
     db.commands.put(id, {
       id,
@@ -35,6 +37,7 @@ export function requestCommand(db: MemoryDatabase, request: CommandRequest): str
       shard: shardFor(db, target),
       status: "waiting",
       requestedAtMs: db.nowMs(),
+      knownOccurrences: letter?.occurrences,
       claimedUntilMs: undefined,
       result: undefined,
     });

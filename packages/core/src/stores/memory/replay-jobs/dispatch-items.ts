@@ -55,6 +55,7 @@ function command(db: MemoryDatabase, job: ReplayJobRecord, item: JobItemRow): st
     shard: shardOf(item.subject),
     status: "waiting",
     requestedAtMs: db.nowMs(),
+    knownOccurrences: item.occurrences,
     claimedUntilMs: undefined,
     result: undefined,
   });

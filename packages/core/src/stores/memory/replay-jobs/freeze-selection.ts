@@ -69,11 +69,11 @@ function isFor(purpose: SelectionPurpose, { resolvedAtMs }: LetterRow): boolean 
 
 function itemsOf(letters: readonly LetterRow[]): readonly SelectionItem[] {
   const turns = new Map<string, number>();
-  return letters.map(({ id, subject, source }, index) => {
+  return letters.map(({ id, subject, source, occurrences }, index) => {
     const isAlone = source === "external" && subject === "";
     const turn = isAlone ? 1 : (turns.get(subject) ?? 0) + 1;
     if (!isAlone) turns.set(subject, turn);
-    return { ordinal: index + 1, letterId: id, subject, turn };
+    return { ordinal: index + 1, letterId: id, subject, turn, occurrences };
   });
 }
 

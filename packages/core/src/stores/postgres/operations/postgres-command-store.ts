@@ -9,6 +9,7 @@ import { findPast } from "../instances/read-ledger.ts";
 import { findNewEvidence } from "../replay-jobs/find-new-evidence.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
+import { findLateReport } from "./find-late-report.ts";
 import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
 import { listLastActions } from "./list-last-actions.ts";
@@ -56,6 +57,7 @@ export function postgresCommandStore(
     findCalls: (key, refs, upToRevision) => findCalls(sql, key, refs, upToRevision),
     findPast: (key) => findPast(sql, key),
     findNewEvidence: (jobId, letterId) => findNewEvidence(sql, jobId, letterId),
+    findLateReport: (commandId, letterId) => findLateReport(sql, commandId, letterId),
     listLastActions: (keys) => listLastActions(sql, keys),
 
     releaseCommand: async (commandId) =>
