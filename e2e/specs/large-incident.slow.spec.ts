@@ -100,6 +100,9 @@ test("a notification's link opens its row, or says that the incident is gone", a
   const id = await rowAt("ticket").locator("[data-row]").getAttribute("data-row");
   await page.goto(`/?incident=${id}`);
   await expect(rowAt("ticket").getByRole("button", { expanded: true })).toBeFocused();
+  await page.goto(`/?incident=${id?.split("-")[0]}-regrouped`);
+  await expect(page.getByText("The open row is at the same step.")).toBeVisible();
+  await expect(rowAt("ticket").getByRole("button", { expanded: true })).toBeFocused();
 });
 
 test("an event that would fail again unchanged does not lead with Replay", async () => {

@@ -16,6 +16,7 @@ import { ActivityCard } from "./components/activity-card.tsx";
 import { CoverageNote, MissingIncidentNote } from "./incidents/alert-notes.tsx";
 import { IncidentList } from "./incidents/incident-list.tsx";
 import { SiblingList } from "./incidents/sibling-list.tsx";
+import { useLinkedRow } from "./incidents/use-linked-row.ts";
 import { listRows, type Row } from "./list-rows.ts";
 import type { Situation } from "./overview.ts";
 import { ExampleTour } from "./start/example-tour.tsx";
@@ -35,10 +36,11 @@ const QUIET_SHOWN = 2;
 export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "history" }) {
   const url = useUrlParams();
   const machine = url.get("machine");
-  const linkedId = url.get("incident");
   const ended =
     chartRangeOf(url.get("ended"), undefined) ?? (unfolds === "history" ? "all" : undefined);
   const query = useSituation(REFRESH_MS, ended && { ended });
+  const linked = useLinkedRow(url.get("incident"), query.data);
+  const linkedId = linked?.id;
   const siblings = useQuery(useTRPC().search.siblings.queryOptions()).data ?? [];
   const visible = query.data?.isLimitedRole ? ", as far as your role can see" : "";
   const emptyTitle = `Nothing needs a person${siblings.length > 0 ? " in this database" : ""}${visible}.`;
@@ -76,14 +78,10 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
         }
       />
       <QueryView query={query} what="the incidents" consequence="There may be problems." rows={6}>
-        {({ at, isExample, incidents, quiet, alertCoverage }) => (
+        {({ at, isExample, alertCoverage }) => (
           <>
             {isExample && <ExampleTour />}
-            {linkedId && (
-              <MissingIncidentNote
-                isListed={[...incidents, ...quiet].some(({ id }) => id === linkedId)}
-              />
-            )}
+            {linked && <MissingIncidentNote match={linked.match} />}
             <IncidentList query={query} linkedId={linkedId} rowsOf={listRows} shownMax={ROWS_SHOWN}>
               {(rows) => (
                 <Card label="Needs a person" className="overflow-clip">

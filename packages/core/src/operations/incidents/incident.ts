@@ -100,6 +100,7 @@ export interface Finding {
 
 /** One cause, or many small ones, at one step or input. */
 export interface Incident extends Omit<Finding, "part" | "samples" | "varies"> {
+  /** `PLACE-CAUSE`. The incidents of one step share the first half, which a link follows once their causes are regrouped. */
   readonly id: string;
   /** What its members' errors have in common. */
   readonly error: string;

@@ -108,6 +108,17 @@ it("ranks money in doubt or not returned first, then stopped sagas, then retries
   ]);
 });
 
+it("begins the ids of one step's incidents alike, whether or not their causes are folded", () => {
+  const idOf = (...args: Parameters<typeof finding>): string[] =>
+    mergeFindings([finding(...args)], NOW)[0]?.id.split("-") ?? [];
+  const [place, cause] = idOf("charge", {});
+  const folded = idOf("charge", { fold: { causeCount: 5, causes: [] } });
+  expect(folded[0]).toBe(place);
+  expect(folded[1]).not.toBe(cause);
+  for (const other of [{ name: "ship" }, { consumer: "rental" }, { isCompensation: true }])
+    expect(idOf("charge", {}, other)[0]).not.toBe(place);
+});
+
 it("keeps the values of an error that all members share", () => {
   const error = "Cannot read properties of undefined (reading 'zip')";
   expect(mergeFindings([finding("ship", { count: 8 }, { error })], NOW)[0]?.error).toBe(error);

@@ -61,8 +61,13 @@ export function mergeFindings(findings: readonly Finding[], now: Date): readonly
 function idOf({ consumer, name, isCompensation, samples, part }: Finding): string {
   const causes = part.fold ? null : patternsOf(samples).toSorted();
   // A step's lookups stay one incident while their errors change.
-  const key = [consumer, name, isCompensation, part.kind === "lookups" ? part.kind : causes];
-  return createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16);
+  const cause = part.kind === "lookups" ? part.kind : causes;
+  const place = [consumer, name, isCompensation];
+  return `${hashOf(place).slice(0, 8)}-${hashOf([...place, cause]).slice(0, 12)}`;
+}
+
+function hashOf(key: readonly unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(key)).digest("hex");
 }
 
 function rankOf({ part, isCompensation }: Pick<Finding, "part" | "isCompensation">): number {

@@ -1,8 +1,8 @@
-import { useState } from "react";
 import { paths } from "@/lib/paths.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { Link } from "@/ui/link.tsx";
 import type { Situation } from "../overview.ts";
+import type { LinkedRow } from "./use-linked-row.ts";
 
 /** Says so unless every incident reaches a channel. It is no row, because nothing has gone wrong yet. */
 export function CoverageNote({ coverage }: { readonly coverage: Situation["alertCoverage"] }) {
@@ -30,13 +30,13 @@ export function CoverageNote({ coverage }: { readonly coverage: Situation["alert
 }
 
 /** For a notification's link whose row was already gone when the page opened. */
-export function MissingIncidentNote({ isListed }: { readonly isListed: boolean }) {
-  const [wasListed] = useState(isListed);
-  if (wasListed || isListed) return null;
+export function MissingIncidentNote({ match }: Pick<LinkedRow, "match">) {
+  if (match === "exact") return null;
   return (
     <p role="status" className="px-1 text-ink-2">
-      The linked incident is not listed. It has ended, is now part of another row, or is hidden from
-      your role.
+      {match === "same-step"
+        ? "The linked incident has been regrouped, or has ended. The open row is at the same step."
+        : "The linked incident is not listed. It has ended, or is hidden from your role."}
     </p>
   );
 }
