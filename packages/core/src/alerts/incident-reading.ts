@@ -23,6 +23,8 @@ export interface IncidentTrace {
 export interface IncidentReading {
   readonly trace: IncidentTrace;
   readonly facts: IncidentFacts;
+  /** The sagas above its place, from the top down. Unset if its sagas were started in different ways. */
+  readonly above?: readonly string[] | undefined;
   /** The number of its sagas and messages, whatever their harm. */
   readonly size: number;
   /** The names to which a rule can be limited. */
@@ -119,6 +121,7 @@ export function incidentReading(incident: Incident): IncidentReading {
       path: `/?incident=${id}`,
       otherCount: 0,
     },
+    above: incident.parents?.length === 1 ? incident.parents[0] : undefined,
     size: sizeOf(parts),
     owners: [
       saga,

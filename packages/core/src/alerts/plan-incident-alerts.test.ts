@@ -10,7 +10,7 @@ const MINUTE_MS = 60_000;
 function row(
   cause: string,
   counts: Record<string, number>,
-  { step = "charge", minute = 0 } = {},
+  { step = "charge", minute = 0, parents = [] as string[][] } = {},
 ): IncidentReading {
   const parts = Object.entries(counts).map(([reason, count]) => ({
     ...{ id: `${cause} ${reason}`, count, project: "shop", work: { reason } },
@@ -18,7 +18,7 @@ function row(
     fold: cause === "many" ? {} : undefined,
   }));
   return incidentReading({
-    ...{ id: `${step} ${cause}`, consumer: "order", name: step, error: cause, parts },
+    ...{ id: `${step} ${cause}`, consumer: "order", name: step, error: cause, parts, parents },
     ...{ isCompensation: false, firstAt: new Date(0), lastAt: new Date(minute * MINUTE_MS) },
   } as unknown as Incident);
 }
@@ -51,6 +51,15 @@ it("notifies once, again when the harm rises, and at the end", () => {
   ]);
   for (const minute of [100, 200]) expect(at(minute, row("503", { paused: 90 }))).toEqual([]);
   expect([at(201), at(202)]).toEqual([[], ["ended order/charge 503"]]);
+});
+
+it.each([
+  [[["basket", "checkout"]], "basket › checkout › order › charge"],
+  [[[]], "order › charge"],
+  [[["checkout"], []], "order › charge"],
+  [[["checkout"], ["renewal"]], "order › charge"],
+])("names the place of a saga with the parents %j as %s", (parents, place) => {
+  expect(watch()(0, row("503", { paused: 2 }, { parents }))).toEqual([`${place}: 2 paused: 503`]);
 });
 
 it("reports tenfold growth, further unknown outcomes and a second outage, but not a steady trickle", () => {

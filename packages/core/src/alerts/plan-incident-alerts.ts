@@ -178,6 +178,7 @@ function contentOf(
 ): Required<AlertContent> & { readonly announced: Required<Announced> } {
   const {
     facts,
+    above = [],
     trace: { place },
   } = lead;
   const traces = rows.map(({ trace }) => trace);
@@ -192,7 +193,7 @@ function contentOf(
       : "";
   return {
     value: sizeOf(rows),
-    summary: `${place}: ${facts.impact}: ${facts.cause}${others}`,
+    summary: `${[...above, place].join(" › ")}: ${facts.impact}: ${facts.cause}${others}`,
     incident: { ...facts, otherCount, otherPlaces },
     announced: {
       harms: HARMS.filter((harm) => traces.some(({ harms }) => harms[0] === harm)),

@@ -100,6 +100,7 @@ it("a paused child is announced once, with its step, masked cause, action and li
 
   const sent = await evaluate();
   expect(sent).toMatchObject([{ kind: "raised", rule: "Incidents", signal: "incident", value: 1 }]);
+  expect(sent[0]?.summary).toMatch(/^checkout › payment › charge: 1 paused/);
   expect(sent[0]?.incident).toMatchObject({
     ...{ saga: "payment", parents: ["checkout"], step: "charge", count: 1 },
     cause: expect.stringContaining("order-4711 has no zip"),
