@@ -1,4 +1,4 @@
-import { skipToken, useQuery } from "@tanstack/react-query";
+import { type Query, skipToken, useIsFetching, useQuery } from "@tanstack/react-query";
 import { DryRunOutcomes, SelectionWarnings } from "@/components/jobs/bulk-dry-run-pane.tsx";
 import { resolveWarning } from "@/components/jobs/bulk-format.ts";
 import { actionOf } from "@/components/jobs/job-words.ts";
@@ -11,6 +11,18 @@ import { Time } from "@/ui/time.tsx";
 import type { Approval } from "./approval-facts.tsx";
 
 const POLL_INTERVAL_MS = 1_000;
+
+/** Whether `ApprovalDryRun` still waits for the first answer to one of its queries. */
+export function useIsDryRunLoading({ dryRunId, targetId }: Approval): boolean {
+  const { replayJobs } = useTRPC();
+  const unanswered = { predicate: ({ state }: Query) => state.status === "pending" };
+  const job = { id: dryRunId ?? "" };
+  return [
+    useIsFetching(replayJobs.get.queryFilter(job, unanswered)),
+    useIsFetching(replayJobs.summary.queryFilter(job, unanswered)),
+    useIsFetching(replayJobs.selection.queryFilter({ id: targetId }, unanswered)),
+  ].some((count) => count > 0);
+}
 
 /** The dry run and the warnings that the form showed to the requester of a job. */
 export function ApprovalDryRun({ request }: { readonly request: Approval }) {

@@ -1,8 +1,11 @@
-import { cleanup, screen } from "@testing-library/react";
-import { afterEach, expect, it } from "vitest";
-import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import { cleanup, screen, waitFor } from "@testing-library/react";
+import { afterEach, expect, it, vi } from "vitest";
+import { NEVER_RESPONDS, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { ApprovalDryRun } from "./approval-dry-run.tsx";
 import { type Approval, ApprovalFacts } from "./approval-facts.tsx";
+import { ApprovalRequests } from "./approval-requests.tsx";
+
+vi.mock("next/navigation", () => ({ useRouter: () => ({}) }));
 
 const action = { answer: "no-effect", evidence: { pending: 3 } };
 const REQUEST: Approval = {
@@ -62,4 +65,22 @@ it.each([
 ])("a request with the dry run %s warns: %s", async (dryRunId, warning) => {
   renderWithMockServer(<ApprovalDryRun request={{ ...REQUEST, dryRunId }} />, SERVER);
   expect(await screen.findAllByText(warning)).toHaveLength(1);
+});
+
+const approve = () => screen.getByRole<HTMLButtonElement>("button", { name: "Approve" });
+
+it.each(Object.keys(SERVER))("a request cannot be approved while %s is loading", async (path) => {
+  const { callsOf } = renderWithMockServer(<ApprovalRequests />, {
+    ...SERVER,
+    "approvals.list": () => [REQUEST],
+    [path]: () => NEVER_RESPONDS,
+  });
+  await waitFor(() => expect(callsOf(path)).toHaveLength(1));
+  await waitFor(() => expect(approve().disabled).toBe(true));
+});
+
+it("a request can be approved once its warnings are shown", async () => {
+  renderWithMockServer(<ApprovalRequests />, { ...SERVER, "approvals.list": () => [REQUEST] });
+  await screen.findByText(/It may still finish/);
+  await waitFor(() => expect(approve().disabled).toBe(false));
 });

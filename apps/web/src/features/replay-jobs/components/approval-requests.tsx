@@ -11,7 +11,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { ApprovalDryRun } from "./approval-dry-run.tsx";
+import { ApprovalDryRun, useIsDryRunLoading } from "./approval-dry-run.tsx";
 import { type Approval, ApprovalFacts, approvalTitle } from "./approval-facts.tsx";
 
 const REFRESH_MS = 5_000;
@@ -95,6 +95,7 @@ function Request(props: {
     operate: useMutation(trpc.instanceJobs.start.mutationOptions(opened)),
     erase: useMutation(trpc.erasure.run.mutationOptions(opened)),
   }[permission];
+  const areWarningsLoading = useIsDryRunLoading(request);
   const error = decide.error ?? start.error;
   const disabled = props.isRemoved || decide.isPending || start.isPending || start.isSuccess;
   return (
@@ -120,7 +121,7 @@ function Request(props: {
           <Button
             size="sm"
             kind="solid"
-            disabled={disabled}
+            disabled={disabled || areWarningsLoading}
             onClick={() => decide.mutate({ id, decision: "approved" })}
           >
             Approve
