@@ -65,7 +65,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
         className={isOver ? "text-green" : "text-red"}
         label={isOver ? "resolved" : "active"}
       />
-      <div className="min-w-0 flex-1">
+      <div className="min-w-0 flex-[1_1_16rem]">
         <Link href={alertSubjectPath(alert)} className="font-strong wrap-anywhere hover:underline">
           {summary}
         </Link>
@@ -87,7 +87,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
           <li className="text-ink-3">no notification: the rule has no channel</li>
         )}
       </ul>
-      <span className="w-40 text-right text-12 text-ink-3">
+      <span className="ml-auto w-40 text-right text-12 text-ink-3">
         {isOver ? (
           <>
             <Time at={raisedAt} />, for {formatDuration(recoveredAt.getTime() - raisedAt.getTime())}
