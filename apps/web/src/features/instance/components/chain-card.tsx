@@ -10,7 +10,7 @@ const SHOWN_MAX = 3;
 
 /** Shows what caused the viewed step and which envelopes it published. */
 export function ChainCard({ moment: { instance, step } }: { readonly moment: Moment }) {
-  const { correlationId, chain } = instance;
+  const { correlationId, subject, chain } = instance;
   const published = step?.published ?? [];
   const shown = published.slice(0, SHOWN_MAX);
   const count = published.length + (step?.morePublished ?? 0);
@@ -20,7 +20,12 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         title="Causation"
         sub={<span className="mono">{elideMiddle(correlationId)}</span>}
       >
-        <ButtonLink href={paths.conversation(correlationId)} kind="ghost" size="sm" after="arrow">
+        <ButtonLink
+          href={paths.conversation(correlationId, { subject })}
+          kind="ghost"
+          size="sm"
+          after="arrow"
+        >
           Open
         </ButtonLink>
       </CardHeader>

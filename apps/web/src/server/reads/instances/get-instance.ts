@@ -11,12 +11,17 @@ import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/int
 import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
+import {
+  type ConversationScope,
+  isInScope,
+  scopeValues,
+} from "../conversations/conversation-scope.ts";
 import { InstanceNotFoundError } from "../errors.ts";
 import { readRedaction, type Shown, shownContext } from "../redacted.ts";
 import { getSagaModels } from "../sagas/read-saga.ts";
 import { type CallView, listCalls } from "./list-calls.ts";
 import { listChildMachines } from "./list-child-machines.ts";
-import { type LetterView, listLetters } from "./list-letters.ts";
+import { type LetterView, listLetters, readInstanceScope } from "./list-letters.ts";
 import { listWaiting, type WaitingRow } from "./list-waiting.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 import { type RelatedInstance, readRelated } from "./related-instances.ts";
@@ -112,6 +117,7 @@ export async function getInstance(
   const found = await findRow(prisma, machineId, subject);
   const [row] = await withDisplayStatus(fromPrisma(prisma), found ? [found] : []);
   if (!row) throw new InstanceNotFoundError(machineId, subject);
+  const scope = await readInstanceScope(prisma, row);
   const [redaction, calls, timers, pausedTimers, letters, waiting, envelopes, present, models] =
     await Promise.all([
       readRedaction(prisma),
@@ -134,9 +140,9 @@ export async function getInstance(
         select: { ref: true, label: true, state: true },
         orderBy: { ref: "asc" },
       }),
-      listLetters(prisma, { machineId, subject, correlationId: row.correlationId }),
+      listLetters(prisma, row, 0, scope),
       listWaiting(prisma, { machineId, subject }),
-      prisma.event.count({ where: { correlationId: row.correlationId }, take: CHAIN_COUNTED_MAX }),
+      countEnvelopes(prisma, scope),
       prisma.machine.findUnique({
         where: { machineId },
         select: {
@@ -177,8 +183,24 @@ export async function getInstance(
     moreLetters: letters.more,
     waiting: waiting.rows,
     moreWaiting: waiting.more,
-    chain: { envelopes, envelopesMax: CHAIN_COUNTED_MAX },
+    chain: {
+      envelopes,
+      // A cut story's count is a lower bound, unless its conversation supplies the rest.
+      envelopesMax:
+        scope.story?.isCut && scope.correlationId === null ? envelopes : CHAIN_COUNTED_MAX,
+    },
   };
+}
+
+const COUNT_ENVELOPES = `
+  SELECT count(*)::int AS count FROM (SELECT FROM sagascope.event e WHERE ${isInScope("e")} LIMIT ${CHAIN_COUNTED_MAX}) counted`;
+
+async function countEnvelopes(prisma: PrismaClient, scope: ConversationScope): Promise<number> {
+  const [{ count }] = await prisma.$queryRawUnsafe<[{ count: number }]>(
+    COUNT_ENVELOPES,
+    ...scopeValues(scope),
+  );
+  return count;
 }
 
 const HELD = `SELECT ${heldBecause("i")} AS why FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;

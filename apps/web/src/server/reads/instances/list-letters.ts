@@ -1,5 +1,6 @@
-import { isOfEarlierLife } from "@sagascope/core/internal";
+import { isOfEarlierLife, letterIdsOf } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { type ConversationScope, readScope } from "../conversations/conversation-scope.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
 
@@ -22,21 +23,44 @@ export interface LetterView {
 
 const LETTERS_MAX = 50;
 
-/** A page of the dead letters of an instance and its conversation: open ones first, then newest first. */
+interface Owner {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly correlationId: string;
+}
+
+/** What the instance's Conversation tab shows: its subject's story. */
+export function readInstanceScope(
+  prisma: PrismaClient,
+  { subject, correlationId }: Owner,
+): Promise<ConversationScope> {
+  return readScope(prisma, { correlationId, story: { subject } });
+}
+
+/** A page of the dead letters of an instance and its story: open ones first, then newest first. */
 export async function listLetters(
   prisma: PrismaClient,
-  of: { readonly machineId: string; readonly subject: string; readonly correlationId: string },
+  of: Owner,
   skip = 0,
+  scope?: ConversationScope,
 ): Promise<{ readonly rows: readonly LetterView[]; readonly more: boolean }> {
-  const { machineId, subject, correlationId } = of;
+  const { machineId, subject } = of;
+  const { story, ...conversation } = scope ?? (await readInstanceScope(prisma, of));
+  const correlationId = story?.ownsConversation ? story.correlationId : conversation.correlationId;
+  const subjects = [...(story?.subjects.keys() ?? [])];
   const [redaction, earlier] = await Promise.all([
     readRedaction(prisma),
     prisma.$queryRaw<{ id: string }[]>`
-      SELECT id FROM sagascope.dead_letter l WHERE subject = ${subject} AND ${Prisma.raw(isOfEarlierLife("l"))}`,
+      SELECT id FROM sagascope.dead_letter l
+      WHERE subject = ANY(${[subject, ...subjects]}::text[]) AND ${Prisma.raw(isOfEarlierLife("l"))}`,
   ]);
   const letters = await prisma.deadLetter.findMany({
     where: {
-      OR: [{ machineId, subject }, { correlationId }],
+      OR: [
+        { machineId, subject },
+        ...(correlationId ? [{ correlationId }] : []),
+        ...(story ? [{ subject: { in: subjects } }, { id: { in: letterIdsOf(story) } }] : []),
+      ],
       id: { notIn: earlier.map(({ id }) => id) },
     },
     select: {
