@@ -102,14 +102,17 @@ const STORY_ROWS_MAX = 20;
 function storyText(subject: string, { story, diagnosis }: SubjectReport): string {
   if (story === undefined) return "";
   const origin = story.subject === subject ? story.startedBy : story.subject;
-  const instances = story.instances
-    .filter((one) => one.subject !== subject)
-    .map((one) => [
-      one.subject,
-      one.machineId,
-      shownStatusOf(one),
-      one.relation === "own" ? "origin" : one.relation,
-    ]);
+  // The table is cut, so completed instances must not displace the others.
+  const isCompleted = (one: StatusFacts) => Number(shownStatusOf(one) === "completed");
+  const others = story.instances.filter((one) => one.subject !== subject);
+  if (others.length > STORY_ROWS_MAX)
+    others.sort((one, other) => isCompleted(one) - isCompleted(other));
+  const instances = others.map((one) => [
+    one.subject,
+    one.machineId,
+    shownStatusOf(one),
+    one.relation === "own" ? "origin" : one.relation,
+  ]);
   const letters = story.letters
     .filter(({ id }) => !diagnosis?.causes.some(({ letterId }) => letterId === id))
     .map((one) => [one.id, one.subject, one.consumer, shortened(one.error)]);

@@ -17,6 +17,8 @@ const api = () => callerAs("viewer", database);
 const storyOf = (subject: string) => readStory(fromPg(database.pool), subject);
 const report = (subject: string) => api().subjects.diagnosis({ subject });
 const summaryOf = async (subject: string) => (await report(subject)).diagnosis?.summary;
+const pageLettersOf = async (subject: string) =>
+  (await api().instances.get({ machineId: "order", subject })).letters;
 const typesOf = async (subject: string) =>
   (await storyOf(subject)).envelopes.map(({ type }) => type).sort();
 
@@ -104,6 +106,8 @@ it("has the same envelopes in the conversation and the timeline", async () => {
   expect(
     (await conversations.list()).find((one) => one.correlationId === "c-1")?.displayStatus,
   ).toBe("completed");
+  const { chain } = await api().instances.get({ machineId: "order", subject: "order-1" });
+  expect(chain.envelopes).toBe(DELIVERED.length);
   const { entries } = await subjects.timeline({ subject: "order-1" });
   expect(entries.flatMap(({ kind, title }) => (kind === "event" ? title : [])).sort()).toEqual(
     DELIVERED,
@@ -126,6 +130,7 @@ it("shows a limited role only its machines", async () => {
   const seen = JSON.stringify([
     await limited.subjects.diagnosis(story),
     await limited.subjects.timeline(story),
+    (await limited.instances.get({ machineId: "order", ...story })).letters,
     await limited.conversations.get({ correlationId: "c-2", story }),
     await limited.conversations.skeleton({ correlationId: "c-2", story: {}, after: "0" }),
   ]);
@@ -141,6 +146,7 @@ it("lists the dead letter of a webhook for the order's payment", async () => {
     { subject: "payment-3", id: diagnosis?.causes[0]?.letterId },
   ]);
   expect((await api().conversations.get({ correlationId: "c-3", story: {} })).letterCount).toBe(1);
+  expect(await pageLettersOf("order-3")).toMatchObject([{ subject: "payment-3", own: false }]);
 });
 
 it("gives each order only its own dead letter of a start that failed", async () => {
@@ -171,6 +177,20 @@ it("keeps the orders of a batch apart", async () => {
   await send("psp.authorized", "payment-11", { breaks: "payment" });
   expect(await summaryOf("batch-1")).toMatch(/^payment \(payment-11\).*payment is broken/);
   expect((await report("order-10")).story?.letters).toEqual([]);
+  await send("psp.authorized", "payment-13", { breaks: "payment" }, { correlationid: "upload" });
+  expect(await pageLettersOf("order-13")).toMatchObject([{ subject: "payment-13" }]);
+  expect(await pageLettersOf("order-12")).toEqual([]);
+});
+
+it("lists the unfinished instances of a large story first in the CLI", async () => {
+  await send("import", "batch-2", { numbers: Array.from({ length: 8 }, (_, n) => 20 + n) });
+  await database.prisma.instance.updateMany({
+    where: { subject: { in: ["order-20", "payment-20"] } },
+    data: { status: "done", phase: "completed" },
+  });
+  const { stdout } = await runHere({ DATABASE_URL: database.url }, ["diagnose", "batch-2"]);
+  expect(stdout).toContain("and 4 more");
+  expect(stdout.match(/ active +(started|shared)$/gm)).toHaveLength(20);
 });
 
 it("does not claim that an event cannot arrive if the link to its producer has expired", async () => {
