@@ -40,6 +40,15 @@ describe("causeOf", () => {
     expect(causeOf(letter).title).toBe('TemplateNotFound: no template "a"');
   });
 
+  it("shows a guard's own message in the title, without splitting its group", () => {
+    const wrapper =
+      "Unable to evaluate guard 'isPrintable' in transition for event 'granted' in state node 'voucher.fresh':";
+    const thrown = (message: string) => causeOf({ ...letter, error: { name: "Error", message } });
+    const cause = thrown(`${wrapper}\nno template\n    at isPrintable (voucher.ts:1:2)`);
+    expect(cause.title).toBe(`Error: ${wrapper} no template`);
+    expect(cause.fingerprint).toBe(thrown(wrapper).fingerprint);
+  });
+
   const of = (message: string, more: object = {}) =>
     causeOf({ ...letter, error: { name: "Error", message }, ...more }).fingerprint;
 

@@ -11,6 +11,8 @@ const RUBY_LOCATION = /^\s*\S+\.rb:\d+:in\s+[`'][^'\n]*':\s*/;
 const PHP_LOCATION = /\s+in\s+\S+\.php(?::\d+|\son line \d+).*$/;
 /** Matches the message of Spring Kafka's own exception, which precedes that of the listener's. */
 const SPRING_WRAPPER = /^Listener (?:method '[^']*' threw exception|failed); (?=\S)/;
+/** Matches XState's report of a guard that threw, which has the guard's own message on the next line. */
+const GUARD_WRAPPER = /^(Unable to evaluate guard [^\n]*:)\n/;
 
 /**
  * The line of an error text that describes the failure. If the text is a stack trace, in any language, this is the
@@ -22,11 +24,11 @@ export function errorLineOf(text: string): string {
 }
 
 /**
- * {@link errorLineOf} for display, without Spring Kafka's wrapper. Fingerprints include the wrapper, so that existing
- * groups do not split.
+ * {@link errorLineOf} for display: without Spring Kafka's wrapper, and with a guard's own message. Fingerprints use
+ * {@link errorLineOf}, so that existing groups do not split.
  */
 export function shownErrorLine(text: string): string {
-  return errorLineOf(text).replace(SPRING_WRAPPER, "");
+  return errorLineOf(text.replace(GUARD_WRAPPER, "$1 ")).replace(SPRING_WRAPPER, "");
 }
 
 function innermost(text: string): string | undefined {
