@@ -27,6 +27,18 @@ describe("the minimap", () => {
     expect(minimapCorner(layout, place, [last], undefined)).toBe("bottom-right");
   });
 
+  it("covers several boxes rather than one label", () => {
+    const [layout, place] = [
+      { width: 2000, height: 1000 },
+      { clientWidth: 800, clientHeight: 400 },
+    ];
+    const at = (x: number, y: number) => ({ x, y, width: 60, height: 30 });
+    const [focus, label] = [at(1600, 800), at(1900, 940)];
+    const boxes = [label, at(1900, 650), at(1920, 670), at(1260, 650), at(1280, 670)];
+    expect(minimapCorner(layout, place, boxes, focus, [], 1)).toBe("bottom-right");
+    expect(minimapCorner(layout, place, boxes, focus, [label], 1)).toBe("top-right");
+  });
+
   it("covers at most a quarter of the canvas's height", () => {
     expect(minimapSize(TALL, place).height).toBeCloseTo(100);
   });

@@ -49,14 +49,21 @@ const CORNERS = ["bottom-right", "top-right", "top-left"] as const;
 /** The margin and padding around a minimap. */
 const MINIMAP_MARGIN = 20;
 
-/** Choose the minimap's corner so that it does not cover `focus` and covers the fewest `boxes`. */
+/**
+ * Choose the minimap's corner so that it does not cover `focus` and covers the fewest `boxes`.
+ *
+ * @param labels - covering one of these is worse than covering any number of `boxes`
+ * @param zoomMin - the least zoom at which the drawing opens
+ */
 export function minimapCorner(
   layout: Size,
   place: Place,
   boxes: readonly Box[],
   focus: Box | undefined,
+  labels: readonly Box[] = [],
+  zoomMin = READABLE_ZOOM,
 ): (typeof CORNERS)[number] {
-  const view = fittingViewport(layout, place, READABLE_ZOOM, focus);
+  const view = fittingViewport(layout, place, zoomMin, focus);
   const size = minimapSize(layout, place);
   const [width, height] = [size.width + MINIMAP_MARGIN, size.height + MINIMAP_MARGIN];
   const cost = (corner: (typeof CORNERS)[number]) => {
@@ -69,7 +76,8 @@ export function minimapCorner(
       height: height / view.zoom,
     };
     if (focus && overlap(covered, focus)) return Number.POSITIVE_INFINITY;
-    return boxes.filter((box) => overlap(covered, box)).length;
+    const count = (all: readonly Box[]) => all.filter((box) => overlap(covered, box)).length;
+    return count(labels) * (boxes.length + 1) + count(boxes);
   };
   return CORNERS.reduce((best, corner) => (cost(corner) < cost(best) ? corner : best));
 }

@@ -86,7 +86,14 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
             <div className="contents" onPointerDownCapture={onMoved}>
               <MiniMap
                 pannable
-                position={minimapCorner(layout, place, [...layout.boxes.values()], centre)}
+                position={minimapCorner(
+                  layout,
+                  place,
+                  [...layout.boxes.values()],
+                  centre,
+                  calloutsOf(props, layout),
+                  OPENING_ZOOM_MIN,
+                )}
                 ariaLabel="Minimap"
                 {...MINIMAP_STYLE}
                 style={minimapSize(layout, place)}
@@ -116,6 +123,18 @@ function centreOf({ scene, focus, marks }: MapProps, { boxes }: MapLayout): Box 
   const [busiest] = [...degree].sort(([, one], [, other]) => other - one);
   const stop = scene.nodes.find(({ id }) => marks?.nodes.get(id)?.isCallout);
   return boxes.get(focus.at ?? stop?.id ?? busiest?.[0] ?? "");
+}
+
+/** The areas of the nodes that have a callout, which extends below its node and to both sides. */
+function calloutsOf({ marks }: MapProps, { boxes }: MapLayout): Box[] {
+  return [...boxes]
+    .filter(([id]) => marks?.nodes.get(id)?.isCallout)
+    .map(([, { x, y, width, height }]) => ({
+      x: x - 28,
+      y,
+      width: width + 56,
+      height: height + 16,
+    }));
 }
 
 function minimapColour(node: PlaceNode | FrameNode): string {

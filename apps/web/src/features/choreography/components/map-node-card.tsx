@@ -99,9 +99,8 @@ function Links(props: {
             <div className="flex items-baseline gap-2">
               <TypeName link={link} place={props.place} />
               <span className="flex-none">
-                {[formatCount(link.count), formatEventRate(link.count, props.hours)]
-                  .filter(Boolean)
-                  .join(", ")}
+                {formatCount(link.count)}
+                {link.count > 0 && ` (${formatEventRate(link.count, props.hours)})`}
               </span>
             </div>
             <div className="flex items-baseline gap-2 text-ink-3">
@@ -125,7 +124,7 @@ function Links(props: {
 /** An event type's name. For a machine, the name links to the type's entry in the AsyncAPI document. */
 function TypeName({ link, place }: { readonly link: MapLink; readonly place: MapNode }) {
   const { type, topic } = link;
-  const common = { title: `${type} on ${topic}`, className: "mono min-w-0 flex-1 truncate" };
+  const common = { title: `${type} on ${topic}`, className: "mono min-w-0 flex-1 wrap-anywhere" };
   if (place.kind !== "machine") return <span {...common}>{type}</span>;
   return (
     <span {...common}>
