@@ -94,8 +94,10 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
               >
                 {causationType ?? `${causationId}, not recorded`}
               </EnvelopeLink>
-            ) : (
+            ) : machineId ? (
               "none: it is a root event"
+            ) : (
+              "not specified by its sender"
             ),
           ],
           ["recorded", <Time key="recorded" at={envelope.recordedAt} show="ms" />],
